@@ -16,7 +16,7 @@ use crate::store::memory::MemoryStore;
 use crate::store::pending::PendingLog;
 use crate::store::record::{HEAD_BYTES, TAIL_BYTES};
 use crate::store::verify::{verify, verify_on};
-use crate::store::{Ballot, Record, Recovered, Store};
+use crate::store::{Ballot, Record, Recovered, Store, StoreError};
 use crate::{Batch, Block, Founding, Payload, RecoveryKey};
 
 /// A device that writes a chain alone.
@@ -444,4 +444,19 @@ fn pending_edits_outlive_a_crash_and_leave_when_the_chain_has_them() {
     author.state.apply(&block).expect("the block holds");
     log.settle(&author.state).expect("settled");
     assert_eq!(std::fs::read_dir(folder.path()).expect("listed").count(), 0);
+}
+
+#[test]
+fn no_edit_is_set_aside_in_a_ledger_that_was_replaced() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let mut author = Author::new();
+    let mut store = DiskStore::create(folder.path()).expect("created");
+    let mut files = std::fs::read_dir(folder.path()).expect("listed");
+    let segment = files.next().expect("a segment").expect("read").path();
+    let backup = std::fs::read(&segment).expect("read");
+    author.write(&mut store, 2);
+    store.sync().expect("synced");
+    std::fs::write(&segment, backup).expect("written");
+    let refused = store.set_aside(&[author.batch(&["a"])]);
+    assert!(matches!(refused, Err(StoreError::Replaced { .. })));
 }

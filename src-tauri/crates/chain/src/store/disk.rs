@@ -275,6 +275,8 @@ impl Store for DiskStore {
     }
 
     fn set_aside(&mut self, batches: &[Batch]) -> Result<(), StoreError> {
+        // The pending log may be a new file, which does not show that the folder was replaced.
+        self.segment.expect_untouched()?;
         self.pending.add(batches)
     }
 

@@ -109,11 +109,7 @@ impl Segment {
         if self.buffer.is_empty() {
             return Ok(());
         }
-        if !self.is_untouched()? {
-            self.failed = true;
-            let path = self.path.clone();
-            return Err(StoreError::Replaced { path });
-        }
+        self.expect_untouched()?;
         if let Err(source) = self.file.write_at(&self.buffer, self.length) {
             self.failed = true;
             // Best effort: if the end cannot be cut off now, that happens when the file is next
@@ -126,12 +122,18 @@ impl Segment {
         Ok(())
     }
 
-    /// Whether the file is unchanged since the last write here. Writing to a file that was restored
-    /// from a backup or has lost its name would lose the new records, and damage the existing ones.
-    fn is_untouched(&self) -> Result<bool, StoreError> {
+    /// Checks that the file is unchanged since the last write here. Writing to a file that was
+    /// restored from a backup or has lost its name would lose the new records, and damage the
+    /// existing ones.
+    pub(crate) fn expect_untouched(&mut self) -> Result<(), StoreError> {
         let length = self.file.len().map_err(io("could not read", &self.path))?;
         let is_there = self.file.is_at(&self.path);
-        Ok(length == self.length && is_there.map_err(io("could not check", &self.path))?)
+        if length == self.length && is_there.map_err(io("could not check", &self.path))? {
+            return Ok(());
+        }
+        self.failed = true;
+        let path = self.path.clone();
+        Err(StoreError::Replaced { path })
     }
 
     /// Makes everything durable.
