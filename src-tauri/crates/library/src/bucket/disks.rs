@@ -184,6 +184,8 @@ impl KnownHousehold {
     pub(super) async fn recognise(&self, bucket: Bucket) -> Result<Bucket, LibraryError> {
         let address = bucket.to_string();
         let household = self.node.status().household_id;
+        // Before the marker is read, so that one that is written from now on counts as new.
+        let unmarked = bucket.clone().guarded(&address, false);
         if let Some(mark) = mark_of(&bucket).await? {
             return match mark.household == household.to_string() {
                 true => Ok(bucket.guarded(&mark.name(&address), true)),
@@ -191,7 +193,7 @@ impl KnownHousehold {
             };
         }
         if holds_ledger(&bucket, household).await? || !self.is_used(&address).await? {
-            return Ok(bucket.guarded(&address, false));
+            return Ok(unmarked);
         }
         Err(match is_empty(&bucket) {
             true => DiskError::Empty { bucket: address }.into(),
