@@ -1,6 +1,12 @@
-//! Parses `Range` headers (RFC 9110, section 14). Does no I/O.
+//! Parses `Range` headers and answers them (RFC 9110, section 14). Does no I/O.
 
 use std::ops::Range;
+
+use axum::body::Body;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+
+use crate::problem::Problem;
 
 /// The part of a body that a `Range` header requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +43,28 @@ pub(crate) fn asked(header: Option<&str>, len: u64) -> Asked {
     } else {
         Asked::Part(range)
     }
+}
+
+/// The response with this `range` of a file of `len` bytes, or with all of it.
+pub(crate) fn response(range: Option<Range<u64>>, len: u64, body: Body) -> Response {
+    let sent = range.as_ref().map_or(len, |range| range.end - range.start);
+    let headers = [
+        (header::ACCEPT_RANGES, "bytes".to_owned()),
+        (header::CONTENT_LENGTH, sent.to_string()),
+    ];
+    let Some(Range { start, end }) = range else {
+        return (headers, body).into_response();
+    };
+    let range = [(header::CONTENT_RANGE, format!("bytes {start}-{}/{len}", end - 1))];
+    (StatusCode::PARTIAL_CONTENT, range, headers, body).into_response()
+}
+
+/// The response to a range outside a file of `len` bytes.
+pub(crate) fn unsatisfiable(len: u64) -> Response {
+    let detail = format!("the requested range is outside the file, which has {len} bytes");
+    let status = StatusCode::RANGE_NOT_SATISFIABLE;
+    let problem = Problem::new(status, "range_not_satisfiable", detail);
+    ([(header::CONTENT_RANGE, format!("bytes */{len}"))], problem).into_response()
 }
 
 #[cfg(test)]

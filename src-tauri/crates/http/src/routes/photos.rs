@@ -24,7 +24,7 @@ use crate::dto::photo::PhotoRecord;
 use crate::extract::{self, Query, Segment};
 use crate::media::DURATION;
 use crate::problem::Problem;
-use crate::range::{Asked, asked};
+use crate::range::{self, Asked, asked, unsatisfiable};
 
 /// Returns a photo's record
 #[utoipa::path(
@@ -236,9 +236,9 @@ async fn file_part(
     } else {
         Asked::Whole
     };
-    let (status, range) = match asked {
-        Asked::Whole => (StatusCode::OK, None),
-        Asked::Part(range) => (StatusCode::PARTIAL_CONTENT, Some(range)),
+    let range = match asked {
+        Asked::Whole => None,
+        Asked::Part(range) => Some(range),
         Asked::Unsatisfiable => return Ok(unsatisfiable(size)),
     };
     let in_file = match &range {
@@ -247,8 +247,7 @@ async fn file_part(
         None => None,
     };
     let bytes = browse::original(&app.library, photo, in_file).await?;
-    let sent = range.as_ref().map_or(size, |range| range.end - range.start);
-    let mut response = (status, Body::from_stream(bytes)).into_response();
+    let mut response = range::response(range, size, Body::from_stream(bytes));
     let into = response.headers_mut();
     let mut set = |name: HeaderName, value: &str| {
         if let Ok(value) = HeaderValue::from_str(value) {
@@ -256,8 +255,6 @@ async fn file_part(
         }
     };
     set(header::CONTENT_TYPE, mime);
-    set(header::CONTENT_LENGTH, &sent.to_string());
-    set(header::ACCEPT_RANGES, "bytes");
     set(header::ETAG, tag);
     set(
         header::CACHE_CONTROL,
@@ -269,28 +266,7 @@ async fn file_part(
         header::CONTENT_SECURITY_POLICY,
         "default-src 'none'; sandbox",
     );
-    if let Some(range) = range {
-        let (first, last) = (range.start, range.end - 1);
-        set(
-            header::CONTENT_RANGE,
-            &format!("bytes {first}-{last}/{size}"),
-        );
-    }
     Ok(response)
-}
-
-pub(super) fn unsatisfiable(size: u64) -> Response {
-    let detail = format!("the requested range is outside the file, which has {size} bytes");
-    let problem = Problem::new(
-        StatusCode::RANGE_NOT_SATISFIABLE,
-        "range_not_satisfiable",
-        detail,
-    );
-    (
-        [(header::CONTENT_RANGE, format!("bytes */{size}"))],
-        problem,
-    )
-        .into_response()
 }
 
 /// Selects the preview.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::videos::{self, Playable};
@@ -20,8 +20,7 @@ use crate::App;
 use crate::extract::Segment;
 use crate::media::DURATION;
 use crate::problem::Problem;
-use crate::range::{Asked, asked};
-use crate::routes::photos::unsatisfiable;
+use crate::range::{self, Asked, asked, unsatisfiable};
 
 /// Bytes that are read from a file at once.
 const PIECE_BYTES: usize = 256 << 10;
@@ -107,34 +106,17 @@ pub(crate) async fn video(
         }
     };
     let range = headers.get(header::RANGE);
-    let (status, range) = match asked(range.and_then(|range| range.to_str().ok()), size) {
-        Asked::Whole => (StatusCode::OK, 0..size),
-        Asked::Part(range) => (StatusCode::PARTIAL_CONTENT, range),
+    let range = match asked(range.and_then(|range| range.to_str().ok()), size) {
+        Asked::Whole => None,
+        Asked::Part(range) => Some(range),
         Asked::Unsatisfiable => return Ok(unsatisfiable(size)),
     };
+    let part = range.clone().unwrap_or(0..size);
     let mut file = File::from_std(file);
-    let start = file.seek(SeekFrom::Start(range.start)).await;
+    let start = file.seek(SeekFrom::Start(part.start)).await;
     start.map_err(unreadable)?;
-    let length = range.end - range.start;
-    let pieces = ReaderStream::with_capacity(file.take(length), PIECE_BYTES);
-    let headers = [
-        (header::CONTENT_TYPE, MP4.to_owned()),
-        (header::ACCEPT_RANGES, "bytes".to_owned()),
-        (header::CONTENT_LENGTH, length.to_string()),
-    ];
-    let mut response = (status, headers, Body::from_stream(pieces)).into_response();
-    let mut set = |name, value: String| {
-        if let Ok(value) = value.parse() {
-            response.headers_mut().insert(name, value);
-        }
-    };
-    if let Some(duration) = duration {
-        let seconds = duration.as_secs_f64().to_string();
-        set(HeaderName::from_static(DURATION), seconds);
-    }
-    if status == StatusCode::PARTIAL_CONTENT {
-        let range = format!("bytes {}-{}/{size}", range.start, range.end - 1);
-        set(header::CONTENT_RANGE, range);
-    }
-    Ok(response)
+    let pieces = ReaderStream::with_capacity(file.take(part.end - part.start), PIECE_BYTES);
+    let response = range::response(range, size, Body::from_stream(pieces));
+    let duration = duration.map(|duration| [(DURATION, duration.as_secs_f64().to_string())]);
+    Ok(([(header::CONTENT_TYPE, MP4)], duration, response).into_response())
 }
