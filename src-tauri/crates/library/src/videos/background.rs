@@ -1,7 +1,7 @@
 //! Converts videos before somebody opens them: those that browsers do not play and that this device added, so that the
 //! household converts each only once. Uses one thread, and only time that no other program needs.
 
-use std::collections::HashSet;
+use std::collections::{HashSet, VecDeque};
 use std::time::Duration;
 
 use kinfolio_catalog::{Photo, PhotoId};
@@ -29,8 +29,12 @@ const FREE_BYTES_MIN: u64 = 10 << 30;
 /// Converts one video after the other.
 #[derive(Default)]
 pub(crate) struct Converting {
-    /// Videos that browsers play, or that cannot be converted.
-    settled: HashSet<PhotoId>,
+    /// The videos that were looked at.
+    seen: HashSet<PhotoId>,
+    /// How many videos the library had then. Other changes, such as tags, need no new look.
+    total: u64,
+    /// Those that are still to be converted, the latest first.
+    queue: VecDeque<PhotoId>,
 }
 
 impl Worker for Converting {
@@ -41,12 +45,21 @@ impl Worker for Converting {
     const DELAY: Duration = Duration::from_secs(60);
 
     async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
+        if self.queue.is_empty() {
+            self.find_new(library).await?;
+        }
+        let Some(&id) = self.queue.front() else {
+            return Ok(Next::Change);
+        };
+        // Somebody may have opened or deleted it while it waited.
+        let photo = library.read(move |view| Ok(view.photo(&id)?)).await?.value;
+        if !matches!(&photo, Some(photo) if is_wanted(library, photo).await?) {
+            self.queue.pop_front();
+            return Ok(Next::Now);
+        }
         if ffmpeg::find().is_err() || !has_room(library).await? {
             return Ok(Next::After(LONG_PAUSE));
         }
-        let Some(id) = self.next(library).await? else {
-            return Ok(Next::Change);
-        };
         // Only the state is kept: a conversion that is kept whole counts as watched.
         let mut state = convert(library, id, None, true, None)?.state;
         let ended = state.wait_for(|state| !matches!(state, State::Written(_)));
@@ -54,14 +67,14 @@ impl Worker for Converting {
         if is_stopped {
             return Ok(Next::After(PAUSE));
         }
-        self.settled.insert(id);
+        self.queue.pop_front();
         Ok(Next::Now)
     }
 }
 
 impl Converting {
-    /// The latest video that has to be converted.
-    async fn next(&mut self, library: &Library) -> Result<Option<PhotoId>, LibraryError> {
+    /// Adds the videos that were not looked at yet to the queue.
+    async fn find_new(&mut self, library: &Library) -> Result<(), LibraryError> {
         let mut cursor = None;
         loop {
             let wanted = Wanted {
@@ -72,15 +85,15 @@ impl Converting {
                 of_items: false,
             };
             let found = query::search(library, wanted).await?;
-            for photo in found.photos {
-                if !self.settled.contains(&photo.id) && is_wanted(library, &photo).await? {
-                    return Ok(Some(photo.id));
-                }
-                self.settled.insert(photo.id);
+            if found.total == self.total {
+                return Ok(());
             }
+            let ids = found.photos.iter().map(|photo| photo.id);
+            self.queue.extend(ids.filter(|id| self.seen.insert(*id)));
             cursor = found.next;
             if cursor.is_none() {
-                return Ok(None);
+                self.total = found.total;
+                return Ok(());
             }
         }
     }
