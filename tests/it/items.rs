@@ -122,6 +122,45 @@ fn a_photo_and_its_video_are_one_for_people_and_two_for_programs() {
 }
 
 #[test]
+fn edits_of_an_iphone_and_small_copies_are_kept_with_their_photo_or_video() {
+    let home = Household::found();
+    let folder = home.folder("phone");
+    fs::create_dir(&folder).unwrap();
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("it/cases");
+    for (name, source) in [
+        ("IMG_0001.JPG", "iptc-date-only/scan.jpg"),
+        ("GX010001.THM", "takeout-trashed/kept.jpg"),
+    ] {
+        fs::copy(cases.join(source), folder.join(name)).unwrap();
+    }
+    for name in ["IMG_0001.AAE", "IMG_0002.AAE"] {
+        fs::write(folder.join(name), format!("<plist>{name}</plist>")).unwrap();
+    }
+    for (name, model) in [("GX010001.MP4", "HERO9"), ("GL010001.LRV", "small")] {
+        let camera = json!({ "exif": { "Make": "GoPro", "Model": model } });
+        video(&home.folder("clip.mp4"), &camera, "2021-07-01T10:00:00+0200");
+        fs::rename(home.folder("clip.mp4"), folder.join(name)).unwrap();
+    }
+    home.json([OsStr::new("import"), folder.as_os_str()]);
+    let node = home.serve();
+    let client = node.client();
+    let items = client.get(ITEMS).is(200).json();
+    let items = items["photos"].as_array().unwrap().iter();
+    let mut items: Vec<_> = items.map(|one| format!("{} {}", one["name"], one["badges"])).collect();
+    items.sort();
+    assert_eq!(items, [r#""GX010001.MP4" ["extras"]"#, r#""IMG_0001.JPG" ["extras"]"#]);
+
+    let files = client.get(FILES).is(200).json();
+    let files = files["photos"].as_array().unwrap();
+    assert_eq!(files.len(), 6);
+    for file in files {
+        let [id, name] = ["id", "name"].map(|key| file[key].as_str().unwrap());
+        let stored = client.get(&format!("/api/v1/photos/{id}/original"));
+        assert_eq!(stored.body, fs::read(folder.join(name)).unwrap(), "{name}");
+    }
+}
+
+#[test]
 fn the_video_inside_a_photo_is_sent_by_itself() {
     let home = Household::found();
     let (photo, folder) = imported(&home, |_| Vec::new());

@@ -58,3 +58,30 @@ fn files_dropped_on_a_browser_are_accounted_for() -> Result<(), Failure> {
     session.picture("receipt")?;
     until_found(&session, "", 12)
 }
+
+/// A Takeout in two parts, and the trash of a disk.
+const DROP_TAKEOUT: &str = "
+    const json = (more) => JSON.stringify({ title: 'a.txt', photoTakenTime: { timestamp: '1563726600' }, ...more });
+    const carried = new DataTransfer();
+    for (const [path, text] of [
+        ['Takeout/Trip/a(1).jpg', 'the first'],
+        ['Takeout/Trip/b.jpg', 'the second'],
+        ['Takeout/Trip/b.jpg.json', json({ trashed: true })],
+        ['Takeout 2/Trip/a.jpg.supplemental-me(1).json', json({ description: 'on the pier' })],
+        ['Takeout 2/Trip/metadata.json', JSON.stringify({ title: 'By the sea' })],
+        ['disk/$RECYCLE.BIN/c.jpg', 'the third'],
+    ]) carried.items.add(new File([text], path));
+    for (const type of ['dragenter', 'dragover', 'drop'])
+        document.body.dispatchEvent(new DragEvent(type, { dataTransfer: carried, bubbles: true, cancelable: true }));
+";
+
+#[test]
+fn a_browser_imports_by_the_rules_for_folders() -> Result<(), Failure> {
+    let session = UiSession::at(Kind::Browser, Household::found(), Preferences::default())?;
+    let page = &session.page;
+    page.wait(&named("empty-library"))?;
+    page.eval(DROP_TAKEOUT)?;
+    page.wait("[data-testid=import-panel][data-state=done]")?;
+    until_found(&session, "pier album:\"By the sea\" taken:2019-07", 1)?;
+    until_found(&session, "", 1)
+}

@@ -221,6 +221,10 @@ export class HttpClient {
       api.POST('/api/v1/photo-list', { body: { ...which, group: true, decimal_comma }, parseAs: 'blob' }),
     );
 
+  /** Which of the files with these paths are uploaded, and with which sidecars. */
+  planUploads = async (paths: string[], signal: AbortSignal) =>
+    (await data(api.POST('/api/v1/upload-plan', { body: { paths }, signal }))).uploads;
+
   /** Uploads one file. For the browser, which has no file paths. */
   upload = (file: File, { path, beside, import: batch }: AboutUpload, signal: AbortSignal) => {
     const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -2,7 +2,7 @@
 import { BackendError } from './backend';
 import { hash } from './memory-photos';
 import type { MemoryLibrary } from './memory-library';
-import type { ImportJob, Uploaded } from './types';
+import type { ImportJob, PlannedUpload, Uploaded } from './types';
 
 const STEP_MS = 60;
 const FILES_PER_PATH = 40;
@@ -106,8 +106,14 @@ export class MemoryImports {
   }
 }
 
+/** Every file is uploaded by itself. */
+export function planned(paths: string[]): PlannedUpload[] {
+  return paths.map((_, file) => ({ file }));
+}
+
 /** The response to an upload, which adds a photo. */
-export function uploaded(library: MemoryLibrary): Uploaded {
+export function uploaded(library: MemoryLibrary, file: File): Uploaded {
+  if (file.size === 0) throw new BackendError('empty_file', `${file.name} is empty.`, { status: 400 });
   return {
     id: library.add(),
     state: 'committed',

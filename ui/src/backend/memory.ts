@@ -2,7 +2,7 @@
 import { BackendError, type Backend, type Desktop } from './backend';
 import { MemoryExports } from './memory-exports';
 import { MemoryHousehold } from './memory-household';
-import { MemoryImports, uploaded } from './memory-imports';
+import { MemoryImports, planned, uploaded } from './memory-imports';
 import { MemoryLibrary } from './memory-library';
 import { hash } from './memory-photos';
 import { MemoryShell } from './memory-shell';
@@ -24,7 +24,6 @@ import type {
   PhotoSelection,
   SavedSearch,
   SearchOptions,
-  Uploaded,
 } from './types';
 
 export interface MemoryOptions {
@@ -382,11 +381,9 @@ export class MemoryBackend implements Backend {
     return new Blob([['id', ...this.named(which)].join('\r\n')]);
   }
 
-  async upload(file: File, _about: AboutUpload, signal: AbortSignal): Promise<Uploaded> {
-    await this.answer(signal);
-    if (file.size === 0) throw new BackendError('empty_file', `${file.name} is empty.`, { status: 400 });
-    return uploaded(this.library);
-  }
+  planUploads = (paths: string[], signal: AbortSignal) => this.answer(signal).then(() => planned(paths));
+  upload = (file: File, _about: AboutUpload, signal: AbortSignal) =>
+    this.answer(signal).then(() => uploaded(this.library, file));
 
   async signIn(): Promise<undefined> {
     await this.answer();

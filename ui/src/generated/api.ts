@@ -1137,6 +1137,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/upload-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Plans the upload of a folder
+         * @description Applies the rules of imports to the names of the files: leaves out trashes and caches of other programs, and finds
+         *     the sidecars of each file for `beside` of `POST /api/v1/files`. Changes nothing.
+         */
+        post: operations["plan_uploads"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/healthz": {
         parameters: {
             query?: never;
@@ -1203,7 +1224,7 @@ export interface components {
          * @description What a photo has besides its picture.
          * @enum {string}
          */
-        Badge: "live" | "motion" | "raw";
+        Badge: "live" | "motion" | "raw" | "edited" | "extras";
         /** @description A block without its edits. */
         BlockBody: {
             /**
@@ -2526,6 +2547,17 @@ export interface components {
             /** @description Town, region and country, most frequent first. */
             places: components["schemas"]["Counted"][];
         };
+        /** @description A file and its sidecars, as positions in `paths` from 0. */
+        PlannedUpload: {
+            /** @description The file that has the name of Takeout's JSON about its album. */
+            album?: number | null;
+            /** @description The file. */
+            file: number;
+            /** @description The file that has the name of Takeout's JSON about it. */
+            json?: number | null;
+            /** @description Its XMP sidecar. */
+            xmp?: number | null;
+        };
         /** @description The state of a converted video. */
         Prepared: {
             /** @description Whether it is finished. */
@@ -2914,6 +2946,16 @@ export interface components {
          * @enum {string}
          */
         UndoneWhat: "added" | "changed" | "label";
+        /** @description The files that a client has. */
+        UploadPaths: {
+            /** @description Their paths, with `/` between folders. They are only compared, never opened. */
+            paths: string[];
+        };
+        /** @description The files to upload. */
+        UploadPlan: {
+            /** @description In the order of the paths. */
+            uploads: components["schemas"]["PlannedUpload"][];
+        };
         /**
          * @description Whether the file is new.
          * @enum {string}
@@ -3086,6 +3128,7 @@ export type PhotoRecord = components['schemas']['PhotoRecord'];
 export type PhotosEvent = components['schemas']['PhotosEvent'];
 export type PlacementBody = components['schemas']['PlacementBody'];
 export type Places = components['schemas']['Places'];
+export type PlannedUpload = components['schemas']['PlannedUpload'];
 export type Prepared = components['schemas']['Prepared'];
 export type Problem = components['schemas']['Problem'];
 export type ProvingBody = components['schemas']['ProvingBody'];
@@ -3120,6 +3163,8 @@ export type Timeline = components['schemas']['Timeline'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
+export type UploadPaths = components['schemas']['UploadPaths'];
+export type UploadPlan = components['schemas']['UploadPlan'];
 export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
 export type VideoState = components['schemas']['VideoState'];
@@ -3653,8 +3698,8 @@ export interface operations {
                  */
                 zone?: string;
                 /**
-                 * @description Comma-separated lengths in bytes of the file's sidecars (XMP, or JSON of Google Takeout), which precede the
-                 *     file in the body. 16 MiB together at most.
+                 * @description Comma-separated lengths in bytes of the file's sidecars (XMP, or JSON of Google Takeout about it or its
+                 *     album), which precede the file in the body. 16 MiB together at most.
                  */
                 beside?: string;
                 /**
@@ -5073,6 +5118,30 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["UndoDone"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    plan_uploads: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UploadPaths"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UploadPlan"];
                 };
             };
             default: components["responses"]["Problem"];

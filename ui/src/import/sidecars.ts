@@ -1,8 +1,8 @@
 /**
- * Groups dropped files: XMP sidecars and Takeout's JSON files go with their photo, and system files are left out. These
- * are the rules of the library's own folder import (`photos/pipeline/walk.rs`, `photos/described/beside.rs`), for the
- * usual file names.
+ * Gives dropped files their sidecars. The library pairs them by name (`photos/pipeline/upload_plan.rs`). What a JSON
+ * file contains is checked here, because the library has not seen it yet.
  */
+import type { PlannedUpload } from '../backend/types';
 import type { Found } from './uploads';
 
 /** A file with its sidecars. */
@@ -10,59 +10,45 @@ export interface FileWithSidecars extends Found {
   beside: readonly File[];
 }
 
-const STREWN = new Set([
-  '.ds_store',
-  '.spotlight-v100',
-  '.temporaryitems',
-  '.trashes',
-  '.directory',
-  '.fseventsd',
-  '.nomedia',
-  '.thumbnails',
-  'thumbs.db',
-  'ehthumbs.db',
-  'desktop.ini',
-  '@eadir',
-  '#recycle',
-  '__macosx',
-]);
-const PICTURE =
-  /\.(jpe?g|jpe|jfif|png|webp|gif|bmp|tiff?|hei[cf]|hif|avif|jxl|dng|cr[23w]|nef|nrw|arw|sr[2fw]|raf|orf|rw2|pef|mov|mp4|m4v|3gp|avi|mkv|webm|mts|mpe?g|wmv)$/i;
-/** Takeout adds this between a photo's name and `.json`, and truncates it in long names. */
-const SUPPLEMENT = 'supplemental-metadata';
+type Content = 'photo' | 'trashed' | 'album' | 'other';
 
-export async function together(found: readonly Found[]): Promise<FileWithSidecars[]> {
-  const wanted = found.filter(({ path }) => !path.split('/').some(isStrewn));
-  const speakers = new Map<string, File>();
-  for (const { path, file } of wanted)
-    if (file && (await speaks(path, file))) speakers.set(path.toLowerCase(), file);
-  const heard = new Set<File>();
-  const spoken = wanted.map((one): FileWithSidecars => {
-    const beside = PICTURE.test(one.path) ? besideOf(one.path.toLowerCase(), speakers) : [];
-    for (const file of beside) heard.add(file);
-    return { ...one, beside };
-  });
-  return spoken.filter(({ file }) => !file || !heard.has(file));
+/** Larger JSON files are not from an export. */
+const JSON_BYTES_MAX = 1 << 20;
+/** Besides a title, exports have one of these in the JSON about a photo. */
+const PHOTO_KEYS = ['googlePhotosOrigin', 'imageViews', 'creationTime', 'people'];
+
+/** The files to upload. A file that has only the name of a sidecar is uploaded by itself. */
+export async function withSidecars(
+  found: readonly Found[],
+  plan: readonly PlannedUpload[],
+): Promise<FileWithSidecars[]> {
+  const contents = new Map<Found, Content>();
+  const alone = new Set<Found>();
+  const uploads: FileWithSidecars[] = [];
+  for (const planned of plan) {
+    const [photo, xmp, json, album] = [planned.file, planned.xmp, planned.json, planned.album].map(
+      (position) => found[position ?? -1],
+    );
+    for (const one of [json, album]) if (one && !contents.has(one)) contents.set(one, await contentOf(one));
+    if (!photo || (json && contents.get(json) === 'trashed')) continue;
+    const beside: File[] = [];
+    const add = (one: Found, fits: boolean) => (fits && one.file ? beside.push(one.file) : alone.add(one));
+    if (xmp) add(xmp, true);
+    if (json) add(json, contents.get(json) === 'photo');
+    if (album) add(album, contents.get(album) === 'album');
+    uploads.push({ ...photo, beside });
+  }
+  return [...uploads, ...[...alone].map((one) => ({ ...one, beside: [] }))];
 }
 
-function isStrewn(part: string): boolean {
-  return STREWN.has(part.toLowerCase()) || part.startsWith('._') || part.startsWith('.Trash-');
-}
-
-/** Whether the file is an XMP sidecar or a Takeout JSON file about a photo. */
-async function speaks(path: string, file: File): Promise<boolean> {
-  if (/\.xmp$/i.test(path)) return true;
-  if (!/\.json$/i.test(path) || file.size > 1 << 20) return false;
-  return (await file.text().catch(() => '')).includes('"photoTakenTime"');
-}
-
-function besideOf(photo: string, speakers: ReadonlyMap<string, File>): File[] {
-  const stem = photo.replace(/\.\w+$/, '');
-  const xmp = speakers.get(`${photo}.xmp`) ?? speakers.get(`${stem}.xmp`);
-  const cut = Array.from(
-    SUPPLEMENT,
-    (_, length) => `${photo}.${SUPPLEMENT.slice(0, SUPPLEMENT.length - length)}.json`,
-  );
-  const json = [...cut, `${photo}.json`].map((name) => speakers.get(name)).find(Boolean);
-  return [xmp, json].filter((file) => file !== undefined);
+async function contentOf({ file }: Found): Promise<Content> {
+  if (!file || file.size > JSON_BYTES_MAX) return 'other';
+  try {
+    const json = JSON.parse(await file.text()) as Record<string, unknown>;
+    const isPhoto = 'photoTakenTime' in json || ('title' in json && PHOTO_KEYS.some((key) => key in json));
+    if (isPhoto) return json['trashed'] === true ? 'trashed' : 'photo';
+    return json['title'] || json['albumName'] || json['albumData'] ? 'album' : 'other';
+  } catch {
+    return 'other';
+  }
 }

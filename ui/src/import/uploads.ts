@@ -2,7 +2,7 @@
 import { codeOf, isAbort, messageOf, type Backend } from '../backend/backend';
 import { t } from '../i18n/i18n';
 import type { ImportJob, Rejected, Uploaded } from '../backend/types';
-import { together, type FileWithSidecars } from './sidecars';
+import { withSidecars, type FileWithSidecars } from './sidecars';
 
 /** A file with its path in the dropped folder. `file` is null if the browser cannot open it. */
 export interface Found {
@@ -41,11 +41,10 @@ export async function uploadAll(
   report: (job: ImportJob) => void,
 ): Promise<void> {
   const began = performance.now();
-  const queue = await together(found);
   const job: ImportJob = {
     id,
     state: 'running',
-    found: queue.length,
+    found: found.length,
     processed: 0,
     added: 0,
     duplicate: 0,
@@ -67,7 +66,19 @@ export async function uploadAll(
     Object.assign(job, change, { seconds: (performance.now() - began) / 1000 });
     report({ ...job, rejected: [...job.rejected], warned: [...job.warned], ids: [...job.ids] });
   };
-  const name = drawn();
+  tell({});
+  let queue: FileWithSidecars[];
+  try {
+    const paths = found.map(({ path }) => path);
+    queue = await withSidecars(found, await untilAnswered(() => backend.planUploads(paths, signal), signal));
+  } catch (error) {
+    const nothing = { found: 0, left: found.length };
+    if (isAbort(error)) tell({ ...nothing, state: 'cancelled' });
+    else tell({ ...nothing, state: 'failed', error: messageOf(error) });
+    return;
+  }
+  tell({ found: queue.length });
+  const name = randomId();
   const worker = async () => {
     for (let next = queue.shift(); next && !signal.aborted; next = queue.shift()) {
       tell({ current: next.path.slice(next.path.lastIndexOf('/') + 1) });
@@ -86,7 +97,7 @@ export async function uploadAll(
 }
 
 /** Sixteen random hex digits. The library undoes all files with the same id together. */
-function drawn(): string {
+function randomId(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(8));
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
@@ -123,16 +134,27 @@ async function uploadOne(
   signal: AbortSignal,
 ): Promise<Uploaded | Rejected | null> {
   const rejected = (reason: string) => ({ path, reason, said: [] });
+  const upload = async () =>
+    file && (await isReadable(file))
+      ? backend.upload(file, { path, beside, import: name }, signal)
+      : rejected(t('import.unreadable'));
+  try {
+    return await untilAnswered(upload, signal);
+  } catch (error) {
+    return isAbort(error) ? null : rejected(why(error));
+  }
+}
+
+/** Repeats a request while there is no response. */
+async function untilAnswered<T>(request: () => Promise<T>, signal: AbortSignal): Promise<T> {
   for (let pause = AGAIN_FIRST_MS; ; pause = Math.min(AGAIN_MAX_MS, 2 * pause)) {
-    if (!file || !(await isReadable(file))) return rejected(t('import.unreadable'));
     try {
-      return await backend.upload(file, { path, beside, import: name }, signal);
+      return await request();
     } catch (error) {
-      if (isAbort(error)) return null;
-      if (codeOf(error) !== 'unreachable') return rejected(why(error));
+      if (codeOf(error) !== 'unreachable') throw error;
     }
     await rest(pause, signal);
-    if (signal.aborted) return null;
+    if (signal.aborted) throw new DOMException('The import was cancelled', 'AbortError');
   }
 }
 

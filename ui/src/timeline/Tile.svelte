@@ -61,6 +61,11 @@
       ? t('tile.file', { ...read, date })
       : t('tile.plain', { ...read, photo: kind });
   });
+  const badges = $derived([
+    ...(row.kind === 'video' ? [t('kind.video')] : []),
+    ...(row.kind === 'raw' ? [t('badge.raw')] : []),
+    ...(row.badges ?? []).map((badge) => t(`badge.${badge}`)),
+  ]);
   /** Further details, to distinguish photos from the same minute. */
   const marked = $derived.by(() => {
     const marks: string[] = [];
@@ -169,17 +174,13 @@
     {#if moving && row.motion && !fast && !plain}
       <Motion {row} motion={row.motion} hovered />
     {/if}
-    {#if row.kind === 'video'}
-      <span class="badge"
-        ><svg viewBox="0 0 10 10" width="10" height="10" aria-hidden="true"><path d="M2 1l7 4-7 4z" /></svg>
-        {t('kind.video')}</span
-      >
-    {:else if row.kind === 'raw'}
-      <span class="badge">RAW</span>
-    {:else if row.badges?.length}
-      <span class="badge" data-testid="tile-badge"
-        >{row.badges.map((badge) => t(`badge.${badge}`)).join(' · ')}</span
-      >
+    {#if badges.length > 0}
+      <span class="badge" data-testid="tile-badge">
+        {#if row.kind === 'video'}
+          <svg viewBox="0 0 10 10" width="10" height="10" aria-hidden="true"><path d="M2 1l7 4-7 4z" /></svg>
+        {/if}
+        {badges.join(' · ')}
+      </span>
     {/if}
     {#if row.favorite}
       <span class="badge heart" title={t('value.favorite')}><Icon name="heart" size={13} filled /></span>

@@ -19,6 +19,7 @@ mod session;
 mod tasks;
 mod timeline;
 mod undo;
+mod upload_plan;
 mod videos;
 
 use std::sync::Arc;
@@ -33,6 +34,7 @@ use crate::{App, Description};
 pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::with_openapi(Description::openapi())
         .routes(routes!(files::upload))
+        .routes(routes!(upload_plan::plan_uploads))
         .routes(routes!(photos::record, photos::change))
         .routes(routes!(photos::original))
         .routes(routes!(photos::motion))

@@ -8,6 +8,7 @@ use jiff::tz::TimeZone;
 use kinfolio_catalog::{Change, ImportId, PhotoId};
 use kinfolio_common::random;
 use kinfolio_messages::Message;
+use kinfolio_photos::pipeline::upload_plan::{self, PlannedUpload};
 
 use crate::arrival::{self, ImportSource};
 use crate::browse::is_stored;
@@ -71,6 +72,14 @@ pub struct Uploaded {
     pub settled: CommitState,
     /// The height that shows it.
     pub height: u64,
+}
+
+/// Which of the files with these paths are uploaded, and with which sidecars.
+///
+/// # Errors
+/// The library is closing.
+pub async fn plan(library: &Library, paths: Vec<String>) -> Result<Vec<PlannedUpload>, LibraryError> {
+    library.blocking(move || Ok(upload_plan::plan(&paths))).await
 }
 
 /// Stores the bytes of a stream. Returns once the bytes are durable and the record is committed or

@@ -13,6 +13,7 @@
 //! library's own folders are skipped without a message and not counted.
 
 pub mod messages;
+pub mod upload_plan;
 mod walk;
 mod work;
 

@@ -15,6 +15,8 @@ export const timeline = {
   'badge.live': 'Live',
   'badge.motion': 'Motion',
   'badge.raw': 'RAW',
+  'badge.edited': 'Edited',
+  'badge.extras': 'Extras',
   'burst.closed': '{photo}. A burst of {count} photos: S opens it',
   'burst.opened': '{photo}. One of a burst of {count} photos: S closes it',
   'burst.open': 'Open the burst of {count} photos (S)',

@@ -24,6 +24,10 @@ pub enum Badge {
     Motion,
     /// A camera RAW file.
     Raw,
+    /// The photo as it was before somebody edited it on the phone.
+    Edited,
+    /// Only files for other programs: the edits of an iPhone, or a camera's small copies.
+    Extras,
 }
 
 /// What a file is to the photo or video that it belongs to.
@@ -110,22 +114,24 @@ pub(crate) struct ItemFacts {
 impl ItemFacts {
     pub(crate) fn new(id: PhotoId, has_motion: bool, parts: &[Part]) -> Self {
         let video = parts.iter().find(|part| part.role == Role::Video);
-        let is_raw = parts.iter().any(|part| part.role == Role::Raw);
+        let has = |role| parts.iter().any(|part| part.role == role);
         let moving = match (has_motion, video) {
             (true, _) => Some((Badge::Motion, id)),
             (false, Some(video)) => Some((Badge::Live, video.id)),
             (false, None) => None,
         };
+        let mut badges = Vec::from_iter(moving.map(|(badge, _)| badge));
+        badges.extend(has(Role::Raw).then_some(Badge::Raw));
+        badges.extend(has(Role::Photo).then_some(Badge::Edited));
+        if badges.is_empty() && !parts.is_empty() {
+            badges.push(Badge::Extras);
+        }
         let files = parts.iter().map(|part| PartBody {
             id: part.id.to_string(),
             role: part.role.into(),
         });
         Self {
-            badges: moving
-                .map(|(badge, _)| badge)
-                .into_iter()
-                .chain(is_raw.then_some(Badge::Raw))
-                .collect(),
+            badges,
             motion: moving.map(|(_, id)| id.to_string()),
             files: files.collect(),
         }

@@ -47,8 +47,8 @@ pub(crate) struct UploadParams {
     #[param(value_type = Option<String>)]
     #[serde(default, deserialize_with = "zone")]
     zone: Option<TimeZone>,
-    /// Comma-separated lengths in bytes of the file's sidecars (XMP, or JSON of Google Takeout), which precede the
-    /// file in the body. 16 MiB together at most.
+    /// Comma-separated lengths in bytes of the file's sidecars (XMP, or JSON of Google Takeout about it or its
+    /// album), which precede the file in the body. 16 MiB together at most.
     beside: Option<String>,
     /// Sixteen random hex digits, the same for all files that are uploaded together, so that they are undone
     /// together.

@@ -2,6 +2,7 @@
 //! and JSON in other parts of a Takeout. A folder is listed once to assign them to its photos. Assigned files are not
 //! imported themselves; all others are imported like any file, so nothing is lost.
 
+pub(crate) mod by_name;
 mod files;
 mod helpers;
 mod parts;
@@ -76,16 +77,24 @@ impl DescribingFiles {
 }
 
 impl SidecarDetails {
-    /// Parses the sidecars of the upload `name`. XMP and Takeout's JSON are distinguished by how they start.
+    /// Parses the sidecars of the upload `name`: XMP, and Takeout's JSON about the photo or its album.
     pub(crate) fn sent(name: &str, texts: &[Bytes]) -> SidecarDetails {
         let mut heard = SidecarDetails::default();
+        let mut albums = Vec::new();
         for text in texts {
+            if takeout::kind(text) == JsonKind::Other
+                && let Some(title) = takeout::album(text, true)
+            {
+                albums.push(title);
+                continue;
+            }
             let begins = text.strip_prefix(b"\xef\xbb\xbf").unwrap_or(text);
             match begins.trim_ascii_start().first() {
                 Some(b'{') => heard.json(name, Ok(text.to_vec())),
                 _ => heard.xmp(name, Ok(text.to_vec())),
             }
         }
+        heard.details.takeout.albums.extend(albums);
         heard
     }
 
@@ -182,9 +191,7 @@ impl Listing {
         for other in &files.others {
             let name = other.file_name().unwrap_or_default();
             let speakers = Sidecars {
-                xmp: files
-                    .xmps
-                    .find(&names::folded(&name.to_string_lossy()), name),
+                xmp: files.sidecar_of_other(name),
                 json: None,
             };
             listing.add(name, speakers);

@@ -1,7 +1,7 @@
 //! Finds the files to import lazily, together with the files that describe them. It does not open files to import; it
 //! only checks that JSON files beside photos come from Takeout.
 
-mod passed_over;
+pub(super) mod passed_over;
 
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
@@ -192,13 +192,12 @@ impl Together {
 }
 
 fn wanted(entry: &DirEntry, excluded: &[PathBuf]) -> bool {
-    if is_passed_over(entry) {
+    let is_folder = entry.file_type().is_dir();
+    if entry.depth() > 0 && is_passed_over(entry.path(), is_folder, Path::exists) {
         return false;
     }
     // Links are resolved, so that a link into the library is detected.
-    let canonical = entry
-        .file_type()
-        .is_dir()
+    let canonical = is_folder
         .then(|| fs::canonicalize(entry.path()).ok())
         .flatten();
     canonical.is_none_or(|dir| !excluded.iter().any(|excluded| dir.starts_with(excluded)))

@@ -21,7 +21,7 @@ const MOVIES: [&str; 20] = [
 ];
 
 /// Folders in which exports of Ente keep the JSON files of the photos beside them.
-const JSON_FOLDERS: [&str; 2] = ["metadata", ".meta"];
+pub(super) const JSON_FOLDERS: [&str; 2] = ["metadata", ".meta"];
 
 /// Files by their normalised names; several files can share one.
 #[derive(Debug, Default)]
@@ -104,7 +104,7 @@ impl Files {
         files
     }
 
-    fn add(&mut self, path: PathBuf) {
+    pub(super) fn add(&mut self, path: PathBuf) {
         if let Some(key) = without(&path, ".xmp") {
             self.xmps.insert(key, path);
         } else if let Some(key) = without(&path, ".json") {
@@ -150,6 +150,11 @@ impl Files {
     pub(super) fn with_stem(&self, stem: &str) -> impl Iterator<Item = &Photo> + use<'_> {
         let all = self.stems.get(stem).into_iter().flatten();
         all.map(move |at| &self.photos[*at])
+    }
+
+    /// The sidecar of a file that is not a photo. It has the file's whole name.
+    pub(super) fn sidecar_of_other(&self, name: &OsStr) -> Option<PathBuf> {
+        self.xmps.find(&names::folded(&name.to_string_lossy()), name)
     }
 
     pub(super) fn sidecar_of(&self, photo: &Photo) -> Option<PathBuf> {

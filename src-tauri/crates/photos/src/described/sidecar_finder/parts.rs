@@ -102,10 +102,13 @@ pub(crate) fn is_in_takeout(folder: &Path) -> bool {
     key(folder).is_some()
 }
 
-/// The normalised path below `Takeout`.
 fn key(folder: &Path) -> Option<String> {
-    let whole = fs::canonicalize(folder).ok()?;
-    let parts = whole
+    below_takeout(&fs::canonicalize(folder).ok()?)
+}
+
+/// The normalised path below `Takeout`.
+pub(super) fn below_takeout(folder: &Path) -> Option<String> {
+    let parts = folder
         .iter()
         .map(|part| names::folded(&part.to_string_lossy()));
     let parts: Vec<_> = parts.collect();

@@ -6,8 +6,6 @@
 use std::ffi::OsStr;
 use std::path::Path;
 
-use walkdir::DirEntry;
-
 /// Names in upper or lower case.
 const NAMES: [&str; 70] = [
     // macOS
@@ -110,8 +108,8 @@ const BEGINNINGS: [&str; 10] = [
     "SYNOPHOTO_THUMB_",
 ];
 
-/// Ends of names: the edits of an iPhone, which only Apple's programs can read, and Lightroom's previews.
-const ENDS: [&str; 2] = [".aae", ".lrdata"];
+/// The end of the name of Lightroom's previews.
+const LIGHTROOM_PREVIEWS: &str = ".lrdata";
 
 /// Folders that count only inside a folder of this name.
 const INSIDE: [(&str, &str); 3] = [
@@ -140,23 +138,28 @@ const APPLE_LIBRARIES: [&str; 3] = [".photoslibrary", ".photolibrary", ".migrate
 const IN_APPLE_LIBRARY: [&str; 4] = ["originals", "masters", "modified", "resources"];
 const IN_APPLE_RESOURCES: [&str; 1] = ["renders"];
 
-/// Whether an entry of a folder is not imported.
-pub(super) fn is_passed_over(entry: &DirEntry) -> bool {
-    let name = entry.file_name();
-    if entry.depth() == 0 {
-        return false;
-    }
+/// Whether an entry of a folder is not imported. `exists` tells whether there is something at another path.
+pub(in crate::pipeline) fn is_passed_over(
+    path: &Path,
+    is_folder: bool,
+    exists: impl Fn(&Path) -> bool,
+) -> bool {
+    let name = path.file_name().unwrap_or_default();
     NAMES.iter().any(|known| is(name, known))
         || BEGINNINGS.iter().any(|start| begins(name, start))
-        || ENDS.iter().any(|end| ends(name, end))
-        || (entry.file_type().is_dir() && is_known_folder(entry.path(), name))
-        || is_in_apple_library(entry.path(), name)
+        || ends(name, LIGHTROOM_PREVIEWS)
+        || (is_folder && is_known_folder(path, name, exists))
+        || is_in_apple_library(path, name)
 }
 
-fn is_known_folder(path: &Path, name: &OsStr) -> bool {
+fn is_known_folder(path: &Path, name: &OsStr, exists: impl Fn(&Path) -> bool) -> bool {
     let above = parent_name(path);
     let is_inside = |(parent, known): &(&str, &str)| is(name, known) && is(above, parent);
-    let is_marked = |(known, marker): &(&str, &str)| is(name, known) && path.join(marker).exists();
+    let marker_path = |marker: &str| match marker.strip_prefix("../") {
+        Some(beside) => path.with_file_name(beside),
+        None => path.join(marker),
+    };
+    let is_marked = |(known, marker): &(&str, &str)| is(name, known) && exists(&marker_path(marker));
     INSIDE.iter().any(is_inside) || MARKED.iter().any(is_marked)
 }
 

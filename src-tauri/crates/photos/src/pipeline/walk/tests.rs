@@ -173,7 +173,6 @@ fn what_other_programs_keep_is_passed_over() {
         "DCIM/Camera/.pending-1751103707-IMG_7794.jpg",
         "DCIM/.globalTrash/a.jpg",
         "Lightroom/Photos Previews.lrdata/1/a.jpg",
-        "IMG_1.AAE",
         "PRIVATE/M4ROOT/THMBNL/C0001T01.JPG",
         "PRIVATE/M4ROOT/SUB/C0001S03.MP4",
         "PRIVATE/AVCHD/BDMV/CLIPINF/00000.CPI",
@@ -194,6 +193,7 @@ fn what_other_programs_keep_is_passed_over() {
         "Photos.photoslibrary/resources/renders/1/a.jpeg",
         "PRIVATE/M4ROOT/CLIP/C0001.MP4",
         "BDMV/STREAM/00000.MTS",
+        "IMG_1.AAE",
     ] {
         assert_eq!(found(&[(path, "x")]), [path], "{path}");
     }
@@ -208,22 +208,16 @@ fn what_other_programs_keep_is_passed_over() {
     let ente = [("Trash/Summer/a.jpg", "x"), ("export_status.json", "{}")];
     assert_eq!(found(&ente), [""; 0]);
     // What is named directly is imported.
-    let files = [(".Trash/a.jpg", "x"), ("IMG_1.AAE", "x")];
+    let files = [(".Trash/a.jpg", "x"), ("Thumbs.db", "x")];
     assert_eq!(
-        found_in(&files, &[".Trash", "IMG_1.AAE"]),
-        [".Trash/a.jpg", "IMG_1.AAE"]
+        found_in(&files, &[".Trash", "Thumbs.db"]),
+        [".Trash/a.jpg", "Thumbs.db"]
     );
 }
 
 #[test]
 fn small_copies_of_cameras_belong_to_their_film() {
     for (film, helper) in [
-        ("MVI_1234.AVI", "MVI_1234.THM"),
-        ("CRW_1234.CRW", "CRW_1234.THM"),
-        ("GOPR0001.MP4", "GOPR0001.LRV"),
-        ("GX010001.MP4", "GL010001.LRV"),
-        ("GH010001.MP4", "GL010001.LRV"),
-        ("DJI_0001.MP4", "DJI_0001.LRF"),
         (
             "VID_20250423_082930_00_001.insv",
             "LRV_20250423_082930_11_001.insv",
@@ -243,11 +237,15 @@ fn small_copies_of_cameras_belong_to_their_film() {
         assert_eq!(found(&[(helper, "x")]), [helper]);
         assert_eq!(found_in(&[(film, "x"), (helper, "x")], &[helper]), [helper]);
     }
-    let edits = [("IMG_1.HEIC", "x"), ("IMG_1.AAE", "x"), ("IMG_O1.AAE", "x")];
-    assert_eq!(
-        found_in(&edits, &["IMG_1.AAE", "IMG_1.HEIC", "IMG_O1.AAE"]),
-        ["IMG_1.HEIC"]
-    );
+    // The catalogue shows these with their video or photo.
+    for kept in [
+        ["MVI_1234.AVI", "MVI_1234.THM"],
+        ["GL010001.LRV", "GX010001.MP4"],
+        ["DJI_0001.LRF", "DJI_0001.MP4"],
+        ["IMG_1.AAE", "IMG_1.HEIC"],
+    ] {
+        assert_eq!(found(&kept.map(|name| (name, "x"))), kept);
+    }
     let others = [
         ("a.jpg", "x"),
         ("a.xml", "x"),
