@@ -1,11 +1,12 @@
 //! Verifies stored originals: hashes every file again and compares it with the expected id. Writes nothing.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use sha2::{Digest, Sha256};
+use ring::digest::{Context, SHA256};
 use walkdir::WalkDir;
 
 use crate::names::escaped_path;
@@ -95,9 +96,21 @@ pub fn measure(originals: &OriginalStore, id: PhotoId, size: u64) -> Option<Orig
     length_fault(&originals.dir().join(id.key()), id, size)
 }
 
-/// Hashes data incrementally.
-#[derive(Clone, Debug, Default)]
-pub struct Hash(Sha256);
+/// Hashes an original incrementally. On processors without SHA instructions, `ring` is much faster than `sha2`.
+#[derive(Clone)]
+pub struct Hash(Context);
+
+impl Default for Hash {
+    fn default() -> Self {
+        Self(Context::new(&SHA256))
+    }
+}
+
+impl fmt::Debug for Hash {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Hash").finish_non_exhaustive()
+    }
+}
 
 impl Hash {
     /// Adds data.
@@ -107,7 +120,9 @@ impl Hash {
 
     /// The id of an original with this content.
     pub fn id(self) -> PhotoId {
-        PhotoId(self.0.finalize().into())
+        let mut id = [0; 32];
+        id.copy_from_slice(self.0.finish().as_ref());
+        PhotoId(id)
     }
 }
 
@@ -149,13 +164,14 @@ fn length_fault(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
     None
 }
 
-fn hash(path: &Path) -> io::Result<PhotoId> {
+/// The id that the content of a file has.
+pub fn hash(path: &Path) -> io::Result<PhotoId> {
     let mut file = File::open(path)?;
-    let mut hasher = Sha256::new();
+    let mut hasher = Hash::default();
     let mut chunk = vec![0; 1 << 20];
     loop {
         match file.read(&mut chunk) {
-            Ok(0) => return Ok(PhotoId(hasher.finalize().into())),
+            Ok(0) => return Ok(hasher.id()),
             Ok(n) => hasher.update(&chunk[..n]),
             Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
             Err(error) => return Err(error),

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{Kind, Photo, PhotoId};
 use kinfolio_photos::described::{embed, is_of_other};
-use sha2::{Digest, Sha256};
+use kinfolio_photos::original_check;
 
 use super::Request;
 use super::sidecar::beside;
@@ -118,7 +118,5 @@ fn is_original(path: &Path, photo: &Photo) -> io::Result<bool> {
     if fs::metadata(path)?.len() != photo.size {
         return Ok(false);
     }
-    let mut hash = Sha256::new();
-    io::copy(&mut File::open(path)?, &mut hash)?;
-    Ok(PhotoId(hash.finalize().into()) == photo.id)
+    Ok(original_check::hash(path)? == photo.id)
 }

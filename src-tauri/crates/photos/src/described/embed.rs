@@ -9,11 +9,11 @@
 use std::ops::Range;
 
 use flate2::Crc;
-use sha2::{Digest, Sha256};
 
 use super::embedded::XMP_PREFIX;
 use super::is_own_sidecar;
 use super::sidecar_writer::{CurrentDetails, is_mergeable, merged};
+use crate::original_check::Hash;
 use kinfolio_metadata::PhotoId;
 
 /// Maximum size of a picture in bytes, because it is changed in memory.
@@ -110,7 +110,7 @@ impl Parts {
 
     /// The SHA-256 of everything but the packet.
     fn hash_without_packet(&self, file: &[u8]) -> PhotoId {
-        let mut hash = Sha256::new();
+        let mut hash = Hash::default();
         match self.kind {
             Kind::Jpeg { .. } | Kind::Png => {
                 hash.update(&file[..self.around.start]);
@@ -120,13 +120,13 @@ impl Parts {
             Kind::Webp => {
                 for (name, range) in webp_chunks(file) {
                     if !matches!(&name, b"VP8X" | b"XMP ") {
-                        hash.update(name);
+                        hash.update(&name);
                         hash.update(&file[range]);
                     }
                 }
             }
         }
-        PhotoId(hash.finalize().into())
+        hash.id()
     }
 
     fn with_packet(&self, file: &[u8], packet: &[u8]) -> Option<Vec<u8>> {

@@ -8,14 +8,13 @@ use std::time::SystemTime;
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
-use sha2::{Digest, Sha256};
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
 use super::{OriginalError, OriginalStore, STAGING, blocking};
 use crate::Cancel;
 use crate::names::escaped_path;
-use crate::original_check::{self, OriginalFault};
+use crate::original_check::{self, Hash, OriginalFault};
 use kinfolio_metadata::PhotoId;
 
 /// Number of bytes read, hashed and written at a time.
@@ -205,7 +204,7 @@ fn is_same(path: &Path, bytes: &[u8]) -> io::Result<bool> {
 
 /// Hashes data while it is written to memory or to a copy.
 struct Intake {
-    hasher: Sha256,
+    hasher: Hash,
     size: u64,
     target: Target,
 }
@@ -218,7 +217,7 @@ enum Target {
 impl Intake {
     fn memory(expected: u64) -> Self {
         Self {
-            hasher: Sha256::new(),
+            hasher: Hash::default(),
             size: 0,
             target: Target::Memory(Vec::with_capacity(expected as usize)),
         }
@@ -226,7 +225,7 @@ impl Intake {
 
     fn copy(store: &OriginalStore) -> Result<Self, OriginalError> {
         Ok(Self {
-            hasher: Sha256::new(),
+            hasher: Hash::default(),
             size: 0,
             target: Target::Copy(temporary(store)?),
         })
@@ -253,7 +252,7 @@ impl Intake {
             }
         };
         Ok(Staged {
-            id: PhotoId(self.hasher.finalize().into()),
+            id: self.hasher.id(),
             size: self.size,
             modified,
             bytes,
