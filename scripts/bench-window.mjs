@@ -96,10 +96,10 @@ for (let round = 0; round < Number(told.rounds); round += 1) {
   const [port, native] = [await freePort(), await freePort()];
   await started("tauri-driver", ["--port", port, "--native-port", native].map(String), false, variables);
   const driver = `http://127.0.0.1:${port}`;
-  const wish = { capabilities: { alwaysMatch: { "tauri:options": { application: told.desktop, args: ["--data", folder] } } } };
+  const request = { capabilities: { alwaysMatch: { "tauri:options": { application: told.desktop, args: ["--data", folder] } } } };
   let session;
   for (let tries = 0; !session; tries += 1) {
-    session = await call("POST", `${driver}/session`, wish).catch((error) => {
+    session = await call("POST", `${driver}/session`, request).catch((error) => {
       if (tries > 100) throw error;
       return new Promise((done) => setTimeout(done, 100));
     });

@@ -1,6 +1,6 @@
 /**
  * Build, dev server and tests. What the first photo needs is one script, the texts of one language and one stylesheet,
- * because every further file is one more round trip; the other rooms come while nothing else is to do, or when entered.
+ * because every further file is one more round trip; the other pages come while nothing else is to do, or when entered.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { pack } from './src/map/packed.ts';
 import { projected, type World } from './src/map/world.ts';
 
 const api = process.env['KINFOLIO_API'] ?? 'http://127.0.0.1:8787';
-// The node takes wishes from pages of its own host only: the one that the browser sees.
+// The node takes requests from pages of its own host only: the one that the browser sees.
 const proxied = { target: api, changeOrigin: false };
 const mark = new URL('../icons/kinfolio.svg', import.meta.url);
 
@@ -91,10 +91,10 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // What the first page needs stays one script, whatever later rooms share with it.
+            // What the first page needs stays one script, whatever later pages share with it.
             { name: 'index', tags: ['$initial'], priority: 3 },
             { name: 'map', test: /src\/map\//, priority: 2 },
-            // So that a room comes in two scripts rather than in one for each control that it has in common.
+            // So that a page comes in two scripts rather than in one for each control that it has in common.
             { name: 'shared', test: /src\/(?!i18n\/)/, minShareCount: 2, priority: 1 },
           ],
         },

@@ -12,7 +12,7 @@ use crate::desktop_entry::{self, Launch};
 ///
 /// # Errors
 /// There is no home folder.
-pub fn is_wished(launch: &Launch) -> io::Result<bool> {
+pub fn is_enabled(launch: &Launch) -> io::Result<bool> {
     Ok(path(launch)?.exists())
 }
 
@@ -20,9 +20,9 @@ pub fn is_wished(launch: &Launch) -> io::Result<bool> {
 ///
 /// # Errors
 /// The entry cannot be written or removed.
-pub fn wish(launch: &Launch, wished: bool) -> io::Result<()> {
+pub fn set_enabled(launch: &Launch, enabled: bool) -> io::Result<()> {
     let path = path(launch)?;
-    if !wished {
+    if !enabled {
         return desktop_entry::remove(&path);
     }
     let entry = launch.entry("--background", &[("Terminal", "false")])?;

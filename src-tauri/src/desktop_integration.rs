@@ -58,21 +58,21 @@ impl DesktopIntegration {
             version: env!("CARGO_PKG_VERSION"),
             background: self.background,
             tray: tray::is_shown(),
-            open_with: open_with::is_wished(&launch)?,
-            at_login: at_login::is_wished(&launch)?,
+            open_with: open_with::is_enabled(&launch)?,
+            at_login: at_login::is_enabled(&launch)?,
         })
     }
 
-    fn change(&self, wish: &Wish) -> io::Result<Told> {
+    fn change(&self, request: &UpdateRequest) -> io::Result<Told> {
         let launch = Launch::new(&self.data)?;
-        if let Some(wished) = wish.keep_in_tray {
-            self.kept_in_tray.store(wished, Ordering::Relaxed);
+        if let Some(enabled) = request.keep_in_tray {
+            self.kept_in_tray.store(enabled, Ordering::Relaxed);
         }
-        if let Some(wished) = wish.open_with {
-            open_with::wish(&launch, wished)?;
+        if let Some(enabled) = request.open_with {
+            open_with::set_enabled(&launch, enabled)?;
         }
-        if let Some(wished) = wish.at_login {
-            at_login::wish(&launch, wished)?;
+        if let Some(enabled) = request.at_login {
+            at_login::set_enabled(&launch, enabled)?;
         }
         self.tell()
     }
@@ -104,7 +104,7 @@ struct Told {
 /// The requested changes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wish {
+struct UpdateRequest {
     keep_in_tray: Option<bool>,
     open_with: Option<bool>,
     at_login: Option<bool>,
@@ -118,9 +118,9 @@ async fn tell(
 
 async fn change(
     State(desktop_integration): State<Arc<DesktopIntegration>>,
-    Json(wish): Json<Wish>,
+    Json(request): Json<UpdateRequest>,
 ) -> Result<Json<Told>, Problem> {
-    answered(spawn_blocking(move || desktop_integration.change(&wish)).await)
+    answered(spawn_blocking(move || desktop_integration.change(&request)).await)
 }
 
 async fn take_handed(State(desktop_integration): State<Arc<DesktopIntegration>>) -> Json<Taken> {

@@ -53,35 +53,35 @@ pub fn closing() -> Router {
 
 async fn found(
     State(home): State<Arc<LibraryHost>>,
-    Json(wish): Json<Household>,
+    Json(request): Json<Household>,
 ) -> Result<(StatusCode, Json<Household>), Problem> {
     home.found(Founding {
-        household: wish.household.clone(),
-        device: wish.device.clone(),
+        household: request.household.clone(),
+        device: request.device.clone(),
     })
     .await?;
-    Ok((StatusCode::CREATED, Json(wish)))
+    Ok((StatusCode::CREATED, Json(request)))
 }
 
 /// A household to join; the response describes the joined household.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wish {
+struct JoinRequest {
     invitation: String,
     device: String,
 }
 
 async fn join(
     State(home): State<Arc<LibraryHost>>,
-    Json(wish): Json<Wish>,
+    Json(request): Json<JoinRequest>,
 ) -> Result<(StatusCode, Json<JoinedBody>), Problem> {
-    let invitation = wish.invitation.parse().map_err(LibraryError::from)?;
-    let joined = home.join(&invitation, &wish.device).await?;
+    let invitation = request.invitation.parse().map_err(LibraryError::from)?;
+    let joined = home.join(&invitation, &request.device).await?;
     let Some(joined) = joined else {
         let detail = "the join was cancelled; if the other device lists this one, remove it there";
         return Err(stopped("joining_stopped", detail));
     };
-    let body = JoinedBody::new(joined, &wish.device);
+    let body = JoinedBody::new(joined, &request.device);
     Ok((StatusCode::CREATED, Json(body)))
 }
 

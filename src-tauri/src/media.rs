@@ -56,7 +56,7 @@ pub fn router(playing: Arc<PlayingVideos>) -> Router {
 /// The video to play.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wish {
+struct MediaRequest {
     photo: String,
     /// Whether to play the version for browsers instead of the original.
     #[serde(default)]
@@ -75,9 +75,9 @@ struct Opened {
 
 async fn open(
     State(playing): State<Arc<PlayingVideos>>,
-    Json(wish): Json<Wish>,
+    Json(request): Json<MediaRequest>,
 ) -> Result<(StatusCode, Json<Opened>), Problem> {
-    let photo: PhotoId = wish.photo.parse().map_err(|_| {
+    let photo: PhotoId = request.photo.parse().map_err(|_| {
         let detail = "this is not the id of a photo: search for it again";
         Problem::new(StatusCode::NOT_FOUND, "photo_unknown", detail)
     })?;
@@ -86,7 +86,7 @@ async fn open(
         let status = StatusCode::SERVICE_UNAVAILABLE;
         return Err(Problem::new(status, "desktop", detail));
     };
-    let version = match (wish.converted, wish.motion) {
+    let version = match (request.converted, request.motion) {
         (true, _) => "video",
         (false, true) => "motion",
         (false, false) => "original",

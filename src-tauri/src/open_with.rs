@@ -45,7 +45,7 @@ const ICON: &[u8] = include_bytes!("../../icons/128x128.png");
 ///
 /// # Errors
 /// There is no home folder.
-pub fn is_wished(launch: &Launch) -> io::Result<bool> {
+pub fn is_enabled(launch: &Launch) -> io::Result<bool> {
     Ok(applications()?.join(launch.file_name()).exists())
 }
 
@@ -53,10 +53,10 @@ pub fn is_wished(launch: &Launch) -> io::Result<bool> {
 ///
 /// # Errors
 /// The entry or its icon cannot be written or removed.
-pub fn wish(launch: &Launch, wished: bool) -> io::Result<()> {
+pub fn set_enabled(launch: &Launch, enabled: bool) -> io::Result<()> {
     let applications = applications()?;
     let path = applications.join(launch.file_name());
-    if wished {
+    if enabled {
         desktop_entry::write(&icon()?, ICON)?;
         desktop_entry::write(&path, entry(launch)?.as_bytes())?;
     } else {

@@ -53,7 +53,7 @@ fn what_is_set_in_the_app_is_in_force_on_the_other_device() -> Result<(), Failur
         (same && agreed["scrub_every"] == "7d").then_some(())
     });
     all_is_there(&one);
-    assert!(place.join("encrypted").exists(), "as it was wished");
+    assert!(place.join("encrypted").exists(), "as it was chosen");
     page.until("the card says that all is there", || {
         let card = page.wait("[data-testid=bucket-card]")?;
         let originals = page.wait("[data-testid=bucket-originals]")?;

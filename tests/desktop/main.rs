@@ -5,5 +5,5 @@
 mod bucket;
 mod evening;
 mod household;
-mod manners;
+mod integration;
 mod videos;

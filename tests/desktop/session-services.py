@@ -97,8 +97,8 @@ class Tray:
         look()
 
     def look(self, sender, menu):
-        wish = GLib.Variant("(iias)", (0, -1, []))
-        self.ask(sender, menu, MENU, "GetLayout", wish, lambda answer: self.show(sender, menu, answer.unpack()))
+        arguments = GLib.Variant("(iias)", (0, -1, []))
+        self.ask(sender, menu, MENU, "GetLayout", arguments, lambda answer: self.show(sender, menu, answer.unpack()))
 
     def show(self, sender, menu, layout):
         _revision, (_root, _properties, lines) = layout

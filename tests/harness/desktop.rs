@@ -114,8 +114,8 @@ impl Desktop {
         let app = program("kinfolio-desktop")?;
         let args = [&[OsStr::new("--data"), data.as_os_str()][..], more].concat();
         let args: Vec<_> = args.iter().map(|arg| arg.to_string_lossy()).collect();
-        let wish = json!({ "tauri:options": { "application": app, "args": args } });
-        let page = Page::open(port, &wish, || driver.has_ended())?;
+        let request = json!({ "tauri:options": { "application": app, "args": args } });
+        let page = Page::open(port, &request, || driver.has_ended())?;
         Ok(App { page, driver })
     }
 

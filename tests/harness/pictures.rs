@@ -5,7 +5,7 @@ use crate::prng::Prng;
 /// Pixels of a small picture's edge.
 const EDGE: u16 = 24;
 
-/// A sound PNG of less than 1 KB, different for each state of the dice.
+/// A sound PNG of less than 1 KB, different for each state of the generator.
 #[must_use]
 pub fn small(prng: &mut Prng) -> Vec<u8> {
     let mut rows = Vec::new();

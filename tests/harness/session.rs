@@ -218,8 +218,8 @@ impl Chromium {
             format!("--user-data-dir={}", profile.path().display()),
         ];
         let options = json!({ "args": args, "prefs": { "intl.accept_languages": language } });
-        let wish = json!({ "browserName": "chrome", "goog:chromeOptions": options });
-        let page = Page::open(port, &wish, || driver.has_ended())?;
+        let request = json!({ "browserName": "chrome", "goog:chromeOptions": options });
+        let page = Page::open(port, &request, || driver.has_ended())?;
         let chromium = Self {
             _driver: driver,
             _profile: profile,
@@ -253,6 +253,6 @@ fn devtools(
     command: &str,
     parameters: &serde_json::Value,
 ) -> Result<serde_json::Value, Failure> {
-    let wish = json!({ "cmd": command, "params": parameters });
-    page.call("POST", "/goog/cdp/execute", Some(&wish))
+    let request = json!({ "cmd": command, "params": parameters });
+    page.call("POST", "/goog/cdp/execute", Some(&request))
 }

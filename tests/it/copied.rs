@@ -173,7 +173,7 @@ fn of_a_device_and_its_copy_only_one_goes_on() {
     });
 }
 
-/// The folder is copied while its device runs, and the copy is started beside it. Whoever shows the
+/// The folder is copied while its device runs, and the copy is started beside it. A device that shows the
 /// key last is the one that goes on; the other one says so, though it ran all the time.
 #[test]
 fn a_device_that_runs_while_its_copy_is_started_is_told() {

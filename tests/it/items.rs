@@ -138,7 +138,11 @@ fn edits_of_an_iphone_and_small_copies_are_kept_with_their_photo_or_video() {
     }
     for (name, model) in [("GX010001.MP4", "HERO9"), ("GL010001.LRV", "small")] {
         let camera = json!({ "exif": { "Make": "GoPro", "Model": model } });
-        video(&home.folder("clip.mp4"), &camera, "2021-07-01T10:00:00+0200");
+        video(
+            &home.folder("clip.mp4"),
+            &camera,
+            "2021-07-01T10:00:00+0200",
+        );
         fs::rename(home.folder("clip.mp4"), folder.join(name)).unwrap();
     }
     home.json([OsStr::new("import"), folder.as_os_str()]);
@@ -146,9 +150,17 @@ fn edits_of_an_iphone_and_small_copies_are_kept_with_their_photo_or_video() {
     let client = node.client();
     let items = client.get(ITEMS).is(200).json();
     let items = items["photos"].as_array().unwrap().iter();
-    let mut items: Vec<_> = items.map(|one| format!("{} {}", one["name"], one["badges"])).collect();
+    let mut items: Vec<_> = items
+        .map(|one| format!("{} {}", one["name"], one["badges"]))
+        .collect();
     items.sort();
-    assert_eq!(items, [r#""GX010001.MP4" ["extras"]"#, r#""IMG_0001.JPG" ["extras"]"#]);
+    assert_eq!(
+        items,
+        [
+            r#""GX010001.MP4" ["extras"]"#,
+            r#""IMG_0001.JPG" ["extras"]"#
+        ]
+    );
 
     let files = client.get(FILES).is(200).json();
     let files = files["photos"].as_array().unwrap();

@@ -258,7 +258,7 @@ fn of_two_devices_that_were_restored_from_one_bucket_one_goes_on() {
     for node in nodes {
         node.kill();
     }
-    // Whoever restores once more has seen that, and may go on after it.
+    // A person who restores once more has seen that, and may go on after it.
     let (third, told) = place.restore("Third", &key);
     assert_eq!(told["tip"], last);
     edit(&third, "a third life").succeeded();

@@ -200,7 +200,7 @@ fn names_are_told_apart_and_hide_nothing() {
     assert_eq!(rename("\u{202e}x").is(400).json()["code"], "bad_name");
     assert_eq!(rename("küche 👩‍👧").status, 200);
 
-    // Whoever says no name gets one that is free: all of these are one machine.
+    // A device without a name gets one that is free: all of these are one machine.
     for folder in ["one", "two"] {
         join(&home, folder, &invite(&home), None).succeeded();
     }

@@ -403,7 +403,7 @@ fn ok(answer: Answer) {
     assert_eq!(answer.is(200).status, 200);
 }
 
-/// Whoever writes a label or a field in another case means the one that there is.
+/// A person who writes a label or a field in another case means the one that there is.
 #[test]
 fn labels_and_fields_are_one_whatever_their_case() {
     let (home, node) = serving();

@@ -48,7 +48,7 @@ fn nonsense_at_the_door_is_counted_and_the_node_serves_on() {
     assert!(serving.terminate().success());
 }
 
-/// Whoever copies a device's folder can show its key, to that very device too.
+/// A person who copies a device's folder can show its key, to that very device too.
 #[test]
 fn a_copy_of_this_device_is_refused_told_so_and_counted() {
     let home = Household::found();

@@ -59,7 +59,7 @@ fn said(client: &Client, of: &str) -> Vec<String> {
 }
 
 #[test]
-fn one_device_deletes_it_for_all_and_what_comes_again_is_stored_anew() {
+fn one_device_deletes_it_for_all_and_what_comes_again_is_stored_again() {
     let dir = tempfile::tempdir().unwrap();
     let nas = dir.path().join("nas");
     fs::create_dir(&nas).unwrap();

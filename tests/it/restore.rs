@@ -39,8 +39,8 @@ impl Place {
     }
 
     fn encrypted(mut self) -> Self {
-        let wish = ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "1".to_owned());
-        self.variables.push(wish);
+        let encrypted = ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "1".to_owned());
+        self.variables.push(encrypted);
         self
     }
 
@@ -659,7 +659,7 @@ fn a_restored_library_is_of_use_before_its_originals_are_there() {
     let preview = format!("/api/v1/photos/{id}/thumbnail?size=256");
     assert_eq!(client.get(&preview).status, 404, "it is nowhere");
     fs::rename(&away, &originals).unwrap();
-    // Whoever looks does not wait for the others.
+    // A command that only reads does not wait for the others.
     let _ = client.get(&preview).is(200);
     eventually("all originals have come", || {
         let coming = client.get("/api/v1/ledger").json()["coming"].clone();

@@ -152,7 +152,7 @@ fn a_device_that_is_started_every_day_comes_to_its_scrub() {
     let since = waits_since();
     drop(node);
     drop(home.serve());
-    assert_eq!(waits_since(), since, "it does not begin to wait anew");
+    assert_eq!(waits_since(), since, "it does not begin to wait again");
 
     let month_ms = 30 * 24 * 3600 * 1000;
     let text = format!(r#"{{"since_ms":{}}}"#, since - month_ms);

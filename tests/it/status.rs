@@ -95,14 +95,14 @@ fn a_bucket_that_holds_something_is_not_made_one_of_the_other_kind() {
             said.contains("empty location") && said.contains(&address),
             "{said}"
         );
-        let wish = json!({ "bucket": address, "bucket_encrypted": !is_encrypted });
-        let problem = node.client().send("PATCH", "/api/v1/household", &wish);
+        let change = json!({ "bucket": address, "bucket_encrypted": !is_encrypted });
+        let problem = node.client().send("PATCH", "/api/v1/household", &change);
         problem.is_problem(409, code);
         let agreed = home.json(["household"]);
         assert_eq!(agreed["bucket_encrypted"], is_encrypted);
         bucket(&home, "it goes on", well);
 
-        // Where nobody can ask it, the wish is taken, and what comes of it told.
+        // Where nobody can ask it, the change is taken, and what comes of it told.
         let aside = home.folder("aside");
         fs::rename(&folder, &aside).unwrap();
         home.json(["household", "--encrypt-bucket", other]);

@@ -38,7 +38,7 @@ impl Tally {
     }
 }
 
-/// Uploads every file, each to a device that the dice choose.
+/// Uploads every file, each to a device that is chosen at random.
 fn upload(three: &Three, files: &[PathBuf], tally: &Tally, seed: u64) {
     let clients: Vec<_> = (0..3).map(|n| three.client(n)).collect();
     let mut prng = Prng::new(seed);

@@ -3,9 +3,9 @@
 use harness::desktop::Failure;
 use harness::session::{Kind, Preferences, UiSession};
 
-use crate::at_both_seats;
-use crate::deeds::{named, until_drawn};
+use crate::in_window_and_browser;
 use crate::looks::{for_each_page, organised};
+use crate::steps::{named, until_drawn};
 
 /// What the page has fetched from elsewhere, and how much it has fetched at all.
 const FETCHED: &str = "
@@ -31,7 +31,7 @@ const TRY: &str = "
     document.fonts.load('12px F').catch(() => undefined);
 ";
 
-at_both_seats!(nothing_leaves_the_machine);
+in_window_and_browser!(nothing_leaves_the_machine);
 
 fn nothing_leaves_the_machine(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, organised(), Preferences::default())?;

@@ -5,7 +5,7 @@ use harness::desktop::Failure;
 use harness::library::Household;
 use harness::session::{Kind, Preferences, UiSession};
 
-use crate::deeds::{named, until_attribute, until_found};
+use crate::steps::{named, until_attribute, until_found};
 
 /// Twelve pictures, one of them twice, and a file of nothing, let go over the page.
 const DROP: &str = "

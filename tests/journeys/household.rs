@@ -8,8 +8,8 @@ use harness::library::{Household, eventually};
 use harness::session::{Kind, Preferences, UiSession, join};
 use serde_json::Value;
 
-use crate::at_both_seats;
-use crate::deeds::{
+use crate::in_window_and_browser;
+use crate::steps::{
     TILES, click, ids, library_of, named, open_page, said, until_attribute, until_drawn,
     until_found,
 };
@@ -20,7 +20,7 @@ const PHOTOS: u32 = 6;
 const INVITATION: &str =
     "return document.querySelector('[data-testid=add-device-dialog] textarea')?.value";
 
-at_both_seats!(
+in_window_and_browser!(
     a_device_that_is_away_is_waited_for_and_a_conflict_is_settled,
     two_devices_pair_tag_and_converge,
 );
@@ -111,7 +111,7 @@ impl Newcomer {
         Ok(())
     }
 
-    /// Its seat once it is a member; the inviter has shown these check words.
+    /// Its session once it is a member; the inviter has shown these check words.
     fn let_in_with(self, words: &str) -> Result<UiSession, Failure> {
         match self {
             Self::Window(session) => {

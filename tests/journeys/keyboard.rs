@@ -3,13 +3,13 @@
 use harness::desktop::{CONTROL, ENTER, ESCAPE, Failure};
 use harness::session::{Kind, Preferences, UiSession};
 
-use crate::at_both_seats;
-use crate::deeds::{library_of, named, until_attribute, until_drawn, until_found};
+use crate::in_window_and_browser;
+use crate::steps::{library_of, named, until_attribute, until_drawn, until_found};
 
 const RIGHT: &str = "\u{e014}";
 const TAB: &str = "\u{e004}";
 
-at_both_seats!(see_rate_tag_find_and_undo_by_keys_alone);
+in_window_and_browser!(see_rate_tag_find_and_undo_by_keys_alone);
 
 fn see_rate_tag_find_and_undo_by_keys_alone(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(12), Preferences::default())?;

@@ -7,8 +7,8 @@ use harness::library::Household;
 use harness::session::{Kind, Preferences, UiSession, resize};
 use serde_json::Value;
 
-use crate::at_both_seats;
-use crate::deeds::{TILES, library_of, named, open_page, said, until_drawn};
+use crate::in_window_and_browser;
+use crate::steps::{TILES, library_of, named, open_page, said, until_drawn};
 
 const CHOOSE_GERMAN: &str = "
     const list = document.querySelector('[data-testid=prefs-language]');
@@ -22,7 +22,7 @@ const SIZES: [(u32, u32); 2] = [(1280, 800), (1920, 1080)];
 const LIGHT: &str = "rgb(253, 252, 250)";
 const DARK: &str = "rgb(22, 21, 20)";
 
-at_both_seats!(german_and_dark, light_or_dark_as_chosen);
+in_window_and_browser!(german_and_dark, light_or_dark_as_chosen);
 
 fn german_and_dark(kind: Kind) -> Result<(), Failure> {
     let preferences = Preferences {
@@ -32,7 +32,7 @@ fn german_and_dark(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, organised(), preferences)?;
     until_drawn(&session.page)?;
     if kind == Kind::Window {
-        // WebKit asks the C library, which need not have German here; a person's wish counts there, too.
+        // WebKit asks the C library, which need not have German here; the setting counts there, too.
         open_page(&session.page, "settings")?;
         session.page.wait(&named("prefs-language"))?;
         session.page.eval(CHOOSE_GERMAN)?;

@@ -4,18 +4,18 @@
 //! Pictures of what was seen are in `target/shots`.
 
 mod alone;
-mod deeds;
 mod first_day;
 mod household;
 mod keyboard;
 mod looks;
 mod many;
 mod organise;
+mod steps;
 mod trouble;
 mod videos;
 
-/// Each journey at both seats.
-macro_rules! at_both_seats {
+/// Runs each journey in the window and in the browser.
+macro_rules! in_window_and_browser {
     ($($journey:ident),* $(,)?) => {
         mod window {
             $(#[test]
@@ -32,4 +32,4 @@ macro_rules! at_both_seats {
     };
 }
 
-pub(crate) use at_both_seats;
+pub(crate) use in_window_and_browser;

@@ -3,14 +3,14 @@
 use harness::desktop::{CONTROL, DELETE, END, ENTER, Failure, SHIFT};
 use harness::session::{Kind, Preferences, UiSession};
 
-use crate::at_both_seats;
-use crate::deeds::{
+use crate::in_window_and_browser;
+use crate::steps::{
     TILES, click, ids, library_of, named, open_page, until_attribute, until_drawn, until_found,
 };
 
 const PHOTOS: u32 = 200;
 
-at_both_seats!(select_two_hundred_tag_undo_trash_restore);
+in_window_and_browser!(select_two_hundred_tag_undo_trash_restore);
 
 fn select_two_hundred_tag_undo_trash_restore(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(PHOTOS), Preferences::default())?;

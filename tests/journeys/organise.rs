@@ -3,15 +3,15 @@
 use harness::desktop::{CONTROL, ENTER, Failure};
 use harness::session::{Kind, Preferences, UiSession};
 
-use crate::at_both_seats;
-use crate::deeds::{
+use crate::in_window_and_browser;
+use crate::steps::{
     TILES, click, library_of, named, open_page, until_attribute, until_drawn, until_found,
 };
 
 const PHOTOS: u32 = 40;
 const ALBUM: &str = "Summer by the sea";
 
-at_both_seats!(
+in_window_and_browser!(
     an_album_is_made_and_filled,
     a_search_grows_by_chips_and_facets,
     a_photo_gets_its_place_on_the_map,

@@ -7,13 +7,13 @@ use harness::disk::Slow;
 use harness::library::{Household, eventually};
 use harness::session::{Kind, Preferences, UiSession};
 
-use crate::at_both_seats;
-use crate::deeds::{TILES, click, ids, library_of, named, said, until_attribute, until_drawn};
+use crate::in_window_and_browser;
+use crate::steps::{TILES, click, ids, library_of, named, said, until_attribute, until_drawn};
 
 /// Bytes a second that a disk gives that is about to die: a small preview takes half a second.
 const SLOW: u32 = 25_000;
 
-at_both_seats!(
+in_window_and_browser!(
     an_original_that_no_device_within_reach_has_is_waited_for,
     a_photo_that_vanished_is_told,
     a_slow_disk_shows_what_is_known_and_the_rest_as_it_comes,

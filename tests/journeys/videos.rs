@@ -9,8 +9,8 @@ use harness::library::Household;
 use harness::session::{Kind, Preferences, UiSession};
 use harness::videos::{film, jumps, moves};
 
-use crate::at_both_seats;
-use crate::deeds::{TILES, named};
+use crate::in_window_and_browser;
+use crate::steps::{TILES, named};
 
 /// What phones and cameras record, with ffmpeg's options for it.
 const CLIPS: [(&str, &str); 3] = [
@@ -30,7 +30,7 @@ const LARGE_SECONDS: u32 = 620;
 /// The large video needs 9 GB of disk space, so only one test at a time has it.
 static LARGE: Mutex<()> = Mutex::new(());
 
-at_both_seats!(
+in_window_and_browser!(
     videos_play,
     a_video_of_4_gb_plays,
     short_videos_of_photos_play

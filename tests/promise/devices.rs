@@ -16,7 +16,7 @@ use crate::world::{Device, Place, World, is_good, stored, text, until};
 const DEVICES_MAX: usize = 3;
 
 impl World {
-    /// Does what a deed says; says what that was. Nothing where it cannot be done now, or where no
+    /// Does what a step says; says what that was. Nothing where it cannot be done now, or where no
     /// product could keep its promises afterwards.
     pub fn perform(&mut self, step: &PlannedStep) -> Option<String> {
         if self.devices.iter().all(|one| one.on.is_none()) {

@@ -14,7 +14,7 @@ const SHORTEN_SECONDS: u64 = 300;
 #[derive(Clone)]
 pub struct History {
     seed: u64,
-    deeds: Vec<PlannedStep>,
+    steps: Vec<PlannedStep>,
 }
 
 /// A history in which something was lost.
@@ -29,17 +29,17 @@ impl History {
     /// commas between them.
     pub fn of(seed: u64, steps: usize) -> Self {
         let without = std::env::var("KINFOLIO_WITHOUT").unwrap_or_default();
-        let mut deeds = plan(seed, steps);
-        deeds.retain(|step| {
+        let mut steps = plan(seed, steps);
+        steps.retain(|step| {
             let kind = format!("{:?}", step.kind);
             !without.split(',').any(|one| one == kind)
         });
-        Self { seed, deeds }
+        Self { seed, steps }
     }
 
     /// Leaves out all steps but these.
     pub fn keep(&mut self, numbers: &[usize]) {
-        self.deeds.retain(|step| numbers.contains(&step.number));
+        self.steps.retain(|step| numbers.contains(&step.number));
     }
 
     /// Plays it in a new household; tells what happened.
@@ -52,7 +52,7 @@ impl History {
         let played = catch_unwind(AssertUnwindSafe(|| {
             let devices = 1 + usize::try_from(self.seed % 3).unwrap_or_default();
             let world = world.insert(World::found(devices));
-            for step in &self.deeds {
+            for step in &self.steps {
                 reached = (step.number, format!("{:?}", step.kind));
                 let begun = Instant::now();
                 if let Some(done) = world.perform(step) {
@@ -76,7 +76,7 @@ impl History {
         let text = text.or_else(|| cause.downcast_ref::<&str>().copied());
         let mut history = self.clone();
         let (number, what) = reached;
-        history.deeds.retain(|step| step.number <= number);
+        history.steps.retain(|step| step.number <= number);
         Err(Box::new(Failed {
             history,
             story,
@@ -95,16 +95,16 @@ impl Failed {
         let seconds = number_from("KINFOLIO_SHORTEN_SECONDS").unwrap_or(SHORTEN_SECONDS);
         let begun = Instant::now();
         let mut shortest = self;
-        let mut lot = shortest.history.deeds.len().div_ceil(2);
+        let mut lot = shortest.history.steps.len().div_ceil(2);
         while lot > 0 {
             let mut from = 0;
-            while from < shortest.history.deeds.len() {
+            while from < shortest.history.steps.len() {
                 if begun.elapsed() > Duration::from_secs(seconds) {
                     return shortest;
                 }
                 let mut shorter = shortest.history.clone();
-                let to = shorter.deeds.len().min(from + lot);
-                shorter.deeds.drain(from..to);
+                let to = shorter.steps.len().min(from + lot);
+                shorter.steps.drain(from..to);
                 match shorter.play() {
                     Err(failed) => shortest = failed,
                     Ok(_) => from += lot,
@@ -120,7 +120,7 @@ impl Display for Failed {
     fn fmt(&self, to: &mut Formatter<'_>) -> std::fmt::Result {
         let numbers = self
             .history
-            .deeds
+            .steps
             .iter()
             .map(|step| step.number.to_string());
         let numbers: Vec<_> = numbers.collect();

@@ -21,7 +21,7 @@ const CARD_PHOTOS: usize = 4;
 const WORK_MS_MAX: u64 = 300;
 
 impl World {
-    /// Does what a deed says with photos; says what that was. Nothing where it cannot be done now.
+    /// Does what a step says with photos; says what that was. Nothing where it cannot be done now.
     pub fn with_photos(&mut self, step: &PlannedStep) -> Option<String> {
         let at = self.one_that_is_on(step.roll)?;
         match step.kind {

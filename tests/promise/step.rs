@@ -115,12 +115,12 @@ pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
     let mut kinds = KINDS.to_vec();
     kinds.retain(|(kind, _)| {
         let always = matches!(kind, Kind::Import | Kind::Edit | Kind::On);
-        // The dice are thrown in any case, so that the others stay as they are.
+        // The random numbers are drawn in any case, so that the others stay as they are.
         (prng.below(2) > 0) | always
     });
     let all: u64 = kinds.iter().map(|(_, weight)| weight).sum();
     let often = prng.below(u64::MAX);
-    let deeds = (1..=count).map(|number| {
+    let steps = (1..=count).map(|number| {
         let mut at = prng.below(all);
         let mut drawn = kinds.iter().filter(|(_, weight)| {
             let here = at < *weight;
@@ -136,7 +136,7 @@ pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
             photo: if roll % 2 == 0 { often } else { other },
         }
     });
-    deeds.collect()
+    steps.collect()
 }
 
 /// One of these numbers. Where others are added or left out, it mostly stays the same one.

@@ -327,7 +327,7 @@ pub fn text(value: &Value) -> String {
 }
 
 /// A device that was killed keeps its claims on uploads to the backup for two minutes.
-const PATIENCE: Duration = TIMEOUT.saturating_mul(3);
+const WAIT_MAX: Duration = TIMEOUT.saturating_mul(3);
 
 /// Asks until there is no reason to wait any more.
 ///
@@ -337,7 +337,7 @@ pub fn until(what: &str, mut reason: impl FnMut() -> Option<String>) {
     let begun = Instant::now();
     while let Some(reason) = reason() {
         assert!(
-            begun.elapsed() < PATIENCE,
+            begun.elapsed() < WAIT_MAX,
             "waited in vain until {what}: {reason}"
         );
         std::thread::sleep(Duration::from_millis(20));

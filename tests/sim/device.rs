@@ -317,7 +317,7 @@ impl Device {
         Ok(alone)
     }
 
-    /// Makes a damaged ledger anew from what is left of it.
+    /// Rebuilds a damaged ledger from what is left of it.
     pub fn heal(&mut self, founding: &Arc<Block>) -> Result<Salvage, StoreError> {
         let files = self.disk.files();
         let mut salvage = Salvage::of(&*files, &self.folder)?;
@@ -327,9 +327,9 @@ impl Device {
         self.lost_pending |= salvage.corruptions.iter().any(is_about_pending);
         // An attempt that failed half-way has left files behind.
         self.heals += 1;
-        let anew = PathBuf::from(format!("{FOLDER}-{}", self.heals));
-        salvage.rebuild(&files, &self.folder, &anew, founding)?;
-        self.damaged = Some(std::mem::replace(&mut self.folder, anew));
+        let rebuilt = PathBuf::from(format!("{FOLDER}-{}", self.heals));
+        salvage.rebuild(&files, &self.folder, &rebuilt, founding)?;
+        self.damaged = Some(std::mem::replace(&mut self.folder, rebuilt));
         Ok(salvage)
     }
 
@@ -339,9 +339,9 @@ impl Device {
         let salvage = Salvage::of(&*files, &self.folder)?;
         let salvage = kinfolio_node::cut_at_fork(&self.key, salvage, &*files, &self.folder, fork)?;
         self.heals += 1;
-        let anew = PathBuf::from(format!("{FOLDER}-{}", self.heals));
-        salvage.rebuild(&files, &self.folder, &anew, founding)?;
-        self.folder = anew;
+        let rebuilt = PathBuf::from(format!("{FOLDER}-{}", self.heals));
+        salvage.rebuild(&files, &self.folder, &rebuilt, founding)?;
+        self.folder = rebuilt;
         self.branches.cut_at_fork = true;
         Ok(())
     }

@@ -9,6 +9,7 @@
     reason = "what a test expects and does not get ends it, in its parts too"
 )]
 
+mod checker;
 mod coincident;
 mod device;
 mod disk;
@@ -22,5 +23,4 @@ mod seeds;
 mod store;
 mod tally;
 mod transcript;
-mod witness;
 mod world;

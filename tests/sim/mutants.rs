@@ -5,8 +5,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use kinfolio_consensus::Mutant;
 
+use crate::checker::Violation;
 use crate::plan::Plan;
-use crate::witness::Violation;
 use crate::world::World;
 
 /// Most seeds that a mutant is given to show.

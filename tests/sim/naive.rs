@@ -2,7 +2,7 @@
 //! accept what fits the own tip, count it as committed with a majority of yes, and with a majority
 //! of no take it back and try again above what the others have.
 //!
-//! Shares nothing with the product but the dice and the travel times.
+//! Shares nothing with the product but the random numbers and the travel times.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -52,7 +52,7 @@ type Arrival = (Time, u64, usize, usize, Message);
 struct Node {
     chain: Chain,
     /// What it wants to append, and its votes.
-    wish: Option<Text>,
+    proposal: Option<Text>,
     attempt: u64,
     votes: [usize; 2],
     /// The longest chain that a no came with.
@@ -94,11 +94,11 @@ impl Run {
     fn round(&mut self, round: u64, backoff: Time) {
         let count = self.nodes.len();
         for index in 0..count {
-            self.nodes[index].wish = Some(round * count as u64 + index as u64);
+            self.nodes[index].proposal = Some(round * count as u64 + index as u64);
             self.try_to_append(index);
         }
         let until = self.now + TIMEOUT;
-        while self.nodes.iter().any(|node| node.wish.is_some()) {
+        while self.nodes.iter().any(|node| node.proposal.is_some()) {
             match self.queue.pop() {
                 Some(Reverse((at, _, to, from, message))) if at <= until => {
                     self.now = at;
@@ -116,7 +116,7 @@ impl Run {
 
     fn try_to_append(&mut self, index: usize) {
         let node = &mut self.nodes[index];
-        let Some(text) = node.wish else {
+        let Some(text) = node.proposal else {
             return;
         };
         self.outcome.attempts += 1;
@@ -176,7 +176,7 @@ impl Run {
                 yes,
                 attempt,
                 chain,
-            } if attempt == node.attempt && node.wish.is_some() => {
+            } if attempt == node.attempt && node.proposal.is_some() => {
                 node.votes[usize::from(yes)] += 1;
                 if !yes && chain.len() > node.longest.len() {
                     node.longest = chain;
@@ -192,10 +192,10 @@ impl Run {
         let majority = self.nodes.len() / 2 + 1;
         let node = &mut self.nodes[index];
         if node.votes[1] >= majority {
-            self.acknowledged.extend(node.wish.take());
+            self.acknowledged.extend(node.proposal.take());
         } else if node.votes[0] >= majority {
             // The votes are taken back: the own block goes, and the longer chain comes.
-            if node.chain.last().copied() == node.wish {
+            if node.chain.last().copied() == node.proposal {
                 Rc::make_mut(&mut node.chain).pop();
             }
             if node.longest.len() > node.chain.len() {

@@ -4,9 +4,9 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use crate::checker::Violation;
 use crate::plan::{Fault, Plan};
 use crate::tally::Tally;
-use crate::witness::Violation;
 use crate::world::World;
 
 /// Seeds in a run of all tests, of each kind of household.

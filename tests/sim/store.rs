@@ -1,6 +1,6 @@
 //! The household's bucket in a simulated world: registers that change by compare-and-swap, and the
 //! blocks of the ledger. It never forgets; what is asked of it takes time, and may be lost on the way
-//! there or back, or carried out long after whoever asked was told that it failed.
+//! there or back, or carried out long after the caller was told that it failed.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,7 +13,7 @@ use kinfolio_chain::{Block, DeviceId, EpochId, EpochStart, Height};
 use kinfolio_node::Registers;
 
 /// Names something that was asked of the store.
-pub type Errand = u64;
+pub type RequestId = u64;
 
 /// What a device may ask.
 #[derive(Clone, Debug)]
@@ -67,12 +67,12 @@ struct Inner {
     blocks: BTreeMap<Stretch, Vec<Arc<Block>>>,
     /// Whether it minds what a write expects.
     swaps: bool,
-    next: Errand,
+    next: RequestId,
     /// What was asked and is not on its way yet.
-    new: Vec<Errand>,
-    has_edits_to_propose: BTreeMap<Errand, Request>,
-    done: BTreeMap<Errand, Answer>,
-    told: BTreeMap<Errand, Answer>,
+    new: Vec<RequestId>,
+    requests: BTreeMap<RequestId, Request>,
+    done: BTreeMap<RequestId, Answer>,
+    told: BTreeMap<RequestId, Answer>,
 }
 
 /// A store, and a handle of it: clones are the same store.
@@ -96,27 +96,27 @@ impl SimStore {
     }
 
     /// What was asked since the last time.
-    pub fn set_out(&self) -> Vec<Errand> {
+    pub fn set_out(&self) -> Vec<RequestId> {
         std::mem::take(&mut self.lock().new)
     }
 
-    /// An errand reaches the store and is carried out.
-    pub fn carry_out(&self, errand: Errand) {
+    /// A request reaches the store and is carried out.
+    pub fn carry_out(&self, request_id: RequestId) {
         let mut inner = self.lock();
-        if let Some(wish) = inner.has_edits_to_propose.remove(&errand) {
-            let answer = inner.grant(wish);
-            inner.done.insert(errand, answer);
+        if let Some(request) = inner.requests.remove(&request_id) {
+            let answer = inner.grant(request);
+            inner.done.insert(request_id, answer);
         }
     }
 
-    /// The answer comes back, or whoever waits gives up.
-    pub fn come_back(&self, errand: Errand, is_lost: bool) {
+    /// The answer comes back, or the caller gives up.
+    pub fn come_back(&self, request_id: RequestId, is_lost: bool) {
         let mut inner = self.lock();
-        let answer = match (is_lost, inner.done.get(&errand)) {
+        let answer = match (is_lost, inner.done.get(&request_id)) {
             (false, Some(answer)) => answer.clone(),
             _ => Answer::Failed(Trouble::NoAnswer),
         };
-        inner.told.insert(errand, answer);
+        inner.told.insert(request_id, answer);
     }
 
     /// Stores blocks at once, as a device does that has time for it.
@@ -138,20 +138,20 @@ impl SimStore {
             .collect()
     }
 
-    fn ask(&self, wish: Request) -> Asked {
+    fn ask(&self, request: Request) -> Asked {
         let mut inner = self.lock();
         inner.next += 1;
-        let errand = inner.next;
-        inner.new.push(errand);
-        inner.has_edits_to_propose.insert(errand, wish);
+        let request_id = inner.next;
+        inner.new.push(request_id);
+        inner.requests.insert(request_id, request);
         let store = self.clone();
-        Asked { store, errand }
+        Asked { store, request_id }
     }
 }
 
 impl Inner {
-    fn grant(&mut self, wish: Request) -> Answer {
-        match wish {
+    fn grant(&mut self, request: Request) -> Answer {
+        match request {
             Request::Read(name) => Answer::Found(self.objects.get(&name).cloned()),
             Request::Swap(name, bytes, expected) => {
                 let found = self.objects.get(&name).map(|(_, version)| *version);
@@ -189,7 +189,7 @@ impl Inner {
 /// An answer that is waited for.
 struct Asked {
     store: SimStore,
-    errand: Errand,
+    request_id: RequestId,
 }
 
 impl Future for Asked {
@@ -197,7 +197,7 @@ impl Future for Asked {
 
     /// The world asks again whenever something has come back.
     fn poll(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Answer> {
-        match self.store.lock().told.remove(&self.errand) {
+        match self.store.lock().told.remove(&self.request_id) {
             Some(answer) => Poll::Ready(answer),
             None => Poll::Pending,
         }

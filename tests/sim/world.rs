@@ -19,14 +19,14 @@ use kinfolio_chain::{Block, Configuration, DeviceId, Role};
 use kinfolio_node::engine::Mark;
 use kinfolio_transport::PeerMessage;
 
+use crate::checker::{Checker, Violation, must};
 use crate::device::{Device, Fate};
 use crate::disk::Reach;
 use crate::household;
 use crate::plan::{Fault, Plan, SECONDS, Time};
 use crate::prng::Prng;
-use crate::store::{Errand, SimStore};
+use crate::store::{RequestId, SimStore};
 use crate::tally::Tally;
-use crate::witness::{Violation, Witness, must};
 pub use bucket::BucketChannel;
 use links::Link;
 use load::Client;
@@ -77,13 +77,13 @@ enum Due {
         fault: Fault,
         device: usize,
     },
-    Errand {
-        errand: Errand,
+    Request {
+        request_id: RequestId,
     },
     Return {
         device: usize,
         life: u64,
-        errand: Errand,
+        request_id: RequestId,
         is_lost: bool,
     },
     BucketChannel {
@@ -168,7 +168,7 @@ pub struct World {
     bucket_away: BTreeSet<usize>,
     /// Those that answer nobody any more.
     buckets_lost: BTreeSet<DeviceId>,
-    witness: Witness,
+    checker: Checker,
     tally: Tally,
     healed: bool,
     at_rest: bool,
@@ -221,7 +221,7 @@ impl World {
             next_link: 0,
             blocked: BTreeSet::new(),
             requests: Vec::new(),
-            witness: Witness::default(),
+            checker: Checker::default(),
             tally: Tally::default(),
             healed: false,
             at_rest: false,
@@ -295,13 +295,13 @@ impl World {
             Due::Resume { device, life } => self.resume(device, life),
             Due::Unblock { ways } => self.unblock(&ways),
             Due::EndOf { fault, device } => self.end_of(fault, device),
-            Due::Errand { errand } => self.store.carry_out(errand),
+            Due::Request { request_id } => self.store.carry_out(request_id),
             Due::Return {
                 device,
                 life,
-                errand,
+                request_id,
                 is_lost,
-            } => self.come_back(device, life, (errand, is_lost))?,
+            } => self.come_back(device, life, (request_id, is_lost))?,
             Due::BucketChannel { device, life } => self.try_bucket_again(device, life)?,
             Due::BucketLost(bucket) => self.lose_bucket(bucket),
             Due::News => self.look_for_news()?,

@@ -323,7 +323,7 @@ describe('trouble', () => {
     await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull(), { timeout: 4000 });
   });
 
-  it('of a backend that starts anew leaves what is selected and typed, and shows what changed meanwhile', async () => {
+  it('of a backend that starts again leaves what is selected and typed, and shows what changed meanwhile', async () => {
     const backend = await open();
     const tiles = await screen.findAllByTestId('photo-tile');
     const gone = tiles[4]?.dataset['photoId'] ?? '';

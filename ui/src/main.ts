@@ -13,15 +13,15 @@ import Unloaded from './Unloaded.svelte';
 performance.mark(SCRIPT);
 
 async function chooseBackend(): Promise<Backend> {
-  const wishes = new URLSearchParams(location.search);
-  if (import.meta.env.DEV && wishes.get('backend') === 'memory') {
+  const params = new URLSearchParams(location.search);
+  if (import.meta.env.DEV && params.get('backend') === 'memory') {
     const { MemoryBackend } = await import('./backend/memory');
     const backend = new MemoryBackend({
-      photos: Number(wishes.get('photos') ?? 1204),
-      library: wishes.get('library') !== 'none',
-      latency: Number(wishes.get('latency') ?? 15),
-      devices: Number(wishes.get('devices') ?? 1),
-      bursts: wishes.get('bursts') !== 'none',
+      photos: Number(params.get('photos') ?? 1204),
+      library: params.get('library') !== 'none',
+      latency: Number(params.get('latency') ?? 15),
+      devices: Number(params.get('devices') ?? 1),
+      bursts: params.get('bursts') !== 'none',
     });
     // For trying the UI without a household.
     Object.assign(window, { backend });

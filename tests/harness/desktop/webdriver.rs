@@ -35,10 +35,10 @@ pub struct Page {
 pub struct Element(String);
 
 impl Page {
-    /// Has the driver at `port` start what `wish` asks for, unless the driver `has_ended`.
+    /// Has the driver at `port` start what `request` asks for, unless the driver `has_ended`.
     pub(crate) fn open(
         port: u16,
-        wish: &Value,
+        request: &Value,
         mut has_ended: impl FnMut() -> bool,
     ) -> Result<Self, Failure> {
         let config = ureq::Agent::config_builder()
@@ -47,9 +47,9 @@ impl Page {
             .build();
         let agent = ureq::Agent::new_with_config(config);
         let driver = format!("http://127.0.0.1:{port}");
-        let wish = json!({ "capabilities": { "alwaysMatch": wish } });
+        let request = json!({ "capabilities": { "alwaysMatch": request } });
         let started = wait_for("the WebDriver session", START_LIMIT, || {
-            match call(&agent, "POST", &format!("{driver}/session"), Some(&wish)) {
+            match call(&agent, "POST", &format!("{driver}/session"), Some(&request)) {
                 Ok(started) => Ok(Some(started)),
                 // It does not listen yet.
                 Err(Failure::Unreachable { .. }) if !has_ended() => Ok(None),
@@ -86,8 +86,8 @@ impl Page {
             .rev()
             .map(|key| json!({ "type": "keyUp", "value": key }));
         let keys: Vec<_> = down.chain(up).collect();
-        let wish = json!({ "actions": [{ "type": "key", "id": "keys", "actions": keys }] });
-        self.call("POST", "/actions", Some(&wish)).map(|_| ())
+        let request = json!({ "actions": [{ "type": "key", "id": "keys", "actions": keys }] });
+        self.call("POST", "/actions", Some(&request)).map(|_| ())
     }
 
     /// Moves the mouse to each of these points of the page, with the button held from the first to
@@ -120,13 +120,13 @@ impl Page {
             steps.push(json!({ "type": "pause", "duration": MOVE_MS }));
             steps.push(json!({ "type": "pointerUp", "button": 0 }));
         }
-        let wish = json!({ "actions": [{
+        let request = json!({ "actions": [{
             "type": "pointer",
             "id": "mouse",
             "parameters": { "pointerType": "mouse" },
             "actions": steps,
         }] });
-        self.call("POST", "/actions", Some(&wish)).map(|_| ())
+        self.call("POST", "/actions", Some(&request)).map(|_| ())
     }
 
     /// Clicks on an element with a key held.
@@ -149,11 +149,11 @@ impl Page {
             json!({ "type": "pointerUp", "button": 0 }),
         ];
         let parameters = json!({ "pointerType": "mouse" });
-        let wish = json!({ "actions": [
+        let request = json!({ "actions": [
             { "type": "key", "id": "keys", "actions": keys },
             { "type": "pointer", "id": "mouse", "parameters": parameters, "actions": mouse },
         ] });
-        self.call("POST", "/actions", Some(&wish)).map(|_| ())
+        self.call("POST", "/actions", Some(&request)).map(|_| ())
     }
 
     /// The middle of an element, in the page's pixels.
@@ -174,8 +174,8 @@ impl Page {
     /// # Errors
     /// The driver refuses.
     pub fn all(&self, selector: &str) -> Result<Vec<Element>, Failure> {
-        let wish = json!({ "using": "css selector", "value": selector });
-        let found = self.call("POST", "/elements", Some(&wish))?;
+        let request = json!({ "using": "css selector", "value": selector });
+        let found = self.call("POST", "/elements", Some(&request))?;
         let references = found.as_array().map(Vec::as_slice).unwrap_or_default();
         Ok(references
             .iter()
@@ -226,11 +226,11 @@ impl Page {
     /// # Errors
     /// It cannot be typed into.
     pub fn type_into(&self, element: &Element, text: &str) -> Result<(), Failure> {
-        let wish = json!({ "text": text });
+        let request = json!({ "text": text });
         self.call(
             "POST",
             &format!("/element/{}/value", element.0),
-            Some(&wish),
+            Some(&request),
         )
         .map(|_| ())
     }

@@ -14,10 +14,10 @@ use kinfolio_transport::Ledger;
 
 use super::losses::MEETING;
 use super::{Due, World};
+use crate::checker::{Violation, must};
 use crate::household;
 use crate::plan::{Fault, MILLIS, SECONDS, Time};
-use crate::store::{Counter, Errand, OwnBlocks, Trouble, stretch};
-use crate::witness::{Violation, must};
+use crate::store::{Counter, OwnBlocks, RequestId, Trouble, stretch};
 
 /// How long a device waits after trouble with the bucket, at first and at most.
 const PAUSE_MIN: Time = SECONDS;
@@ -53,7 +53,7 @@ pub struct BucketChannel {
 
 impl std::fmt::Debug for BucketChannel {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Booth for {:?}", self.serves)
+        write!(f, "BucketChannel for {:?}", self.serves)
     }
 }
 
@@ -148,8 +148,8 @@ impl World {
         match way.as_mut().poll(&mut context) {
             Poll::Pending => {
                 self.devices[index].channel.way = Some(way);
-                for errand in self.store.set_out() {
-                    self.set_out(index, errand);
+                for request_id in self.store.set_out() {
+                    self.set_out(index, request_id);
                 }
                 Ok(())
             }
@@ -229,7 +229,7 @@ impl World {
     }
 
     /// Something is on its way to the store, and may be lost there or back, or be late.
-    fn set_out(&mut self, index: usize, errand: Errand) {
+    fn set_out(&mut self, index: usize, request_id: RequestId) {
         let Some(plan) = self.plan.bucket else {
             return;
         };
@@ -253,7 +253,7 @@ impl World {
             },
         };
         if let Some(after) = arrives {
-            self.due(after, Due::Errand { errand });
+            self.due(after, Due::Request { request_id });
         }
         let life = self.devices[index].life;
         self.due(
@@ -261,7 +261,7 @@ impl World {
             Due::Return {
                 device: index,
                 life,
-                errand,
+                request_id,
                 is_lost,
             },
         );
@@ -271,9 +271,9 @@ impl World {
         &mut self,
         index: usize,
         life: u64,
-        (errand, is_lost): (Errand, bool),
+        (request_id, is_lost): (RequestId, bool),
     ) -> Result<(), Violation> {
-        self.store.come_back(errand, is_lost);
+        self.store.come_back(request_id, is_lost);
         match self.devices[index].life == life {
             true => self.go_on_with(index),
             false => Ok(()),
@@ -418,7 +418,7 @@ impl World {
         self.due(ALONE, Due::Parted);
     }
 
-    /// Whoever makes a quorum with the bucket has committed by now.
+    /// A device that makes a quorum with the bucket has committed by now.
     pub(super) fn must_have_committed(&mut self) -> Result<(), Violation> {
         for index in std::mem::take(&mut self.household.must_commit) {
             let device = &self.devices[index];

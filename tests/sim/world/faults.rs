@@ -4,9 +4,9 @@
 use kinfolio_chain::Role;
 
 use super::{Due, World};
+use crate::checker::Violation;
 use crate::disk::Torn;
 use crate::plan::{Fault, MILLIS, SECONDS};
-use crate::witness::Violation;
 
 impl World {
     pub(super) fn next_fault(&mut self) -> Result<(), Violation> {

@@ -60,7 +60,7 @@ impl World {
         }
     }
 
-    /// No other link follows the one that went down: whoever has missed that learns it now.
+    /// No other link follows the one that went down: a device that has missed that learns it now.
     fn tell_missed(&mut self, pair: (usize, usize)) {
         let link = self.links.entry(pair).or_default();
         let missed = std::mem::take(&mut link.missed);

@@ -7,9 +7,9 @@ use kinfolio_node::engine::Event;
 use kinfolio_node::{EditState, Receipt};
 
 use super::{Due, World};
+use crate::checker::line_at;
 use crate::history::Span;
 use crate::plan::{SECONDS, Time};
-use crate::witness::line_at;
 
 /// How long a client waits for an answer before it asks for something else.
 const TIMEOUT: Time = 8 * SECONDS;

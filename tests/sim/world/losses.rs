@@ -9,11 +9,11 @@ use kinfolio_node::engine::{Engine, EpochReason, Event, VotingStatus};
 use kinfolio_transport::PeerMessage;
 
 use super::{Due, World};
+use crate::checker::{Places, Violation, line_at, must};
 use crate::device::{Device, Fate, Owed};
 use crate::plan::{MILLIS, SECONDS};
-use crate::witness::{Places, Violation, line_at, must};
 
-/// How long after all faults the person looks at what is left. By then whoever follows by itself does.
+/// How long after all faults the person looks at what is left. By then a device that follows by itself does.
 pub(super) const PERSON_AFTER: u64 = 20 * SECONDS;
 
 /// How often.
@@ -213,7 +213,7 @@ impl World {
         has_removed(one, other) || has_removed(other, one)
     }
 
-    /// Whoever could not go on where it was, and saw a line that one of its voters began, is there.
+    /// A device that could not go on where it was, and saw a line that one of its voters began, is there.
     fn must_have_followed(&self) -> Result<(), Violation> {
         let running = self.running();
         let branches = |index: usize| &self.devices[index].branches.seen;
@@ -249,7 +249,7 @@ impl World {
 
     /// Whether one of this device's voters began a line.
     fn is_begun_by_voter(&self, engine: &Engine<DiskStore>, begun: &EpochStart) -> bool {
-        let author_device = self.witness.author_device(begun.epoch);
+        let author_device = self.checker.author_device(begun.epoch);
         let members = engine.state().configuration();
         let member = author_device.and_then(|(device, _)| members.member(device));
         member.is_some_and(|one| one.role == Role::Voter)
@@ -262,7 +262,7 @@ impl World {
         engine: &Engine<DiskStore>,
         begun: &EpochStart,
     ) -> bool {
-        let begun_at = self.witness.author_device(begun.epoch).map(|(_, at)| at);
+        let begun_at = self.checker.author_device(begun.epoch).map(|(_, at)| at);
         let voters: Vec<_> = engine.state().configuration().voters().collect();
         let lives = |voter: &&DeviceId| {
             let device = self.devices.iter().find(|one| one.id == **voter);
@@ -298,7 +298,7 @@ impl World {
         };
         // What it held above the fork, and clients were told of, comes along.
         let branch = line_at(&before, left.fork + 1);
-        for edit in self.witness.held_above(&device.name, branch, left.fork) {
+        for edit in self.checker.held_above(&device.name, branch, left.fork) {
             let owed = Owed {
                 branch,
                 removes: None,
@@ -327,7 +327,7 @@ impl World {
             format!("{name} leaves its line by itself, though it had a quorum there")
         })?;
         let begun = now.get(before.len());
-        let begun_at = begun.and_then(|begun| self.witness.author_device(begun.epoch));
+        let begun_at = begun.and_then(|begun| self.checker.author_device(begun.epoch));
         let (Some((_, begun_at)), Some((had_at, here, voters))) =
             (begun_at, &device.branches.quorum)
         else {

@@ -8,10 +8,10 @@ use kinfolio_node::engine::VotingStatus;
 use super::load::Request;
 use super::losses::PERSON_AFTER;
 use super::{Due, World, seconds};
+use crate::checker::{Places, Violation, line_at, must};
 use crate::device::Fate;
 use crate::history::{self, Append, Read, Span};
 use crate::plan::{Fault, MILLIS, SECONDS};
-use crate::witness::{Places, Violation, line_at, must};
 
 /// How often it is looked whether all is at rest.
 const LOOK_EVERY: u64 = 50 * MILLIS;
@@ -81,7 +81,7 @@ impl World {
             let Some(engine) = &device.engine else {
                 return Some(format!("{name} is not running"));
             };
-            // Whoever voted before it was told that its disk went back is out of the game.
+            // A device that voted before it was told that its disk went back is out of the game.
             if matches!(engine.standing(), VotingStatus::Superseded { .. }) {
                 continue;
             }
@@ -93,7 +93,7 @@ impl World {
                     tip.map(|tip| tip.0)
                 ));
             }
-            let decided = self.witness.height_on(engine.state().branches());
+            let decided = self.checker.height_on(engine.state().branches());
             if own.0 < decided {
                 return Some(format!(
                     "{name} is at height {}, {decided} was decided",
@@ -131,7 +131,7 @@ impl World {
             let Some(engine) = &mut device.engine else {
                 continue;
             };
-            // Whoever may not go on under its name is behind.
+            // A device that may not go on under its name is behind.
             if matches!(engine.standing(), VotingStatus::Superseded { .. }) {
                 continue;
             }
@@ -146,7 +146,7 @@ impl World {
                     must(blocks.len() as u64 == tip + 1, || {
                         format!("{} misses blocks", device.name)
                     })?;
-                    places = self.witness.read_through(
+                    places = self.checker.read_through(
                         &device.name,
                         engine.state().branches(),
                         &blocks,
@@ -156,11 +156,11 @@ impl World {
                 Err(error) => return Err(Violation(format!("{}: {error}", device.name))),
             }
         }
-        self.tally.add("blocks", self.witness.height());
-        self.tally.add("adoptions", self.witness.adoptions);
+        self.tally.add("blocks", self.checker.height());
+        self.tally.add("adoptions", self.checker.adoptions);
         self.check_pending(&places)?;
         self.check_owed(&places)?;
-        for branches in self.witness.branches() {
+        for branches in self.checker.branches() {
             self.check_history(branches)?;
         }
         Ok(())
@@ -198,7 +198,7 @@ impl World {
     fn check_history(&self, branches: &[EpochStart]) -> Result<(), Violation> {
         let (mut appends, mut append_names) = (Vec::new(), Vec::new());
         let (mut reads, mut read_names) = (Vec::new(), Vec::new());
-        let places = self.witness.texts_on(branches);
+        let places = self.checker.texts_on(branches);
         let here = |block: (EpochId, Height)| line_at(branches, block.1) == block.0;
         for (request, asked) in self.requests.iter().enumerate() {
             match &asked.what {

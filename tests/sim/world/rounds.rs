@@ -2,9 +2,9 @@
 //! that at every height all of them have something to propose.
 
 use super::{Due, World};
+use crate::checker::Violation;
 use crate::plan::{Plan, SECONDS, Time};
 use crate::tally::Tally;
-use crate::witness::Violation;
 
 /// The writes of a run that is nothing else.
 #[derive(Debug)]
@@ -61,9 +61,9 @@ impl World {
         if rounds.ended.is_some() {
             return;
         }
-        if self.witness.height() >= rounds.height_max {
+        if self.checker.height() >= rounds.height_max {
             rounds.ended = Some((self.now, self.tally.of("edits acknowledged in a block")));
-            // Whoever was answered last is ahead of the others for a moment.
+            // A device that was answered last is ahead of the others for a moment.
             return self.due(SECONDS, Due::Round);
         }
         self.write_at(device, 1, None);

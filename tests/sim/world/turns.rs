@@ -7,10 +7,10 @@ use kinfolio_node::{EditState, NodeError};
 use kinfolio_transport::PeerMessage;
 
 use super::{Due, Syncing, World};
+use crate::checker::{Violation, must};
 use crate::device::{Fate, is_damage, is_of_disk};
 use crate::plan::{MILLIS, SECONDS, Time};
 use crate::transcript::{told, told_event};
-use crate::witness::{Violation, must};
 
 impl World {
     /// Starts a device that is not running.
@@ -65,7 +65,7 @@ impl World {
             return Ok(());
         }
         if is_damage(error) && device.injured {
-            return self.make_anew(index);
+            return self.rebuild_ledger(index);
         }
         let is_member = self.household.members.member(device.id).is_some();
         if matches!(error, NodeError::Stranger { .. }) && !is_member {
@@ -75,8 +75,8 @@ impl World {
         Err(Violation(format!("{name} cannot open its ledger: {error}")))
     }
 
-    /// Makes a damaged ledger anew, and starts its device with it.
-    fn make_anew(&mut self, index: usize) -> Result<(), Violation> {
+    /// Rebuilds a damaged ledger, and starts its device with it.
+    fn rebuild_ledger(&mut self, index: usize) -> Result<(), Violation> {
         let device = &mut self.devices[index];
         if device.cut_hole().is_ok_and(|cut| cut) {
             self.tally.one("holes cut where one device decides");
@@ -93,7 +93,7 @@ impl World {
                 self.tell(|| {
                     let height = salvage.state.as_ref().map_or(0, ChainState::height);
                     format!(
-                        "{} is made anew up to height {height}: {:?}",
+                        "{} is rebuilt up to height {height}: {:?}",
                         self.devices[index].name, salvage.missing_votes
                     )
                 });
@@ -103,7 +103,7 @@ impl World {
             Err(error) => {
                 let error = NodeError::from(error);
                 must(is_of_disk(&error), || {
-                    format!("{} cannot be made anew: {error}", self.devices[index].name)
+                    format!("{} cannot be rebuilt: {error}", self.devices[index].name)
                 })?;
                 self.due(200 * MILLIS, Due::Start { device: index });
                 Ok(())
@@ -233,7 +233,7 @@ impl World {
     ) -> Result<(), Violation> {
         if let PeerMessage::Synod(message) = message {
             let device = &self.devices[index];
-            self.witness.said(&device.name, message)?;
+            self.checker.said(&device.name, message)?;
             let is_vote = crate::transcript::is_vote(message);
             let forgot = device.engine.as_ref().filter(|engine| engine.is_healing());
             let odd = forgot.is_some_and(|engine| {
@@ -303,7 +303,7 @@ impl World {
         }
     }
 
-    /// The engine gave up: the process opens the ledger anew.
+    /// The engine gave up: the process opens the ledger again.
     pub(super) fn failed(&mut self, index: usize, error: &NodeError) -> Result<(), Violation> {
         let device = &self.devices[index];
         self.tell(|| format!("{} fails: {error}", device.name));
@@ -317,7 +317,7 @@ impl World {
         self.tally.one("engines that failed with their disk");
         self.stop(index);
         if is_damage(error) {
-            return self.make_anew(index);
+            return self.rebuild_ledger(index);
         }
         if told {
             self.tally.one("restored disks that peers told of");
@@ -342,7 +342,7 @@ impl World {
         let from = device.height_seen + 1;
         for between in from..=height {
             match engine.store().reader().block(between) {
-                Ok(Some(block)) => self.witness.block(&device.name, &branches, &block)?,
+                Ok(Some(block)) => self.checker.block(&device.name, &branches, &block)?,
                 Ok(None) => {
                     return Err(Violation(format!(
                         "{} does not find its block {between}",
@@ -355,7 +355,7 @@ impl World {
             }
         }
         device.height_seen = height;
-        self.witness.tip(
+        self.checker.tip(
             &device.name,
             &branches,
             (height, tip),
@@ -382,7 +382,7 @@ impl World {
                     )
                 });
                 if receipt.state == EditState::Committed {
-                    self.witness.committed(
+                    self.checker.committed(
                         &self.devices[index].name,
                         &self.devices[index].branches.seen,
                         &receipt,

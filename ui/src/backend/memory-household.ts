@@ -193,11 +193,11 @@ export class MemoryHousehold {
     this.tell();
   }
 
-  invite(wish: InvitationOptions): Invitation {
+  invite(options: InvitationOptions): Invitation {
     this.refuse();
     const id = String(this.invitations.length + 1).padStart(32, '0');
-    const role = wish.observer ? 'observer' : 'voter';
-    const expires_at = new Date(Date.now() + wish.minutes * 60_000).toISOString();
+    const role = options.observer ? 'observer' : 'voter';
+    const expires_at = new Date(Date.now() + options.minutes * 60_000).toISOString();
     this.invitations.unshift({ id, role, confirm: this.confirm, expires_at, state: 'open' });
     const invitation = `kinfolio1qyqkkpchg64prmteufchmrsxkalr4ejdzxkgutz2wzqpxwecc872v08g5k7hzprlqqqqzjtys3hk${id.slice(-2)}`;
     return { id, invitation, qr: picture(), role, expires_at };

@@ -303,10 +303,10 @@ export class MemoryBackend implements Backend {
     return { epoch, height: this.library.height };
   }
 
-  async invite(wish: InvitationOptions, token?: string) {
+  async invite(options: InvitationOptions, token?: string) {
     await this.answer();
     this.expectToken(token);
-    return this.others.invite(wish);
+    return this.others.invite(options);
   }
 
   async invitations() {

@@ -56,9 +56,9 @@
   async function reason(): Promise<NonNullable<typeof fault>> {
     try {
       if (await outdated()) return { kind: 'outdated', text: t('app.outdated') };
-      return { kind: 'failed', text: t('app.room.failed') };
+      return { kind: 'failed', text: t('app.lazy.failed') };
     } catch {
-      return { kind: 'unreachable', text: t('app.room.unreachable') };
+      return { kind: 'unreachable', text: t('app.lazy.unreachable') };
     }
   }
 </script>
@@ -66,19 +66,19 @@
 {#if Loaded}
   <Loaded {...props} />
 {:else if fault}
-  <div role="alert" data-testid="room-failed" data-kind={fault.kind}>
+  <div role="alert" data-testid="lazy-failed" data-kind={fault.kind}>
     <p>{fault.text}</p>
     {#if fault.kind !== 'outdated'}
-      <button class="button" data-testid="room-retry" onclick={() => void load()}>{t('app.retry')}</button>
+      <button class="button" data-testid="lazy-retry" onclick={() => void load()}>{t('app.retry')}</button>
     {/if}
     {#if fault.kind !== 'unreachable'}
-      <button class="button" data-testid="room-reload" onclick={() => location.reload()}>
+      <button class="button" data-testid="lazy-reload" onclick={() => location.reload()}>
         {t('app.reload')}
       </button>
     {/if}
   </div>
 {:else if !withdraw}
-  <div class="coming" role="status" data-testid="room-coming"><p>{t('app.room.coming')}</p></div>
+  <div class="coming" role="status" data-testid="lazy-coming"><p>{t('app.lazy.coming')}</p></div>
 {/if}
 
 <style>

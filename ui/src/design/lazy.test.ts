@@ -59,12 +59,12 @@ describe('a page that could not be loaded', () => {
     await open();
     restore = failing('settings', 2);
     app.show({ name: 'settings' });
-    expect((await screen.findByTestId('room-failed')).textContent).toContain('could not be loaded');
+    expect((await screen.findByTestId('lazy-failed')).textContent).toContain('could not be loaded');
     // The rest of the page is still there.
     expect(screen.getByTestId('search-input')).toBeTruthy();
-    await fireEvent.click(screen.getByTestId('room-retry'));
-    await fireEvent.click(await screen.findByTestId('room-retry'));
-    await waitFor(() => expect(screen.queryByTestId('room-failed')).toBeNull());
+    await fireEvent.click(screen.getByTestId('lazy-retry'));
+    await fireEvent.click(await screen.findByTestId('lazy-retry'));
+    await waitFor(() => expect(screen.queryByTestId('lazy-failed')).toBeNull());
     expect(await screen.findByTestId('settings')).toBeTruthy();
   });
 
@@ -73,10 +73,10 @@ describe('a page that could not be loaded', () => {
     restore = failing('settings', 1);
     page = '<script type="module" src="/assets/index-later.js"></script>';
     app.show({ name: 'settings' });
-    const failed = await screen.findByTestId('room-failed');
+    const failed = await screen.findByTestId('lazy-failed');
     expect(failed.dataset['kind']).toBe('outdated');
-    expect(screen.getByTestId('room-reload')).toBeTruthy();
-    expect(screen.queryByTestId('room-retry')).toBeNull();
+    expect(screen.getByTestId('lazy-reload')).toBeTruthy();
+    expect(screen.queryByTestId('lazy-retry')).toBeNull();
   });
 
   it('because nobody answers comes by itself once somebody does', async () => {
@@ -85,7 +85,7 @@ describe('a page that could not be loaded', () => {
     page = null;
     backend.unreachable = true;
     app.show({ name: 'settings' });
-    expect((await screen.findByTestId('room-failed')).dataset['kind']).toBe('unreachable');
+    expect((await screen.findByTestId('lazy-failed')).dataset['kind']).toBe('unreachable');
     expect(screen.getByTestId('offline-banner')).toBeTruthy();
     backend.unreachable = false;
     expect(await screen.findByTestId('settings')).toBeTruthy();

@@ -43,13 +43,13 @@
     return () => clearInterval(looking);
   });
 
-  async function save(wish: HouseholdSettingsChange) {
+  async function save(update: HouseholdSettingsChange) {
     busy = true;
     fault = null;
     try {
-      const state = await settings.change(wish);
+      const state = await settings.change(update);
       saved = state === 'pending' ? 'waits' : 'in force';
-      if (saved === 'in force' && wish.bucket === null) onclose();
+      if (saved === 'in force' && update.bucket === null) onclose();
     } catch (error) {
       fault = t('bucket.wrong', { reason: whyNot(error) });
       unfit = ['bucket_plain', 'bucket_encrypted'].includes(codeOf(error));

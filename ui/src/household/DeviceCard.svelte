@@ -42,7 +42,7 @@
   let busy = $state(false);
   let fault = $state<string | null>(null);
   /** The requested change, while it waits until enough devices are online. */
-  let wished = $state.raw<DeviceChange | null>(null);
+  let pendingUpdate = $state.raw<DeviceChange | null>(null);
   /** The requested placement, while the user is asked to confirm it. */
   let doubted = $state<string | null>(null);
   let field = $state<HTMLInputElement>();
@@ -60,10 +60,10 @@
   /** Originals that would exist only once if this device kept none. */
   const once = $derived(member.paired_originals ?? 0);
   const waits = $derived(
-    wished !== null &&
-      ((wished.name ?? member.name) !== member.name ||
-        (wished.role ?? member.role) !== member.role ||
-        (wished.placement ?? member.placement) !== member.placement),
+    pendingUpdate !== null &&
+      ((pendingUpdate.name ?? member.name) !== member.name ||
+        (pendingUpdate.role ?? member.role) !== member.role ||
+        (pendingUpdate.placement ?? member.placement) !== member.placement),
   );
 
   const items = $derived.by(() => {
@@ -140,11 +140,11 @@
     field?.select();
   }
 
-  async function change(wish: DeviceChange) {
+  async function change(update: DeviceChange) {
     busy = true;
     fault = null;
     try {
-      wished = (await household.change(member.id, wish)) === 'pending' ? wish : null;
+      pendingUpdate = (await household.change(member.id, update)) === 'pending' ? update : null;
     } catch (error) {
       fault = t('device.failed', { device: short, reason: whyNot(error) });
     } finally {

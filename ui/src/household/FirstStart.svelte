@@ -12,14 +12,14 @@
 
   const app = getApp();
 
-  type Door = 'start' | 'join' | 'restore';
+  type Choice = 'start' | 'join' | 'restore';
   /** The third option is for emergencies and is set apart. */
-  const DOORS: { door: Door; icon: IconName; title: string; lead: string }[] = [
+  const CHOICES: { door: Choice; icon: IconName; title: string; lead: string }[] = [
     { door: 'start', icon: 'home', title: t('start.door'), lead: t('start.door.lead') },
     { door: 'join', icon: 'ticket', title: t('join.door'), lead: t('join.door.lead') },
   ];
 
-  let door = $state<Door>(app.halfRestored ? 'restore' : 'start');
+  let door = $state<Choice>(app.halfRestored ? 'restore' : 'start');
   let busy = $state(false);
   /** Shared by all options, so that it is typed only once. */
   let device = $state(app.suggestedDevice ?? t('start.device.default'));
@@ -42,7 +42,7 @@
 {:else}
   <LogoPage testid="first-start" title={heading[0]} lead={heading[1]} wide>
     <div class="doors" hidden={words !== null} role="radiogroup" aria-label={t('start.doors')}>
-      {#each DOORS as { door: name, icon, title, lead } (name)}
+      {#each CHOICES as { door: name, icon, title, lead } (name)}
         <label class="door" class:chosen={door === name}>
           <input
             class="visually-hidden"

@@ -25,7 +25,7 @@
   let busy = $state<Chosen | null>(null);
   let faults = $state<Partial<Record<Chosen, string | null>>>({});
   /** Requested values that wait until enough devices are online. Without a value, the text is empty. */
-  let wishes = $state<Partial<Record<Chosen, string | null>>>({});
+  let pendingChoices = $state<Partial<Record<Chosen, string | null>>>({});
 
   /** Whether all 400 time zones are in the list. Drawing them with the page would slow it down. */
   let listsZones = $state(false);
@@ -34,8 +34,8 @@
   let voting = $state(false);
   let voteFault = $state<string | null>(null);
   /** The requested value, while it waits until enough devices are online. */
-  let voteWished = $state<boolean | null>(null);
-  const voteWaits = $derived(voteWished !== null && voteWished !== shared.bucket_voter);
+  let pendingVote = $state<boolean | null>(null);
+  const voteWaits = $derived(pendingVote !== null && pendingVote !== shared.bucket_voter);
   /** A folder cannot vote, only cloud storage can. */
   const canVote = $derived(shared.bucket && !shared.bucket.startsWith('file:'));
 
@@ -45,7 +45,7 @@
     voteFault = null;
     try {
       const state = await settings.change({ bucket_voter: votes });
-      voteWished = state === 'pending' ? votes : null;
+      pendingVote = state === 'pending' ? votes : null;
     } catch (error) {
       voteFault = t('settings.failed', { reason: whyNot(error) });
     } finally {
@@ -54,8 +54,8 @@
   }
 
   function waits(what: Chosen): boolean {
-    const wished = wishes[what] ?? null;
-    return wished !== null && wished !== (shared[what] ?? '');
+    const pendingChoice = pendingChoices[what] ?? null;
+    return pendingChoice !== null && pendingChoice !== (shared[what] ?? '');
   }
 
   async function choose(what: Chosen, select: HTMLSelectElement) {
@@ -63,7 +63,7 @@
     faults[what] = null;
     try {
       const state = await settings.change({ [what]: select.value || null });
-      wishes[what] = state === 'pending' ? select.value : null;
+      pendingChoices[what] = state === 'pending' ? select.value : null;
     } catch (error) {
       faults[what] = t('settings.failed', { reason: whyNot(error) });
     } finally {

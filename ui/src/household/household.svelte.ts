@@ -117,27 +117,29 @@ export class HouseholdState {
 
   /** Continues without the devices that are lost for good. */
   async recover(household: string): Promise<Recovered> {
-    const recovered = await this.heard(this.backend.recover(household));
+    const recovered = await this.reportErrors(this.backend.recover(household));
     await this.look();
     return recovered;
   }
 
-  async invite(wish: InvitationOptions): Promise<void> {
-    const invitation = await this.heard(this.token.with((token) => this.backend.invite(wish, token)));
+  async invite(options: InvitationOptions): Promise<void> {
+    const invitation = await this.reportErrors(
+      this.token.with((token) => this.backend.invite(options, token)),
+    );
     this.now = Date.now();
-    this.made = { ...invitation, until: this.now + wish.minutes * 60_000 };
+    this.made = { ...invitation, until: this.now + options.minutes * 60_000 };
     await this.follow();
   }
 
   /** Accepts a device after the user has compared its check words. */
   async letIn({ id, check_words }: InvitationEntry): Promise<void> {
-    await this.heard(this.token.with((token) => this.backend.letIn(id, check_words ?? '', token)));
+    await this.reportErrors(this.token.with((token) => this.backend.letIn(id, check_words ?? '', token)));
     await this.follow();
   }
 
   /** Withdraws an invitation. A device that waits with it is rejected. */
   async withdraw(id: string): Promise<void> {
-    await this.heard(this.backend.withdraw(id));
+    await this.reportErrors(this.backend.withdraw(id));
     if (this.made?.id === id) this.made = null;
     await this.follow();
   }
@@ -212,13 +214,13 @@ export class HouseholdState {
   }
 
   private async settle(changing: Promise<EditState>): Promise<EditState> {
-    const state = await this.heard(changing);
+    const state = await this.reportErrors(changing);
     await this.look();
     return state;
   }
 
   /** Passes errors on to the app and to the caller. */
-  private async heard<T>(answer: Promise<T>): Promise<T> {
+  private async reportErrors<T>(answer: Promise<T>): Promise<T> {
     try {
       return await answer;
     } catch (error) {

@@ -10,7 +10,7 @@ const KEY = 'kinfolio-key1qqqqwrs4 rs3j5vfc8ary64zmvf\n5hqam7skxf8x4p4zhmd0wye0f
 
 let app: App | undefined;
 
-async function openDoor(): Promise<MemoryBackend> {
+async function openRestore(): Promise<MemoryBackend> {
   const backend = new MemoryBackend({ photos: 12, library: false });
   app = new App(backend);
   render(Root, { app });
@@ -37,7 +37,7 @@ afterEach(() => {
 
 describe('bringing everything back', () => {
   it('shows how far it is, what was not taken, and then the library', async () => {
-    const backend = await openDoor();
+    const backend = await openRestore();
     expect(document.activeElement).toBe(screen.getByLabelText('Backup address'));
     expect(await faults()).toEqual([]);
     backend.others.restoringSteps = 1000;
@@ -55,7 +55,7 @@ describe('bringing everything back', () => {
   });
 
   it('can be stopped, and keeps what was typed', async () => {
-    const backend = await openDoor();
+    const backend = await openRestore();
     backend.others.restoringSteps = 1000;
     await restore();
     await fireEvent.click(await screen.findByTestId('restore-stop'));
@@ -64,7 +64,7 @@ describe('bringing everything back', () => {
   });
 
   it('that a page before this one began goes on being shown, to its end', async () => {
-    const backend = await openDoor();
+    const backend = await openRestore();
     backend.others.restoringSteps = 3;
     await fireEvent.click(screen.getByTestId('door-start'));
     await fireEvent.click(screen.getByTestId('door-restore'));
@@ -87,7 +87,7 @@ describe('bringing everything back', () => {
   ];
   for (const [code, label, words] of CASES) {
     it(`says beside the field what ${code} means`, async () => {
-      const backend = await openDoor();
+      const backend = await openRestore();
       backend.others.fault = new BackendError(code, 'it broke', { status: 503 });
       await restore();
       const fault = await screen.findByTestId('restore-fault');
@@ -97,13 +97,13 @@ describe('bringing everything back', () => {
   }
 
   it('asks nobody about what is no key', async () => {
-    await openDoor();
+    await openRestore();
     await restore('kinfolio1 an invitation');
     expect((await screen.findByTestId('restore-fault')).textContent).toContain('starts with kinfolio-key1');
   });
 
   it('takes the key from a file', async () => {
-    await openDoor();
+    await openRestore();
     const chooser = document.querySelector<HTMLInputElement>('input[name=key-file]');
     if (!chooser) throw new Error('there is no chooser');
     // jsdom's files have no `text` method.
@@ -116,7 +116,7 @@ describe('bringing everything back', () => {
 
 describe('the door to join', () => {
   it('begins with the invitation', async () => {
-    await openDoor();
+    await openRestore();
     await fireEvent.click(screen.getByTestId('door-join'));
     expect(document.activeElement).toBe(screen.getByLabelText('Invitation'));
   });

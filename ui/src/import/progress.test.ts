@@ -62,7 +62,7 @@ describe('speed', () => {
     expect(secondsLeft(steady(500, 0, 10), 100)).toBeNull();
   });
 
-  it('begins anew with another import, and keeps few samples of a long one', () => {
+  it('begins again with another import, and keeps few samples of a long one', () => {
     expect(addSample(steady(500, 5, 10), { at: 6000, processed: 1 })).toHaveLength(1);
     expect(steady(50, 1, 5000).length).toBeLessThan(130);
   });

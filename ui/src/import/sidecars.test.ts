@@ -31,15 +31,17 @@ it('sidecars go with their photo', () =>
     { 'a.jpg': ['a.xmp', 'a.jpg.json', 'metadata.json'], 'b.jpg': ['metadata.json'] },
   ));
 
-it.each(['{"recipe": "soup"}', '{"title', 'null', '7', null])('the JSON %s is a file of its own, once', (json) =>
-  check(
-    { 'a.jpg': '', 'a-edited.jpg': '', 'a.jpg.json': json },
-    [
-      { file: 0, json: 2 },
-      { file: 1, json: 2 },
-    ],
-    { 'a.jpg': [], 'a-edited.jpg': [], 'a.jpg.json': [] },
-  ),
+it.each(['{"recipe": "soup"}', '{"title', 'null', '7', null])(
+  'the JSON %s is a file of its own, once',
+  (json) =>
+    check(
+      { 'a.jpg': '', 'a-edited.jpg': '', 'a.jpg.json': json },
+      [
+        { file: 0, json: 2 },
+        { file: 1, json: 2 },
+      ],
+      { 'a.jpg': [], 'a-edited.jpg': [], 'a.jpg.json': [] },
+    ),
 );
 
 it('a photo in the trash of Google Photos stays out', () =>

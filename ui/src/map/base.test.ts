@@ -77,7 +77,7 @@ describe('the world behind a map', () => {
     expect(asked.towns).toBe(1);
   });
 
-  it('reads them again for whoever searches again, and goes on without them', async () => {
+  it('reads them again for the next search, and goes on without them', async () => {
     asked.failing = ['towns'];
     const base = new Base();
     await base.need(6);

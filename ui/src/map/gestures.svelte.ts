@@ -23,7 +23,7 @@ export class Gestures {
   dragging = $state(false);
 
   private readonly viewport: Viewport;
-  private readonly wishes: GestureOptions;
+  private readonly options: GestureOptions;
   private readonly fingers = new Map<number, Point>();
   private begun: Point | null = null;
   private moved = false;
@@ -31,9 +31,9 @@ export class Gestures {
   private pinched = false;
   private stop: (() => void) | null = null;
 
-  constructor(viewport: Viewport, wishes: GestureOptions) {
+  constructor(viewport: Viewport, options: GestureOptions) {
     this.viewport = viewport;
-    this.wishes = wishes;
+    this.options = options;
   }
 
   /** Whether the next click only ends a drag. */
@@ -56,7 +56,7 @@ export class Gestures {
     this.moved = false;
     this.pinched = false;
     this.viewport.stop();
-    const draws = this.wishes.drawn !== undefined && (event.shiftKey || this.wishes.draws());
+    const draws = this.options.drawn !== undefined && (event.shiftKey || this.options.draws());
     const move = (now: PointerEvent) => this.move(now, pointOf(now, surface), draws);
     const up = (now: PointerEvent) => this.up(now);
     const escape = (pressed: KeyboardEvent) => {
@@ -87,7 +87,7 @@ export class Gestures {
   }
 
   click(event: MouseEvent, surface: HTMLElement): void {
-    if (!this.endedDrag()) this.wishes.picked?.(pointOf(event, surface));
+    if (!this.endedDrag()) this.options.picked?.(pointOf(event, surface));
   }
 
   /** Cancels the current gesture. */
@@ -131,7 +131,7 @@ export class Gestures {
     const { box } = this;
     const drawn = event.type === 'pointerup' ? box : null;
     this.leave();
-    if (drawn) this.wishes.drawn?.(drawn.from, drawn.to);
+    if (drawn) this.options.drawn?.(drawn.from, drawn.to);
   }
 }
 

@@ -165,10 +165,10 @@
     search.remember();
   }
 
-  let heeded = search.wished;
+  let handled = search.focusRequests;
   $effect(() => {
-    if (search.wished === heeded) return;
-    heeded = search.wished;
+    if (search.focusRequests === handled) return;
+    handled = search.focusRequests;
     input.focus();
     input.select();
   });

@@ -38,7 +38,7 @@ const facet = (name: string) =>
   screen.getAllByTestId('facet').find((entry) => entry.dataset['name'] === name) as HTMLElement;
 
 describe('facets', () => {
-  it('are added to the search, counted anew, and taken out again', async () => {
+  it('are added to the search, counted again, and taken out again', async () => {
     await open();
     await search('dsc');
     const all = app.search.found.total;

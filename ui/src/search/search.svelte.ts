@@ -32,7 +32,7 @@ export class SearchState {
   /** The sort order if some results match better than others. Otherwise the newest come first. */
   order = $state<Sort>('newest');
   /** Increases when the search box should get the focus. */
-  wished = $state(0);
+  focusRequests = $state(0);
   /** Whether the user has pressed Enter and continues with the results. */
   entered = $state(false);
   readonly found: Found;
@@ -166,7 +166,7 @@ export class SearchState {
   /** Moves the focus to the search box. */
   focus(): void {
     this.entered = false;
-    this.wished += 1;
+    this.focusRequests += 1;
   }
 
   /** Adds the search to the recent ones if it had results. */

@@ -84,7 +84,7 @@ describe('a selection', () => {
     expect(selection.which()).toEqual({ query: 'tag:x', except: ['p1'] });
   });
 
-  it('begins anew in another grid', () => {
+  it('begins again in another grid', () => {
     const { grid, rows, selection } = gridOf(10);
     const other = gridOf(10).grid;
     selection.toggle(grid, rows.slice(0, 3));

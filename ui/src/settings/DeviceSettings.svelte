@@ -16,22 +16,22 @@
   let busy = $state(false);
   let fault = $state<string | null>(null);
   /** The new name, while it waits until enough devices are online. */
-  let wished = $state<string | null>(null);
+  let pendingUpdate = $state<string | null>(null);
 
   const device = $derived(app.ledger?.device);
   const name = $derived(typed ?? device?.name ?? '');
   const changed = $derived(typed !== null && typed.trim() !== '' && typed.trim() !== device?.name);
   const long = $derived(isTooLong(name) ? t('name.long', { max: NAME_CHARS_MAX }) : null);
-  const waits = $derived(wished !== null && wished !== device?.name);
+  const waits = $derived(pendingUpdate !== null && pendingUpdate !== device?.name);
 
   async function rename() {
     if (!device || !changed || long || busy) return;
     busy = true;
     fault = null;
     try {
-      const wish = name.trim();
-      const state = await app.household.change(device.id, { name: wish });
-      wished = state === 'pending' ? wish : null;
+      const update = name.trim();
+      const state = await app.household.change(device.id, { name: update });
+      pendingUpdate = state === 'pending' ? update : null;
       typed = null;
     } catch (error) {
       fault = t('device.failed', { device: texts.isolated(device.name), reason: whyNot(error) });

@@ -27,14 +27,14 @@
   let tried = $state(false);
   let first = $state<HTMLElement>();
 
-  const wished = $derived<OwnField>({
+  const draft = $derived<OwnField>({
     name: name.trim().normalize('NFC'),
     type,
     ...(type === 'choice' ? { choices: choicesOf(choices) } : {}),
   });
   const wrong = $derived(
     fieldFault(
-      wished,
+      draft,
       (own.fields ?? []).filter((other) => other.name !== field?.name),
     ),
   );
@@ -50,7 +50,7 @@
   }
 
   async function act() {
-    const state = await own.define(wished, field !== null);
+    const state = await own.define(draft, field !== null);
     if (state === 'pending') app.notify(t('device.waits'), 'done');
   }
 </script>

@@ -20,10 +20,10 @@ export function languageOf(kept: string | null): LanguagePreference {
 }
 
 /** The languages to look for texts in. The chosen one comes first, with the system's region if it matches. */
-export function languagesFor(wish: LanguagePreference, system: readonly string[]): string[] {
-  if (wish === 'system') return [...system];
-  const regional = system.filter((tag) => tag.toLowerCase().split('-')[0] === wish);
-  return [...regional, wish satisfies Language, ...system.filter((tag) => !regional.includes(tag))];
+export function languagesFor(preference: LanguagePreference, system: readonly string[]): string[] {
+  if (preference === 'system') return [...system];
+  const regional = system.filter((tag) => tag.toLowerCase().split('-')[0] === preference);
+  return [...regional, preference satisfies Language, ...system.filter((tag) => !regional.includes(tag))];
 }
 
 export function keptLanguage(): LanguagePreference {

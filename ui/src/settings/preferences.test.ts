@@ -36,10 +36,10 @@ describe('a preference', () => {
     ['en', ['de-DE'], ['en', 'de-DE']],
     ['de', [], ['de']],
   ];
-  for (const [wish, system, wanted] of languages) {
-    it(`for ${wish} among ${system.join(', ')} counts first`, () => {
-      expect(languagesFor(wish, system)).toEqual(wanted);
-      if (wish !== 'system') expect(chooseLanguage(wanted)).toBe(wish);
+  for (const [preference, system, wanted] of languages) {
+    it(`for ${preference} among ${system.join(', ')} counts first`, () => {
+      expect(languagesFor(preference, system)).toEqual(wanted);
+      if (preference !== 'system') expect(chooseLanguage(wanted)).toBe(preference);
     });
   }
 
@@ -55,7 +55,7 @@ describe('a preference', () => {
     expect(new Preferences().theme).toBe('system');
   });
 
-  it('for a language begins the page anew, once', () => {
+  it('for a language begins the page again, once', () => {
     let reloads = 0;
     const preferences = new Preferences(() => (reloads += 1));
     preferences.chooseLanguage('de');

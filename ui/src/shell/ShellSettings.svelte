@@ -22,37 +22,37 @@
         label: t('desktop.login'),
         hint: t(hidden ? 'desktop.login.tray' : 'desktop.login.bar'),
         on: integration.at_login,
-        wish: (on: boolean) => change('login', { at_login: on }),
+        set: (on: boolean) => change('login', { at_login: on }),
       },
       {
         id: 'tray' as const,
         label: t('desktop.tray'),
         hint: t(integration.tray ? 'desktop.tray.hint' : 'desktop.tray.none'),
         on: shell.keepInTray,
-        wish: (on: boolean) => change('tray', { keep_in_tray: on }),
+        set: (on: boolean) => change('tray', { keep_in_tray: on }),
       },
       {
         id: 'notices' as const,
         label: t('desktop.notices'),
         hint: t('desktop.notices.hint'),
         on: shell.notices,
-        wish: (on: boolean) => shell.wishNotices(on),
+        set: (on: boolean) => shell.setNotices(on),
       },
       {
         id: 'offer' as const,
         label: t('desktop.offer'),
         hint: t('desktop.offer.hint'),
         on: integration.open_with,
-        wish: (on: boolean) => change('offer', { open_with: on }),
+        set: (on: boolean) => change('offer', { open_with: on }),
       },
     ];
   });
 
-  async function change(of: Setting, wish: DesktopIntegrationChange) {
+  async function change(of: Setting, update: DesktopIntegrationChange) {
     busy = of;
     fault = null;
     try {
-      await shell?.wish(wish);
+      await shell?.update(update);
     } catch (error) {
       fault = { of, text: t('desktop.failed', { reason: messageOf(error) }) };
     } finally {
@@ -61,8 +61,8 @@
   }
 
   /** The checkbox shows the actual state. It is updated once the change has succeeded or failed. */
-  async function onTick(box: HTMLInputElement, { id, wish }: (typeof settings)[number]) {
-    await wish(box.checked);
+  async function onTick(box: HTMLInputElement, { id, set }: (typeof settings)[number]) {
+    await set(box.checked);
     box.checked = settings.find((one) => one.id === id)?.on ?? false;
   }
 </script>

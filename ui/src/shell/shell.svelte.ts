@@ -57,7 +57,7 @@ export class ShellState {
   }
 
   /** Changes the desktop settings. Throws on failure. */
-  async wish(change: DesktopIntegrationChange): Promise<void> {
+  async update(change: DesktopIntegrationChange): Promise<void> {
     this.integration = await this.desktop.changeIntegration(change);
     if (change.keep_in_tray !== undefined) {
       this.keepInTray = change.keep_in_tray;
@@ -65,9 +65,9 @@ export class ShellState {
     }
   }
 
-  wishNotices(wished: boolean): void {
-    this.notices = wished;
-    write(NOTICES_KEY, wished);
+  setNotices(on: boolean): void {
+    this.notices = on;
+    write(NOTICES_KEY, on);
   }
 
   async raise(): Promise<void> {

@@ -213,7 +213,7 @@ describe('notifications', () => {
 
   const receipt = { title: 'Import finished', body: '32 photos added · 5 duplicates · 3 not imported' };
 
-  it('tell of an import that is over, once, to whoever looks elsewhere', async () => {
+  it('tell of an import that is over, once, while the window is in the background', async () => {
     const backend = await open();
     backend.shell.focused = false;
     await imported(backend);
@@ -222,10 +222,10 @@ describe('notifications', () => {
     expect(backend.shell.notifications).toEqual([receipt]);
   });
 
-  it('tell nothing that the window shows, and nothing that is not wished', async () => {
+  it('tell nothing that the window shows, and nothing that is switched off', async () => {
     const backend = await open({ devices: 2 });
     await imported(backend);
-    app?.shell?.wishNotices(false);
+    app?.shell?.setNotices(false);
     backend.shell.focused = false;
     backend.others.set(1, { disk_full: true });
     await imported(backend);
@@ -305,7 +305,7 @@ describe('the settings', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('show what is so when a wish failed', async () => {
+  it('show what is so when a change failed', async () => {
     const backend = await settings();
     backend.shell.fault = '/home/anna/.config/autostart: no space is left';
     await fireEvent.click(box('Open when you log in'));

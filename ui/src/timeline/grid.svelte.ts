@@ -477,8 +477,8 @@ export class GridState {
   /** Completes some more tiles, and the rest in the next frames. */
   private build(more: number): void {
     const top = this.virtualTop - this.place.base;
-    const wish = { top, bottom: top + this.viewport, more: this.fast ? 0 : more, focused: this.focused };
-    const building = build(this.whole, this.drawn, wish);
+    const budget = { top, bottom: top + this.viewport, more: this.fast ? 0 : more, focused: this.focused };
+    const building = build(this.whole, this.drawn, budget);
     this.whole = building.whole;
     if (this.nextFrame !== undefined || this.fast || !building.unfinished) return;
     this.nextFrame = requestAnimationFrame(() => {

@@ -23,26 +23,26 @@ function column(ids: string): DrawnSection[] {
   return [{ ...section, days: [day], tiles: tiles as unknown as DrawnSection['tiles'] }];
 }
 
-const wish = { top: 200, bottom: 400, more: 3, focused: null };
+const budget = { top: 200, bottom: 400, more: 3, focused: null };
 const heading = headingOf('m', { day: '2024-05-11', first: 0 });
 
 describe('what is made whole', () => {
   it('is on the screen first, so many a frame, and all in the end', () => {
-    let building = build(new Set(), column('abcdefgh'), wish);
+    let building = build(new Set(), column('abcdefgh'), budget);
     expect([...building.whole]).toEqual(['c', 'd', heading]);
     for (let frame = 0; building.unfinished && frame < 9; frame += 1)
-      building = build(building.whole, column('abcdefgh'), wish);
+      building = build(building.whole, column('abcdefgh'), budget);
     expect(building.whole).toEqual(new Set([...'abcdefgh', heading]));
-    expect(build(building.whole, column('abcdefgh'), wish).whole).toBe(building.whole);
+    expect(build(building.whole, column('abcdefgh'), budget).whole).toBe(building.whole);
   });
 
   it('stays so while it is drawn, and no longer', () => {
-    const { whole } = build(new Set(['a', 'b', 'x']), column('abc'), { ...wish, more: 0 });
+    const { whole } = build(new Set(['a', 'b', 'x']), column('abc'), { ...budget, more: 0 });
     expect([...whole]).toEqual(['a', 'b']);
   });
 
   it('is what has the keyboard, whatever the frame has made', () => {
-    const { whole, unfinished } = build(new Set(), column('abc'), { ...wish, more: 0, focused: 'b' });
+    const { whole, unfinished } = build(new Set(), column('abc'), { ...budget, more: 0, focused: 'b' });
     expect([...whole]).toEqual(['b']);
     expect(unfinished).toBe(true);
   });

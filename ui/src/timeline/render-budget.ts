@@ -29,21 +29,21 @@ export function headingOf(section: string, day: { day: string; first: number }):
 export function build(
   before: ReadonlySet<string>,
   sections: readonly DrawnSection[],
-  wish: RenderBudget,
+  budget: RenderBudget,
 ): RenderedTiles {
   const kept: string[] = [];
   const seen: string[] = [];
   const ahead: string[] = [];
   const look = (id: string, top: number, bottom: number) => {
-    if (before.has(id) || id === wish.focused) kept.push(id);
-    else if (bottom > wish.top && top < wish.bottom) seen.push(id);
+    if (before.has(id) || id === budget.focused) kept.push(id);
+    else if (bottom > budget.top && top < budget.bottom) seen.push(id);
     else ahead.push(id);
   };
   for (const { key, top, tiles, days } of sections) {
     for (const day of days) look(headingOf(key, day), top + day.top, top + day.top);
     for (const { row, box } of tiles) look(row.id, top + box.top, top + box.top + box.height);
   }
-  const made = [...seen, ...ahead].slice(0, wish.more);
+  const made = [...seen, ...ahead].slice(0, budget.more);
   const unfinished = made.length < seen.length + ahead.length;
   const same = made.length === 0 && kept.length === before.size && kept.every((id) => before.has(id));
   return { whole: same ? before : new Set([...kept, ...made]), unfinished };

@@ -150,7 +150,7 @@ describe('deleting for good', () => {
     await waitFor(async () => expect(await inTrash(backend)).toEqual([first]));
   });
 
-  it('asks anew about copies that got lost in the meantime', async () => {
+  it('asks again about copies that got lost in the meantime', async () => {
     const [backend, ids] = await open(20, { devices: 3 });
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await fireEvent.click(await screen.findByTestId('purge-go'));

@@ -60,7 +60,7 @@ describe('an original', () => {
     expect(original.state).toMatchObject({ is: 'shown', url: backend.pictureUrl(photo.id) });
   });
 
-  it('is given up by whoever leaves, and its bytes with it', async () => {
+  it('is given up when the viewer is closed, and its bytes with it', async () => {
     backend.others.carriedMs = 1000;
     const signals: AbortSignal[] = [];
     const carry = backend.original.bind(backend);

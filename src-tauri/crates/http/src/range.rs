@@ -55,7 +55,10 @@ pub(crate) fn response(range: Option<Range<u64>>, len: u64, body: Body) -> Respo
     let Some(Range { start, end }) = range else {
         return (headers, body).into_response();
     };
-    let range = [(header::CONTENT_RANGE, format!("bytes {start}-{}/{len}", end - 1))];
+    let range = [(
+        header::CONTENT_RANGE,
+        format!("bytes {start}-{}/{len}", end - 1),
+    )];
     (StatusCode::PARTIAL_CONTENT, range, headers, body).into_response()
 }
 

@@ -148,9 +148,9 @@ pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt, LibraryE
 /// on any device before this call.
 ///
 /// # Errors
-/// No majority of the voters answers within `patience`, or the ledger cannot be read.
-pub async fn consistent(library: &Library, patience: Duration) -> Result<(), LibraryError> {
-    let waited = tokio::time::timeout(patience, async {
+/// No majority of the voters answers within `timeout`, or the ledger cannot be read.
+pub async fn consistent(library: &Library, timeout: Duration) -> Result<(), LibraryError> {
+    let waited = tokio::time::timeout(timeout, async {
         let height = library.node().wait_until_current().await;
         let height = height.map_err(|error| library.submit_error(error))?;
         library.wait_until_shown(height).await

@@ -111,18 +111,21 @@ impl Library {
     }
 
     /// Like [`Library::open`], but also connects to the household's other devices with the options
-    /// in `door`, at the addresses in `library.toml`.
+    /// in `options`, at the addresses in `library.toml`.
     ///
     /// # Errors
     /// As [`Library::open`].
-    pub async fn open_with(root: &Path, door: NetworkOptions) -> Result<Self, LibraryError> {
+    pub async fn open_with(root: &Path, options: NetworkOptions) -> Result<Self, LibraryError> {
         let layout = Layout::new(root);
-        Self::open_at(layout, Some(door)).await
+        Self::open_at(layout, Some(options)).await
     }
 
-    async fn open_at(layout: Layout, door: Option<NetworkOptions>) -> Result<Self, LibraryError> {
+    async fn open_at(
+        layout: Layout,
+        options: Option<NetworkOptions>,
+    ) -> Result<Self, LibraryError> {
         layout.expect_library()?;
-        let handle = tokio::task::spawn_blocking(move || Parts::open(layout, door));
+        let handle = tokio::task::spawn_blocking(move || Parts::open(layout, options));
         let parts = handle.await.map_err(|_| LibraryError::Closing)??;
         parts.start().await
     }

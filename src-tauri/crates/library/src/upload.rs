@@ -78,8 +78,13 @@ pub struct Uploaded {
 ///
 /// # Errors
 /// The library is closing.
-pub async fn plan(library: &Library, paths: Vec<String>) -> Result<Vec<PlannedUpload>, LibraryError> {
-    library.blocking(move || Ok(upload_plan::plan(&paths))).await
+pub async fn plan(
+    library: &Library,
+    paths: Vec<String>,
+) -> Result<Vec<PlannedUpload>, LibraryError> {
+    library
+        .blocking(move || Ok(upload_plan::plan(&paths)))
+        .await
 }
 
 /// Stores the bytes of a stream. Returns once the bytes are durable and the record is committed or

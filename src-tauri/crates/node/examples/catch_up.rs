@@ -78,12 +78,12 @@ fn free_address() -> std::io::Result<SocketAddr> {
 
 fn start(root: &Path, places: &[(DeviceId, SocketAddr)], n: usize) -> Result<Node, Box<dyn Error>> {
     let others = places.iter().filter(|(device, _)| *device != places[n].0);
-    let door = NetworkOptions {
+    let options = NetworkOptions {
         listener: Some(TcpListener::bind(places[n].1)?),
         peers: others
             .map(|&(device, address)| (device, vec![address]))
             .collect(),
         ..NetworkOptions::default()
     };
-    Ok(Node::open_with(root, door)?)
+    Ok(Node::open_with(root, options)?)
 }

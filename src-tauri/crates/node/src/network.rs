@@ -88,7 +88,7 @@ impl Network {
     /// Listens and dials on the current runtime, if there are network options.
     pub(crate) fn open(
         root: &Path,
-        door: Option<NetworkOptions>,
+        options: Option<NetworkOptions>,
         key: &SigningKey,
         configuration: &Configuration,
         removed: BTreeSet<DeviceId>,
@@ -101,14 +101,14 @@ impl Network {
         let mut listener = None;
         let mut given = Vec::new();
         let mut frame = None;
-        if let Some(door) = door {
-            (listener, given) = (door.listener, door.peers);
+        if let Some(options) = options {
+            (listener, given) = (options.listener, options.peers);
             frame = Some(ListenerContext {
                 identity: Arc::new(Identity::new(key)?),
                 news,
                 entries: Arc::new(EntryQueue(queue)),
-                files: door.files,
-                token: door.token,
+                files: options.files,
+                token: options.token,
                 pairing_listener: Arc::new(pairing_listener),
             });
         }

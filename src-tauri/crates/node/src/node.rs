@@ -90,14 +90,14 @@ impl Node {
     ///
     /// # Errors
     /// As [`Node::open`], if no device can help to repair the ledger.
-    pub fn open_with(root: &Path, door: NetworkOptions) -> Result<Self, NodeError> {
-        let folder_marks = door.folder_marks.clone();
-        Self::open_at(root, Some(door), folder_marks.as_deref())
+    pub fn open_with(root: &Path, options: NetworkOptions) -> Result<Self, NodeError> {
+        let folder_marks = options.folder_marks.clone();
+        Self::open_at(root, Some(options), folder_marks.as_deref())
     }
 
     fn open_at(
         root: &Path,
-        door: Option<NetworkOptions>,
+        options: Option<NetworkOptions>,
         folder_marks: Option<&Path>,
     ) -> Result<Self, NodeError> {
         let began = Instant::now();
@@ -105,9 +105,9 @@ impl Node {
             now: 0,
             wall_ms: now_ms(),
         };
-        let mut engine = opening::open_or_heal(root, folder_marks, clock, door.is_some())?;
+        let mut engine = opening::open_or_heal(root, folder_marks, clock, options.is_some())?;
         if let Some(folder) = folder_marks {
-            opening::check_folder_state(root, folder, &mut engine, door.is_some())?;
+            opening::check_folder_state(root, folder, &mut engine, options.is_some())?;
         }
         // A removed device keeps showing the household as it was before the removal.
         let (me, before) = (engine.me().device, identity::members(root));
@@ -124,7 +124,7 @@ impl Node {
         let published = Arc::new(Published::of(&engine, device, reader));
         published.set_cut_at_fork(identity::has_new_history(root));
         let key = identity::load(root)?;
-        let file_links = door.as_ref().map(|_| FileLinks::new(&key)).transpose()?;
+        let file_links = options.as_ref().map(|_| FileLinks::new(&key)).transpose()?;
         let (sender, requests) = mpsc::channel(REQUESTS_MAX);
         let (words, bucket_channel) = BucketChannel::new();
         let node = Self {
@@ -155,7 +155,7 @@ impl Node {
             let removed = engine.state().removed().collect();
             Network::open(
                 &root,
-                door,
+                options,
                 &key,
                 engine.trusted_devices(),
                 removed,

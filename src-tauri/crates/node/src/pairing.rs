@@ -55,7 +55,7 @@ impl PairingListener {
 
 impl fmt::Debug for PairingListener {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Doorkeeper").finish_non_exhaustive()
+        f.debug_struct("PairingListener").finish_non_exhaustive()
     }
 }
 

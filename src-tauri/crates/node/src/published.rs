@@ -74,7 +74,7 @@ pub struct MemberStatus {
     pub silent: Duration,
     /// How much longer it may be silent before it stops counting towards the quorum. `None` if it
     /// never does.
-    pub patience: Option<Duration>,
+    pub time_left: Option<Duration>,
     /// Why this device and that one do not work together, and what to do. `None` if they do, as far
     /// as is known.
     pub trouble: Option<String>,
@@ -144,7 +144,7 @@ struct Seen {
     tip: Option<Tip>,
     last_seen_ms: Option<i64>,
     silent: Duration,
-    patience: Option<Duration>,
+    time_left: Option<Duration>,
     trouble: Option<String>,
     first_release: bool,
 }
@@ -225,7 +225,7 @@ impl Published {
                 seen.last_seen_ms = heard.last_ms;
                 seen.silent = Duration::from_micros(heard.silent);
             }
-            seen.patience = engine.time_left(member.id).map(Duration::from_micros);
+            seen.time_left = engine.time_left(member.id).map(Duration::from_micros);
             seen.first_release = peers.is_first_release(member.id);
             let trouble = peers.trouble(member.id);
             if seen.trouble.as_deref() != trouble {
@@ -373,7 +373,7 @@ impl Published {
                 tip: seen.tip,
                 last_seen_ms: seen.last_seen_ms,
                 silent: seen.silent,
-                patience: seen.patience,
+                time_left: seen.time_left,
                 trouble: seen.trouble,
                 first_release: seen.first_release,
                 pending: waiting,

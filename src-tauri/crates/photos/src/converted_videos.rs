@@ -23,7 +23,7 @@ use tokio::process::Command;
 use crate::ffmpeg::{self, FfmpegError};
 
 /// How long `ffmpeg` may make no progress on a video that somebody watches, and on others.
-const PATIENCE: Duration = Duration::from_secs(20);
+const STALL_TIMEOUT: Duration = Duration::from_secs(20);
 const PATIENCE_GENTLY: Duration = Duration::from_secs(300);
 
 /// Removes the lines of interlaced pictures, makes pixels square, and fits the picture into 1920 × 1080 pixels, or
@@ -178,14 +178,14 @@ impl ConvertedVideos {
         written: impl Fn(u64) + Send,
     ) -> Result<(), FfmpegError> {
         let program = ffmpeg::find()?;
-        let patience = match gently {
+        let timeout = match gently {
             true => PATIENCE_GENTLY,
-            false => PATIENCE,
+            false => STALL_TIMEOUT,
         };
         let store = FfmpegError::Store;
         let mut file = draft.write().map_err(store)?;
         let conversion = conversion(&program, original, gently);
-        let bytes = ffmpeg::run(conversion, patience, &mut file, written).await?;
+        let bytes = ffmpeg::run(conversion, timeout, &mut file, written).await?;
         if bytes == 0 {
             let reason = "it found no picture".to_owned();
             return Err(FfmpegError::Failed { reason });

@@ -82,10 +82,10 @@ pub(crate) fn command(ffmpeg: &Path, gently: bool) -> Command {
 }
 
 /// Runs `command` to its end, and writes its output to `into`. After each part, tells `written` how many bytes there
-/// are. Ends the program if it makes no progress for `patience`.
+/// are. Ends the program if it makes no progress for `timeout`.
 pub(crate) async fn run(
     mut command: Command,
-    patience: Duration,
+    timeout: Duration,
     into: &mut (impl AsyncWrite + Unpin + Send),
     written: impl Fn(u64) + Send,
 ) -> Result<u64, FfmpegError> {
@@ -98,7 +98,7 @@ pub(crate) async fn run(
     };
     let mut report = Report::default();
     let (mut piece, mut text) = (vec![0; OUTPUT_BYTES], vec![0; 4096]);
-    let mut deadline = Instant::now() + patience;
+    let mut deadline = Instant::now() + timeout;
     let (mut is_writing, mut is_reporting, mut bytes) = (true, true, 0);
     while is_writing || is_reporting {
         let next = async {
@@ -108,7 +108,7 @@ pub(crate) async fn run(
             }
         };
         let Ok((length, is_output)) = timeout_at(deadline, next).await else {
-            let seconds = patience.as_secs();
+            let seconds = timeout.as_secs();
             return Err(FfmpegError::Stalled { seconds });
         };
         let is_progress = match (length, is_output) {
@@ -131,7 +131,7 @@ pub(crate) async fn run(
             (length, false) => report.read(&text[..length]),
         };
         if is_progress {
-            deadline = Instant::now() + patience;
+            deadline = Instant::now() + timeout;
         }
     }
     match timeout_at(deadline, child.wait()).await {
@@ -141,7 +141,7 @@ pub(crate) async fn run(
         }),
         Ok(Err(error)) => Err(failed(error)),
         Err(_) => Err(FfmpegError::Stalled {
-            seconds: patience.as_secs(),
+            seconds: timeout.as_secs(),
         }),
     }
 }

@@ -265,9 +265,9 @@ impl Pipeline {
         let (json, bytes) = late_json::read(path, folder)?;
         let photo = find(&json)?;
         let source = Source::new(&self.originals.path(&photo.id), photo.size, None);
-        let heard = SidecarDetails::sent(&photo.name, &[bytes]);
+        let sidecars = SidecarDetails::sent(&photo.name, &[bytes]);
         let file = self.dates(&photo.name, None);
-        let details = metadata::duplicate_details(source, &file, heard);
+        let details = metadata::duplicate_details(source, &file, sidecars);
         Some((photo, details))
     }
 
@@ -295,8 +295,8 @@ impl Pipeline {
         let name = names::uploaded(name);
         let path = self.originals.path(&stored.id);
         let source = Source::new(&path, stored.size, None);
-        let heard = SidecarDetails::sent(&name, beside);
-        let (metadata, described) = self.inspect(source, &stored.id, &name, modified, heard)?;
+        let sidecars = SidecarDetails::sent(&name, beside);
+        let (metadata, described) = self.inspect(source, &stored.id, &name, modified, sidecars)?;
         Ok(Prepared {
             path,
             name,
@@ -327,11 +327,11 @@ impl Pipeline {
         }
         let name = names::uploaded(name);
         let source = Source::new(&self.originals.path(&stored.id), stored.size, None);
-        let heard = SidecarDetails::sent(&name, beside);
+        let sidecars = SidecarDetails::sent(&name, beside);
         Ok(metadata::duplicate_details(
             source,
             &self.dates(&name, modified),
-            heard,
+            sidecars,
         ))
     }
 

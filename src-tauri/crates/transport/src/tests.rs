@@ -31,7 +31,7 @@ use crate::{
 };
 
 /// Longer than anything here takes.
-const PATIENCE: Duration = Duration::from_secs(20);
+const WAIT_MAX: Duration = Duration::from_secs(20);
 
 fn key(seed: u8) -> SigningKey {
     SigningKey::from_bytes(&[seed; 32])
@@ -111,7 +111,7 @@ impl Listening {
 
     async fn stop(self) {
         self.shutdown.cancel();
-        tokio::time::timeout(PATIENCE, self.task)
+        tokio::time::timeout(WAIT_MAX, self.task)
             .await
             .expect("the listener stops")
             .unwrap()
@@ -120,7 +120,7 @@ impl Listening {
 }
 
 async fn next(events: &mut mpsc::Receiver<LinkEvent>) -> LinkEvent {
-    let event = tokio::time::timeout(PATIENCE, events.recv()).await;
+    let event = tokio::time::timeout(WAIT_MAX, events.recv()).await;
     event.expect("an event comes in time").expect("an event")
 }
 

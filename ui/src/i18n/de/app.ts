@@ -7,9 +7,9 @@ export const app: In<typeof english> = {
   'app.loading': 'Bibliothek wird geöffnet …',
   'app.close': 'Schließen',
   'app.photos': { one: '{count} Foto', other: '{count} Fotos' },
-  'app.room.coming': 'Wird geladen …',
-  'app.room.failed': 'Dieser Teil von Kinfolio konnte nicht geladen werden.',
-  'app.room.unreachable':
+  'app.lazy.coming': 'Wird geladen …',
+  'app.lazy.failed': 'Dieser Teil von Kinfolio konnte nicht geladen werden.',
+  'app.lazy.unreachable':
     'Kinfolio antwortet nicht, deshalb konnte dieser Teil nicht geladen werden. Er wird geladen, sobald Kinfolio wieder antwortet.',
   'app.outdated': 'Kinfolio wurde aktualisiert. Laden Sie die Seite neu, um die neue Version zu verwenden.',
   'command.to.run': 'Befehl',

@@ -4,9 +4,9 @@ export const app = {
   'app.loading': 'Opening the library…',
   'app.close': 'Close',
   'app.photos': { one: '{count} photo', other: '{count} photos' },
-  'app.room.coming': 'Loading…',
-  'app.room.failed': 'This part of Kinfolio could not be loaded.',
-  'app.room.unreachable':
+  'app.lazy.coming': 'Loading…',
+  'app.lazy.failed': 'This part of Kinfolio could not be loaded.',
+  'app.lazy.unreachable':
     'Kinfolio is not responding, so this part could not be loaded. It loads as soon as Kinfolio responds again.',
   'app.outdated': 'Kinfolio has been updated. Reload the page to use the new version.',
   'command.to.run': 'Command',

@@ -64,7 +64,7 @@ async fn a_damaged_original_is_found_told_and_replaced() {
 }
 
 #[tokio::test]
-async fn damaged_sums_are_told_and_made_anew() {
+async fn damaged_sums_are_told_and_rebuilt() {
     let dir = tempfile::tempdir().unwrap();
     let bucket = folder(dir.path());
     let length = 20 * MIB;

@@ -84,10 +84,10 @@ impl Salvage {
         found.end.life = found.incarnation.map_or(0, |life| life.counter);
         // A rebuilt log starts with its missing votes, and continues with much higher incarnation
         // numbers.
-        let made_anew = found
+        let is_rebuilt = found
             .incarnation
             .is_some_and(|life| life.counter >= LIVES_LOST_MAX);
-        found.missing_votes = tail.missing_votes(made_anew);
+        found.missing_votes = tail.missing_votes(is_rebuilt);
         let (batches, corruption) = pending::readable(files, folder)?;
         found.pending = batches;
         found.corruptions.extend(corruption);
@@ -453,8 +453,8 @@ impl Tail {
 
     /// The votes that are lost. If there was an earlier loss of unknown size, the blocks behind the
     /// last corruption prove nothing: other devices sent them, up to any height.
-    fn missing_votes(self, made_anew: bool) -> MissingVotes {
-        let earlier = self.earlier.unwrap_or(match made_anew {
+    fn missing_votes(self, is_rebuilt: bool) -> MissingVotes {
+        let earlier = self.earlier.unwrap_or(match is_rebuilt {
             true => MissingVotes::Unknown,
             false => MissingVotes::Nothing,
         });

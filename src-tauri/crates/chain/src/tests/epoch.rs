@@ -112,7 +112,7 @@ fn edits_of_another_line_do_not_count() {
 }
 
 #[test]
-fn who_has_the_recovery_key_begins_anew_and_the_others_are_removed() {
+fn who_has_the_recovery_key_starts_an_epoch_and_the_others_are_removed() {
     let mut house = three();
     let recovery = RecoveryKey::new([1; 32]);
     let household = house.state.branch().household;

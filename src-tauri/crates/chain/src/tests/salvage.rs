@@ -73,7 +73,7 @@ impl Log {
 
     /// Rebuilds the log and returns its contents.
     fn rebuilt(&self) -> (Salvage, Recovered) {
-        let to = self.folder.path().join("anew");
+        let to = self.folder.path().join("rebuilt");
         if to.exists() {
             std::fs::remove_dir_all(&to).expect("removed");
         }
@@ -142,7 +142,7 @@ fn an_abstention_is_read_from_the_log_and_from_an_index() {
         matches!(kept, MissingVotes::Below { height: 13, .. }),
         "{kept:?}"
     );
-    let path = log.folder.path().join("anew");
+    let path = log.folder.path().join("rebuilt");
     let (mut store, again) = DiskStore::open_with(&path, 1).expect("opened");
     assert_eq!(again.missing_votes, kept);
     let mut author = Author::new();
@@ -218,7 +218,7 @@ fn a_log_that_is_damaged_twice_makes_up_no_vote_either() {
     assert!(matches!(first, MissingVotes::Below { height: 13, .. }));
     let tip = known.state.as_ref().expect("a chain").height();
     assert!(tip < BLOCKS, "{tip}");
-    let path = log.folder.path().join("anew");
+    let path = log.folder.path().join("rebuilt");
     let (mut store, known) = DiskStore::open(&path).expect("opened");
     let device = log.author.founding.header().proposer.device;
     let life = known.next_incarnation(device, 7);

@@ -29,14 +29,14 @@ struct Made<'a> {
 
 pub(crate) fn run(root: &Path, args: &InitArgs, output: &Output) -> Result<ExitCode, Failure> {
     let device = args.device.clone().unwrap_or_else(device_name);
-    let wish = Founding {
+    let names = Founding {
         household: args.name.clone(),
         device,
     };
-    founding::found(root, &wish)?;
+    founding::found(root, &names)?;
     let made = Made {
-        household: &wish.household,
-        device: &wish.device,
+        household: &names.household,
+        device: &names.device,
         path: root.display().to_string(),
     };
     output.print(&made, |made| {

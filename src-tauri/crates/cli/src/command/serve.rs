@@ -44,14 +44,14 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failu
         .clone()
         .unwrap_or_else(|| Layout::new(root).token());
     let token = Token::read(&token_path)?;
-    let door = NetworkOptions {
+    let options = NetworkOptions {
         listener: Some(listener),
         token: Some(token.secret().to_owned()),
         ..NetworkOptions::default()
     };
     // Start logging before the library is opened, so that errors on opening are logged.
     let _log = log::to(&Layout::new(root).logs());
-    let library = Library::open_with(root, door).await?;
+    let library = Library::open_with(root, options).await?;
     let served = until_told(&library, args, peer, token).await;
     // Open the socket first, so that clients that see the library in use can connect.
     let _ = std::fs::remove_file(library.layout().socket());

@@ -59,12 +59,12 @@ fn another_life_of_the_favourite_is_not_waited_for() {
 }
 
 #[test]
-fn without_a_wish_nobody_bids() {
+fn without_edits_nobody_bids() {
     assert_eq!(pace(&[2, 3]).due(proposer(1, 1), None), None);
 }
 
 #[test]
-fn who_is_seen_to_be_at_it_is_waited_for_anew() {
+fn who_is_seen_to_be_at_it_is_waited_for_again() {
     let mut pace = pace(&[2, 3]);
     pace.want_to_bid(0);
     pace.heard(50_000);

@@ -86,7 +86,7 @@ fn a_lone_voter_decides_after_one_sync() {
 }
 
 #[test]
-fn a_wish_that_is_gone_when_the_block_is_due_can_come_back() {
+fn an_edit_that_is_gone_when_the_block_is_due_can_come_back() {
     let mut replica = Replica::<Numbers>::new(proposer(0, 1), 1);
     replica.step(0, Input::Begin(begin(1)));
     replica.step(0, Input::WantToBid(true));

@@ -417,8 +417,8 @@ impl MemberBody {
 }
 
 fn prune_at(member: &MemberStatus) -> Option<String> {
-    let patience = member.patience.filter(|_| !member.silent.is_zero())?;
-    let at = Timestamp::now().checked_add(patience).ok()?;
+    let time_left = member.time_left.filter(|_| !member.silent.is_zero())?;
+    let at = Timestamp::now().checked_add(time_left).ok()?;
     Some(moment(at.as_millisecond()))
 }
 

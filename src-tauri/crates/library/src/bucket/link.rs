@@ -226,10 +226,10 @@ impl Link {
     /// The bucket with its key, if it needs one, and what is wrong with its encryption.
     async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>), LibraryError> {
         let bucket = connect(url)?;
-        let wished = self.should_encrypt();
+        let should_encrypt = self.should_encrypt();
         let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
-        let wrong = bucket.unfit(contents, wished);
-        let bucket = match (contents, wished) {
+        let wrong = bucket.unfit(contents, should_encrypt);
+        let bucket = match (contents, should_encrypt) {
             // Nothing is stored unencrypted if it should be encrypted.
             (Contents::Plain, true) => {
                 return Err(LibraryError::Bucket(BucketError::NotEncrypted {

@@ -116,12 +116,12 @@ impl Incoming {
             if asked.is_empty() && self.sources.is_empty() {
                 return Err(trouble.unwrap_or_else(|| self.missing()));
             }
-            let patience = match (asked.is_empty(), self.sources.is_empty()) {
+            let timeout = match (asked.is_empty(), self.sources.is_empty()) {
                 (true, _) => Duration::ZERO,
                 (false, false) => HEAD_START,
                 (false, true) => ANSWER_TIME_MAX,
             };
-            let answered = tokio::time::timeout(patience, asked.next()).await;
+            let answered = tokio::time::timeout(timeout, asked.next()).await;
             let Some((source, answer)) = answered.ok().flatten() else {
                 let Some(next) = self.sources.pop_front() else {
                     self.failure = Some("no source answered in time".to_owned());

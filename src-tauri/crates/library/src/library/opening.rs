@@ -63,7 +63,10 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    pub(super) fn open(layout: Layout, door: Option<NetworkOptions>) -> Result<Self, LibraryError> {
+    pub(super) fn open(
+        layout: Layout,
+        options: Option<NetworkOptions>,
+    ) -> Result<Self, LibraryError> {
         let lock = lock(&layout)?;
         let settings = DeviceSettings::read(&layout.settings())?;
         checkpoint::clear_false(&layout)?;
@@ -74,12 +77,12 @@ impl Parts {
             .map_err(|source| LibraryError::io("open the videos in", root, source))?;
         let given = Arc::new(OnceLock::new());
         let suspect_copies = Arc::new(SuspectCopies::default());
-        let is_node = door.is_some();
-        let node = match door {
+        let is_node = options.is_some();
+        let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
-            Some(mut door) => {
-                door.peers.extend(settings.peers());
-                door.folder_marks = door.folder_marks.or_else(folder_marks);
+            Some(mut options) => {
+                options.peers.extend(settings.peers());
+                options.folder_marks = options.folder_marks.or_else(folder_marks);
                 let (catalog, suspect_copies) = (Arc::clone(&given), Arc::clone(&suspect_copies));
                 let provider = FileProvider::new(
                     originals.clone(),
@@ -88,11 +91,11 @@ impl Parts {
                     catalog,
                     suspect_copies,
                 );
-                door.files = Some(FileOptions {
+                options.files = Some(FileOptions {
                     files: Arc::new(provider),
                     runtime: Handle::current(),
                 });
-                Node::open_with(root, door)
+                Node::open_with(root, options)
             }
         };
         let node = node.map_err(|error| node_error(root, error))?;

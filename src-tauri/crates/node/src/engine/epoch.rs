@@ -67,7 +67,7 @@ pub(super) enum BranchRelation {
         epoch: EpochId,
     },
     /// Both branches left their common history at this height.
-    Rival {
+    Diverged {
         fork: Height,
     },
 }
@@ -103,7 +103,7 @@ pub(super) fn relation(own: &[EpochStart], theirs: &[EpochStart]) -> BranchRelat
             fork: there.fork,
             epoch: there.epoch,
         },
-        (Some(here), Some(there)) => BranchRelation::Rival {
+        (Some(here), Some(there)) => BranchRelation::Diverged {
             fork: here.fork.min(there.fork),
         },
     }
@@ -259,7 +259,7 @@ impl<S: Store> Engine<S> {
                 "it was recovered after block {fork} and continues without the devices that still use the \
                 earlier ledger. To join it, run: kinfolio devices follow {from}"
             ),
-            BranchRelation::Rival { fork } => format!(
+            BranchRelation::Diverged { fork } => format!(
                 "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose \
                 one, and run this command on the other device: kinfolio devices follow {}",
                 self.me.device
@@ -267,7 +267,7 @@ impl<S: Store> Engine<S> {
         };
         self.peers.set_trouble(from, trouble);
         let chosen = self.branches.following == Some(from);
-        if let (true, BranchRelation::Behind { fork } | BranchRelation::Rival { fork }) =
+        if let (true, BranchRelation::Behind { fork } | BranchRelation::Diverged { fork }) =
             (chosen, relation)
         {
             let to = from;

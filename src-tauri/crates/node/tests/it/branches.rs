@@ -9,56 +9,56 @@ use kinfolio_node::engine::{Event, VotingStatus};
 use kinfolio_node::{Change, Member, Role};
 use kinfolio_transport::PeerMessage;
 
-use crate::room::{Room, SECONDS};
+use crate::cluster::{Cluster, SECONDS};
 
 /// Its majority exists, and only comes within reach a moment later.
 #[test]
 fn who_has_just_started_does_not_leave_those_whom_it_has_not_met_yet() {
-    let mut room = Room::new(3);
-    room.recover(0);
-    room.pass(4 * SECONDS);
-    assert_eq!(room.branches(0), 2);
-    room.cut(1, 2);
-    room.link(1, 2);
-    room.pass(SECONDS);
-    room.cut(1, 2);
-    room.link(0, 1);
-    room.pass(2 * SECONDS);
-    room.link(1, 2);
-    room.pass(20 * SECONDS);
-    assert_eq!(room.branches(1), 1, "it left a majority by itself");
+    let mut cluster = Cluster::new(3);
+    cluster.recover(0);
+    cluster.pass(4 * SECONDS);
+    assert_eq!(cluster.branches(0), 2);
+    cluster.cut(1, 2);
+    cluster.link(1, 2);
+    cluster.pass(SECONDS);
+    cluster.cut(1, 2);
+    cluster.link(0, 1);
+    cluster.pass(2 * SECONDS);
+    cluster.link(1, 2);
+    cluster.pass(20 * SECONDS);
+    assert_eq!(cluster.branches(1), 1, "it left a majority by itself");
 }
 
 /// One of the two devices that continued together is restarted, which takes a while.
 #[test]
 fn who_has_met_its_majority_since_leaves_it_only_by_a_person_s_word() {
-    let mut room = Room::new(3);
-    room.recover(0);
-    room.pass(4 * SECONDS);
-    room.link(1, 2);
-    room.pass(SECONDS);
-    room.cut(1, 2);
-    room.link(0, 1);
-    room.pass(60 * SECONDS);
-    assert_eq!(room.branches(1), 1, "it left a majority that lives");
-    room.link(1, 2);
-    room.write(1);
-    room.pass(SECONDS);
-    assert_eq!((room.height(1), room.height(2)), (1, 1));
+    let mut cluster = Cluster::new(3);
+    cluster.recover(0);
+    cluster.pass(4 * SECONDS);
+    cluster.link(1, 2);
+    cluster.pass(SECONDS);
+    cluster.cut(1, 2);
+    cluster.link(0, 1);
+    cluster.pass(60 * SECONDS);
+    assert_eq!(cluster.branches(1), 1, "it left a majority that lives");
+    cluster.link(1, 2);
+    cluster.write(1);
+    cluster.pass(SECONDS);
+    assert_eq!((cluster.height(1), cluster.height(2)), (1, 1));
 }
 
 /// The same, but it was lost before the other one continued.
 #[test]
 fn who_has_not_met_its_majority_since_follows_by_itself() {
-    let mut room = Room::new(3);
-    room.link(1, 2);
-    room.pass(SECONDS);
-    room.cut(1, 2);
-    room.recover(0);
-    room.pass(4 * SECONDS);
-    room.link(0, 1);
-    room.pass(10 * SECONDS);
-    assert_eq!(room.branches(1), 2);
+    let mut cluster = Cluster::new(3);
+    cluster.link(1, 2);
+    cluster.pass(SECONDS);
+    cluster.cut(1, 2);
+    cluster.recover(0);
+    cluster.pass(4 * SECONDS);
+    cluster.link(0, 1);
+    cluster.pass(10 * SECONDS);
+    assert_eq!(cluster.branches(1), 2);
 }
 
 fn newcomer(role: Role) -> Change {
@@ -73,25 +73,25 @@ fn newcomer(role: Role) -> Change {
 #[test]
 fn who_is_lost_while_it_gets_its_vote_holds_up_nobody_for_good() {
     for (count, role) in [(1, Role::Bucket), (1, Role::Voter), (3, Role::Voter)] {
-        let mut room = Room::new(count);
+        let mut cluster = Cluster::new(count);
         if count == 3 {
             // The third device is away.
-            room.link(0, 1);
+            cluster.link(0, 1);
         }
-        room.pass(SECONDS);
+        cluster.pass(SECONDS);
         let change = newcomer(role);
-        room.take(0, Event::Change { ticket: 5, change });
-        room.pass(5 * SECONDS);
-        assert_eq!(room.height(0), 0, "{role:?} has not answered");
-        room.recover(0);
-        room.pass(10 * SECONDS);
-        assert_eq!(room.branches(0), 2, "{role:?} holds up {count}");
-        room.write(0);
-        room.pass(20 * SECONDS);
+        cluster.take(0, Event::Change { ticket: 5, change });
+        cluster.pass(5 * SECONDS);
+        assert_eq!(cluster.height(0), 0, "{role:?} has not answered");
+        cluster.recover(0);
+        cluster.pass(10 * SECONDS);
+        assert_eq!(cluster.branches(0), 2, "{role:?} holds up {count}");
+        cluster.write(0);
+        cluster.pass(20 * SECONDS);
         for index in 0..usize::from(count).min(2) {
-            let engine = &room.devices[index].engine;
+            let engine = &cluster.devices[index].engine;
             assert_eq!((engine.pending(), engine.bucket()), (0, None));
-            assert_eq!(room.height(index), room.height(0));
+            assert_eq!(cluster.height(index), cluster.height(0));
         }
     }
 }
@@ -99,28 +99,28 @@ fn who_is_lost_while_it_gets_its_vote_holds_up_nobody_for_good() {
 /// It sees the other branch start while it still waits for its own majority.
 #[test]
 fn who_saw_a_line_begin_follows_once_it_cannot_go_on() {
-    let mut room = Room::new(5);
-    room.link(0, 1);
-    room.pass(SECONDS);
-    room.recover(0);
-    room.pass(2 * SECONDS);
-    assert_eq!((room.branches(0), room.branches(1)), (2, 1));
-    room.pass(10 * SECONDS);
-    assert_eq!(room.branches(1), 2);
+    let mut cluster = Cluster::new(5);
+    cluster.link(0, 1);
+    cluster.pass(SECONDS);
+    cluster.recover(0);
+    cluster.pass(2 * SECONDS);
+    assert_eq!((cluster.branches(0), cluster.branches(1)), (2, 1));
+    cluster.pass(10 * SECONDS);
+    assert_eq!(cluster.branches(1), 2);
 }
 
 /// The author had seen far more of the abandoned branch than the new one has blocks.
 #[test]
 fn edits_of_a_long_line_enter_a_short_one() {
-    let mut room = Room::new(2);
-    let branch = room.devices[1].engine.state().branch();
-    room.recover(0);
-    room.pass(4 * SECONDS);
-    room.link(0, 1);
-    room.pass(10 * SECONDS);
-    assert_eq!((room.branches(0), room.branches(1)), (2, 2));
+    let mut cluster = Cluster::new(2);
+    let branch = cluster.devices[1].engine.state().branch();
+    cluster.recover(0);
+    cluster.pass(4 * SECONDS);
+    cluster.link(0, 1);
+    cluster.pass(10 * SECONDS);
+    assert_eq!((cluster.branches(0), cluster.branches(1)), (2, 2));
 
-    let from = room.devices[1].id;
+    let from = cluster.devices[1].id;
     let incarnation = Incarnation {
         counter: 7,
         nonce: 7,
@@ -130,32 +130,32 @@ fn edits_of_a_long_line_enter_a_short_one() {
         incarnation,
     };
     let text = vec![Payload::Opaque(Bytes::from_static(b"late"))];
-    let batch = Batch::sign(&room.devices[1].key, branch, author, 0, 5_000, text);
+    let batch = Batch::sign(&cluster.devices[1].key, branch, author, 0, 5_000, text);
     let message = PeerMessage::Edits(vec![batch]);
-    room.take(0, Event::Received { from, message });
-    room.pass(5 * SECONDS);
-    let state = room.devices[0].engine.state();
+    cluster.take(0, Event::Received { from, message });
+    cluster.pass(5 * SECONDS);
+    let state = cluster.devices[0].engine.state();
     assert_eq!(state.next_seq(from, incarnation), 1);
 }
 
 /// It does not know what the others have decided since, and sends them its own block.
 #[test]
 fn a_line_that_begins_is_not_taken_for_a_fork() {
-    let mut room = Room::new(5);
-    room.link(0, 1);
-    room.pass(SECONDS);
-    room.links.remove(&(1, 0));
+    let mut cluster = Cluster::new(5);
+    cluster.link(0, 1);
+    cluster.pass(SECONDS);
+    cluster.links.remove(&(1, 0));
     for (one, other) in [(1, 2), (2, 3), (1, 3)] {
-        room.link(one, other);
+        cluster.link(one, other);
     }
-    room.write(1);
-    room.pass(SECONDS);
-    assert_eq!((room.height(0), room.height(1)), (0, 1));
-    room.recover(0);
-    room.pass(5 * SECONDS);
-    assert_eq!((room.height(0), room.branches(0)), (1, 2));
-    assert_eq!(room.devices[1].engine.counts().refused, 0);
-    assert_eq!(*room.devices[1].engine.standing(), VotingStatus::Good);
+    cluster.write(1);
+    cluster.pass(SECONDS);
+    assert_eq!((cluster.height(0), cluster.height(1)), (0, 1));
+    cluster.recover(0);
+    cluster.pass(5 * SECONDS);
+    assert_eq!((cluster.height(0), cluster.branches(0)), (1, 2));
+    assert_eq!(cluster.devices[1].engine.counts().refused, 0);
+    assert_eq!(*cluster.devices[1].engine.standing(), VotingStatus::Good);
 }
 
 /// The last block that it knows was lost together with its votes, before the other device had
@@ -167,44 +167,44 @@ fn two_devices_go_on_where_one_knows_which_votes_it_has_lost() {
         promised: None,
         accepted: None,
     };
-    let mut room = Room::with(2, &lacks);
-    room.link(0, 1);
-    room.write(1);
-    room.pass(10 * SECONDS);
+    let mut cluster = Cluster::with(2, &lacks);
+    cluster.link(0, 1);
+    cluster.write(1);
+    cluster.pass(10 * SECONDS);
     assert!(
-        room.height(0) >= 1,
+        cluster.height(0) >= 1,
         "it waits for a block that needs its vote"
     );
-    assert_eq!(*room.devices[0].engine.standing(), VotingStatus::Good);
-    room.write(0);
-    room.pass(5 * SECONDS);
-    assert_eq!(room.height(0), room.height(1));
-    assert_eq!(room.devices[0].engine.pending(), 0);
+    assert_eq!(*cluster.devices[0].engine.standing(), VotingStatus::Good);
+    cluster.write(0);
+    cluster.pass(5 * SECONDS);
+    assert_eq!(cluster.height(0), cluster.height(1));
+    assert_eq!(cluster.devices[0].engine.pending(), 0);
 }
 
 /// A device that is cut off from the others invites another one and removes it again. The others
 /// have changed the members meanwhile, so both changes are void.
 #[test]
 fn who_was_invited_and_removed_while_apart_does_not_come_in() {
-    let mut room = Room::new(3);
-    room.link(0, 1);
-    room.link(1, 2);
-    room.pass(SECONDS);
-    room.cut(1, 2);
+    let mut cluster = Cluster::new(3);
+    cluster.link(0, 1);
+    cluster.link(1, 2);
+    cluster.pass(SECONDS);
+    cluster.cut(1, 2);
     let change = newcomer(Role::Observer);
     let new = change.device();
-    room.take(2, Event::Change { ticket: 5, change });
+    cluster.take(2, Event::Change { ticket: 5, change });
     let change = Change::Remove { device: new };
-    room.take(2, Event::Change { ticket: 6, change });
+    cluster.take(2, Event::Change { ticket: 6, change });
     let change = Change::Name {
-        device: room.devices[0].id,
+        device: cluster.devices[0].id,
         name: "Kitchen".to_owned(),
     };
-    room.take(0, Event::Change { ticket: 5, change });
-    room.pass(5 * SECONDS);
-    room.link(1, 2);
-    room.pass(20 * SECONDS);
-    for device in &room.devices {
+    cluster.take(0, Event::Change { ticket: 5, change });
+    cluster.pass(5 * SECONDS);
+    cluster.link(1, 2);
+    cluster.pass(20 * SECONDS);
+    for device in &cluster.devices {
         let members = device.engine.state().configuration();
         assert!(members.member(new).is_none(), "it is a member again");
         assert_eq!(device.engine.pending(), 0);
@@ -214,42 +214,42 @@ fn who_was_invited_and_removed_while_apart_does_not_come_in() {
 /// The block that removes its vote is its own, and makes it the next proposer.
 #[test]
 fn who_gives_up_its_vote_goes_on_writing() {
-    let mut room = Room::new(3);
+    let mut cluster = Cluster::new(3);
     for (one, other) in [(0, 1), (0, 2), (1, 2)] {
-        room.link(one, other);
+        cluster.link(one, other);
     }
-    room.write(0);
-    room.pass(SECONDS);
-    let (device, role) = (room.devices[0].id, Role::Observer);
+    cluster.write(0);
+    cluster.pass(SECONDS);
+    let (device, role) = (cluster.devices[0].id, Role::Observer);
     let change = Change::Role { device, role };
-    room.take(0, Event::Change { ticket: 5, change });
-    room.pass(SECONDS);
-    room.write(0);
-    room.pass(5 * SECONDS);
-    assert_eq!(room.devices[0].engine.pending(), 0);
-    assert_eq!(room.height(0), 3);
+    cluster.take(0, Event::Change { ticket: 5, change });
+    cluster.pass(SECONDS);
+    cluster.write(0);
+    cluster.pass(5 * SECONDS);
+    assert_eq!(cluster.devices[0].engine.pending(), 0);
+    assert_eq!(cluster.height(0), 3);
 }
 
 /// A device that lost votes still accepts messages from all devices that it knew. It must not put
 /// edits of a removed device into its blocks, because the others would refuse them.
 #[test]
 fn who_is_healed_puts_no_edit_of_a_removed_device_into_a_block() {
-    let mut room = Room::with(5, &MissingVotes::Unknown);
-    room.link(0, 4);
-    room.write(4);
-    room.pass(SECONDS);
-    room.cut(0, 4);
+    let mut cluster = Cluster::with(5, &MissingVotes::Unknown);
+    cluster.link(0, 4);
+    cluster.write(4);
+    cluster.pass(SECONDS);
+    cluster.cut(0, 4);
     for (one, other) in [(1, 2), (1, 3), (2, 3), (0, 1), (0, 2), (0, 3)] {
-        room.link(one, other);
+        cluster.link(one, other);
     }
-    let device = room.devices[4].id;
+    let device = cluster.devices[4].id;
     let change = Change::Remove { device };
-    room.take(1, Event::Change { ticket: 5, change });
-    room.pass(5 * SECONDS);
+    cluster.take(1, Event::Change { ticket: 5, change });
+    cluster.pass(5 * SECONDS);
     for _ in 0..10 {
-        room.write(0);
-        room.pass(SECONDS);
+        cluster.write(0);
+        cluster.pass(SECONDS);
     }
-    assert_eq!(room.devices[0].engine.pending(), 0);
-    assert_eq!(room.height(0), room.height(1));
+    assert_eq!(cluster.devices[0].engine.pending(), 0);
+    assert_eq!(cluster.height(0), cluster.height(1));
 }

@@ -261,10 +261,10 @@ async fn a_household_of_one_names_the_damage_and_changes_nothing() {
     let root = &household.roots[0];
     flip(root, 0.5);
     let before = std::fs::read(segment(root)).expect("readable");
-    for door in [None, Some(kinfolio_node::NetworkOptions::default())] {
-        let opened = match door {
+    for options in [None, Some(kinfolio_node::NetworkOptions::default())] {
+        let opened = match options {
             None => Node::open(root),
-            Some(door) => Node::open_with(root, door),
+            Some(options) => Node::open_with(root, options),
         };
         assert!(matches!(opened, Err(NodeError::Store(_))));
     }
@@ -339,7 +339,7 @@ async fn a_household_of_one_goes_on_without_a_block_that_cannot_be_read() {
 
 /// A node without a network leaves a damaged ledger unchanged for a later one with a network.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_ledger_that_is_opened_alone_is_not_made_anew() {
+async fn a_ledger_that_is_opened_alone_is_not_rebuilt() {
     let (household, _) = with_one_closed(3, 20).await;
     let root = &household.roots[2];
     let node = Node::open(root).expect("opened");
@@ -368,12 +368,12 @@ async fn a_household_of_one_goes_on_after_a_power_cut_that_left_a_hole() {
     let page = whole.len().next_multiple_of(4096);
     torn[page..page + 4096].fill(0);
 
-    for door in [None, Some(kinfolio_node::NetworkOptions::default())] {
+    for options in [None, Some(kinfolio_node::NetworkOptions::default())] {
         std::fs::write(segment(root), &torn).expect("written");
         let _ = std::fs::remove_file(root.join("identity/ledger.reached"));
-        let opened = match door {
+        let opened = match options {
             None => Node::open(root),
-            Some(door) => Node::open_with(root, door),
+            Some(options) => Node::open_with(root, options),
         };
         let node = opened.expect("it opens");
         assert_eq!(crate::household::texts(&node).len(), 20);

@@ -95,13 +95,13 @@ impl Household {
         let peers = (0..self.roots.len())
             .filter(|&other| other != n)
             .map(|other| (self.devices[other], vec![self.addresses[other]]));
-        let door = NetworkOptions {
+        let options = NetworkOptions {
             listener: Some(listener),
             peers: peers.collect(),
             folder_marks: self.folder_marks.clone(),
             ..NetworkOptions::default()
         };
-        self.nodes[n] = Some(Node::open_with(&self.roots[n], door).expect("opened"));
+        self.nodes[n] = Some(Node::open_with(&self.roots[n], options).expect("opened"));
     }
 
     /// Closes a device with a clean exit.

@@ -9,6 +9,7 @@
 mod agreement;
 mod backups;
 mod branches;
+mod cluster;
 mod healing;
 mod hostile;
 mod household;
@@ -16,7 +17,6 @@ mod pairing;
 mod recovery;
 mod removal;
 mod restoring;
-mod room;
 mod silence;
 mod tasks;
 mod transcripts;

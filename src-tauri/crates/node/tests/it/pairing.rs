@@ -19,7 +19,7 @@ const HOUR: Duration = Duration::from_secs(3600);
 /// Maximum time for anything here.
 pub const TIMEOUT: Duration = Duration::from_secs(60);
 
-pub fn door() -> NetworkOptions {
+pub fn options() -> NetworkOptions {
     NetworkOptions {
         listener: Some(TcpListener::bind("127.0.0.1:0").unwrap()),
         ..NetworkOptions::default()
@@ -34,7 +34,7 @@ pub fn founded() -> (TempDir, Node) {
         device: "Study".to_owned(),
     };
     founder.found(root.path()).unwrap();
-    let node = Node::open_with(root.path(), door()).unwrap();
+    let node = Node::open_with(root.path(), options()).unwrap();
     (root, node)
 }
 
@@ -65,7 +65,7 @@ pub async fn joined(by: &Node, name: &str) -> (TempDir, Node, Joined) {
     let root = tempfile::tempdir().unwrap();
     let invitation = by.invite(Role::Voter, Admission::AtOnce, HOUR).unwrap();
     let joined = join(root.path(), &invitation, name).await.unwrap();
-    let node = Node::open_with(root.path(), door()).unwrap();
+    let node = Node::open_with(root.path(), options()).unwrap();
     until("a newcomer votes", || role(by, &node) == Some(Role::Voter)).await;
     (root, node, joined)
 }
@@ -144,8 +144,8 @@ async fn three_devices_become_one_household_and_find_each_other_again() {
         listener: Some(listener),
         ..NetworkOptions::default()
     };
-    let study = Node::open_with(study_root.path(), door()).unwrap();
-    let nas = Node::open_with(nas_root.path(), door()).unwrap();
+    let study = Node::open_with(study_root.path(), options()).unwrap();
+    let nas = Node::open_with(nas_root.path(), options()).unwrap();
     let laptop = Node::open_with(laptop_root.path(), same).unwrap();
     for node in [&study, &laptop, &nas] {
         until("all find each other again", || {
@@ -273,7 +273,7 @@ async fn a_removed_device_is_refused_from_that_block_on_and_cannot_come_back_as_
     );
     laptop.close().await.unwrap();
     // It has the block that removed it, or was disconnected before the block arrived.
-    let laptop = Node::open_with(laptop_root.path(), door()).unwrap();
+    let laptop = Node::open_with(laptop_root.path(), options()).unwrap();
     until("it knows", || {
         laptop.status().standing == VotingStatus::Removed
     })
@@ -295,7 +295,7 @@ async fn nobody_is_taken_in_without_a_quorum_and_the_invitation_is_good_afterwar
         matches!(&not_now, JoinRefused::NotNow(why) if why.contains("“Laptop”")),
         "{not_now}"
     );
-    let laptop = Node::open_with(laptop_root.path(), door()).unwrap();
+    let laptop = Node::open_with(laptop_root.path(), options()).unwrap();
     until("it is back", || study.status().quorum).await;
     let other = tempfile::tempdir().unwrap();
     join(other.path(), &invitation, "Tablet").await.unwrap();
@@ -327,7 +327,7 @@ async fn what_was_done_alone_keeps_its_order_over_a_restart_and_a_pending_remova
         .unwrap();
     study.close().await.unwrap();
 
-    let study = Node::open_with(study_root.path(), door()).unwrap();
+    let study = Node::open_with(study_root.path(), options()).unwrap();
     write(&study, "three").await;
     let same = NetworkOptions {
         listener: Some(TcpListener::bind(at).unwrap()),

@@ -12,7 +12,7 @@ use kinfolio_transport::{DialError, Identity, LinkEvent, MemberState, RejectReas
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
-use crate::pairing::{door, founded, joined, until, write};
+use crate::pairing::{founded, joined, options, until, write};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_device_that_was_removed_while_it_was_away_learns_it_and_writes_no_more() {
@@ -26,7 +26,7 @@ async fn a_device_that_was_removed_while_it_was_away_learns_it_and_writes_no_mor
     study.change_members(change).await.unwrap();
     until("both know", || laptop.status().members.len() == 2).await;
 
-    let nas = Node::open_with(nas_root.path(), door()).unwrap();
+    let nas = Node::open_with(nas_root.path(), options()).unwrap();
     assert_eq!(nas.status().standing, VotingStatus::Good);
     until("it is told", || {
         nas.status().standing == VotingStatus::Removed
@@ -39,9 +39,9 @@ async fn a_device_that_was_removed_while_it_was_away_learns_it_and_writes_no_mor
         "{error}"
     );
     nas.close().await.unwrap();
-    for door in [Some(door()), None] {
-        let opened = match door {
-            Some(door) => Node::open_with(nas_root.path(), door),
+    for options in [Some(options()), None] {
+        let opened = match options {
+            Some(options) => Node::open_with(nas_root.path(), options),
             None => Node::open(nas_root.path()),
         };
         // Its data stays readable, and nothing else works.
@@ -97,7 +97,7 @@ async fn one_liar_removes_nobody() {
                 (study_id, vec![study_at]),
                 (laptop.status().device.id, laptop_at),
             ],
-            ..door()
+            ..options()
         },
     )
     .unwrap();

@@ -90,5 +90,5 @@ async fn what_was_heard_outlives_the_process_and_a_household_may_wait_for_ever()
     tokio::time::sleep(LIMIT).await;
     write(&household.node(0), "still of three").await;
     assert_eq!(member(&household, 2, 0).role, Role::Voter);
-    assert_eq!(member(&household, 2, 0).patience, None);
+    assert_eq!(member(&household, 2, 0).time_left, None);
 }

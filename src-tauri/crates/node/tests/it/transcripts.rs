@@ -11,10 +11,10 @@ use kinfolio_node::engine::Event;
 use kinfolio_node::{Change, DeviceId, Role};
 use kinfolio_transport::{Ledger, PeerMessage};
 
-use crate::room::{MILLIS, Room, SECONDS};
+use crate::cluster::{Cluster, MILLIS, SECONDS};
 
 struct Transcript {
-    room: Room,
+    cluster: Cluster,
     blocks: BTreeMap<BlockHash, usize>,
     text: String,
 }
@@ -22,16 +22,16 @@ struct Transcript {
 impl Transcript {
     /// Devices that are all within reach of each other, and have nothing left to say.
     fn of(count: u8) -> Self {
-        let mut room = Room::new(count);
+        let mut cluster = Cluster::new(count);
         let all = 0..usize::from(count);
         for (one, other) in all.clone().flat_map(|n| (0..n).map(move |m| (m, n))) {
-            room.link(one, other);
+            cluster.link(one, other);
         }
-        room.pass(SECONDS);
-        room.heard.clear();
-        let founding = room.devices[0].engine.state().tip();
+        cluster.pass(SECONDS);
+        cluster.heard.clear();
+        let founding = cluster.devices[0].engine.state().tip();
         Self {
-            room,
+            cluster,
             blocks: BTreeMap::from([(founding, 0)]),
             text: String::new(),
         }
@@ -42,8 +42,8 @@ impl Transcript {
     }
 
     fn pass(&mut self, time: u64) {
-        self.room.pass(time);
-        for (at, from, to, message) in std::mem::take(&mut self.room.heard) {
+        self.cluster.pass(time);
+        for (at, from, to, message) in std::mem::take(&mut self.cluster.heard) {
             let what = self.message(&message);
             let (from, to) = (letter(from), letter(to));
             let _ = writeln!(self.text, "{:>6}  {from} → {to}  {what}", at / MILLIS);
@@ -56,7 +56,7 @@ impl Transcript {
     }
 
     fn device(&self, id: DeviceId) -> char {
-        let index = self.room.devices.iter().position(|one| one.id == id);
+        let index = self.cluster.devices.iter().position(|one| one.id == id);
         index.map_or('?', letter)
     }
 
@@ -142,8 +142,8 @@ impl Transcript {
     /// Ends with where every device stands.
     fn finish(mut self) -> String {
         self.text.push('\n');
-        for index in 0..self.room.devices.len() {
-            let state = self.room.devices[index].engine.state();
+        for index in 0..self.cluster.devices.len() {
+            let state = self.cluster.devices[index].engine.state();
             let (height, tip) = (state.height(), state.tip());
             let tip = self.block(tip);
             let _ = writeln!(self.text, "{} ends at {height} {tip}", letter(index));
@@ -160,10 +160,10 @@ fn letter(index: usize) -> char {
 fn a_block() {
     let mut all = Transcript::of(3);
     all.note("B writes an edit.");
-    all.room.write(1);
+    all.cluster.write(1);
     all.pass(SECONDS);
     all.note("B writes again. The last block was C's, so C needs no prepare for the next one.");
-    all.room.write(1);
+    all.cluster.write(1);
     all.pass(SECONDS);
     insta::assert_snapshot!(all.finish());
 }
@@ -172,10 +172,10 @@ fn a_block() {
 fn two_at_once() {
     let mut all = Transcript::of(3);
     all.note("C is lost. A and B write at the same moment.");
-    all.room.cut(0, 2);
-    all.room.cut(1, 2);
-    all.room.write(0);
-    all.room.write(1);
+    all.cluster.cut(0, 2);
+    all.cluster.cut(1, 2);
+    all.cluster.write(0);
+    all.cluster.write(1);
     all.pass(2 * SECONDS);
     insta::assert_snapshot!(all.finish());
 }
@@ -184,12 +184,12 @@ fn two_at_once() {
 fn a_lost_proposer() {
     let mut all = Transcript::of(3);
     all.note("A writes.");
-    all.room.write(0);
+    all.cluster.write(0);
     all.pass(SECONDS);
     all.note("C, which may propose the next block, is lost. B writes.");
-    all.room.cut(0, 2);
-    all.room.cut(1, 2);
-    all.room.write(1);
+    all.cluster.cut(0, 2);
+    all.cluster.cut(1, 2);
+    all.cluster.write(1);
     all.pass(3 * SECONDS);
     insta::assert_snapshot!(all.finish());
 }
@@ -198,12 +198,12 @@ fn a_lost_proposer() {
 fn a_device_that_was_away() {
     let mut all = Transcript::of(3);
     all.note("C is away. A writes.");
-    all.room.cut(0, 2);
-    all.room.cut(1, 2);
-    all.room.write(0);
+    all.cluster.cut(0, 2);
+    all.cluster.cut(1, 2);
+    all.cluster.write(0);
     all.pass(SECONDS);
     all.note("C is back.");
-    all.room.link(0, 2);
+    all.cluster.link(0, 2);
     all.pass(SECONDS);
     insta::assert_snapshot!(all.finish());
 }
@@ -212,11 +212,11 @@ fn a_device_that_was_away() {
 fn a_restart() {
     let mut all = Transcript::of(3);
     all.note("A writes. Then C loses its power before it has noted that the block was decided, and starts again.");
-    all.room.write(0);
+    all.cluster.write(0);
     all.pass(SECONDS);
-    all.room.restart(2);
-    all.room.link(0, 2);
-    all.room.link(1, 2);
+    all.cluster.restart(2);
+    all.cluster.link(0, 2);
+    all.cluster.link(1, 2);
     all.pass(SECONDS);
     insta::assert_snapshot!(all.finish());
 }
@@ -224,16 +224,16 @@ fn a_restart() {
 #[test]
 fn a_new_voter() {
     let mut all = Transcript::of(3);
-    let device = all.room.devices[2].id;
+    let device = all.cluster.devices[2].id;
     all.note("C gives up its vote.");
     let change = |role| Event::Change {
         ticket: 5,
         change: Change::Role { device, role },
     };
-    all.room.take(2, change(Role::Observer));
+    all.cluster.take(2, change(Role::Observer));
     all.pass(SECONDS);
     all.note("C gets its vote back: old and new voters decide that block.");
-    all.room.take(0, change(Role::Voter));
+    all.cluster.take(0, change(Role::Voter));
     all.pass(2 * SECONDS);
     insta::assert_snapshot!(all.finish());
 }
@@ -243,12 +243,12 @@ fn an_abandoned_branch() {
     let mut all = Transcript::of(3);
     all.note("The devices lose each other. On A a person goes on without the others.");
     for (one, other) in [(0, 1), (0, 2), (1, 2)] {
-        all.room.cut(one, other);
+        all.cluster.cut(one, other);
     }
-    all.room.recover(0);
+    all.cluster.recover(0);
     all.pass(4 * SECONDS);
     all.note("B is back, has no majority, and follows A.");
-    all.room.link(0, 1);
+    all.cluster.link(0, 1);
     all.pass(10 * SECONDS);
     insta::assert_snapshot!(all.finish());
 }

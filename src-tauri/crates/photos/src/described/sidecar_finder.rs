@@ -57,29 +57,29 @@ impl DescribingFiles {
 
     /// Reads these files. Never fails: files that cannot be read cause a warning.
     pub(crate) fn read(&self) -> SidecarDetails {
-        let mut heard = SidecarDetails::default();
+        let mut read = SidecarDetails::default();
         if let Some(path) = &self.xmp {
             let name = path.file_name().map(escaped).unwrap_or_default();
-            heard.xmp(&name, read_bounded(path, INPUT_MAX as u64));
+            read.xmp(&name, read_bounded(path, INPUT_MAX as u64));
         }
         if let Some(path) = &self.json {
             let name = path.file_name().map(escaped).unwrap_or_default();
-            heard.json(&name, read_bounded(path, takeout::JSON_MAX));
+            read.json(&name, read_bounded(path, takeout::JSON_MAX));
         }
         let album = self.album.as_deref().map(str::to_owned);
-        heard.details.takeout.albums.extend(album);
+        read.details.takeout.albums.extend(album);
         if let Some(notes) = &self.picasa {
-            let takeout = std::mem::take(&mut heard.details.takeout);
-            heard.details.takeout = takeout.or(Account::clone(notes));
+            let takeout = std::mem::take(&mut read.details.takeout);
+            read.details.takeout = takeout.or(Account::clone(notes));
         }
-        heard
+        read
     }
 }
 
 impl SidecarDetails {
     /// Parses the sidecars of the upload `name`: XMP, and Takeout's JSON about the photo or its album.
     pub(crate) fn sent(name: &str, texts: &[Bytes]) -> SidecarDetails {
-        let mut heard = SidecarDetails::default();
+        let mut read = SidecarDetails::default();
         let mut albums = Vec::new();
         for text in texts {
             if takeout::kind(text) == JsonKind::Other
@@ -90,12 +90,12 @@ impl SidecarDetails {
             }
             let begins = text.strip_prefix(b"\xef\xbb\xbf").unwrap_or(text);
             match begins.trim_ascii_start().first() {
-                Some(b'{') => heard.json(name, Ok(text.to_vec())),
-                _ => heard.xmp(name, Ok(text.to_vec())),
+                Some(b'{') => read.json(name, Ok(text.to_vec())),
+                _ => read.xmp(name, Ok(text.to_vec())),
             }
         }
-        heard.details.takeout.albums.extend(albums);
-        heard
+        read.details.takeout.albums.extend(albums);
+        read
     }
 
     fn xmp(&mut self, name: &str, bytes: Result<Vec<u8>, String>) {
@@ -153,9 +153,9 @@ pub(super) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
 pub(crate) struct Listing {
     dir: PathBuf,
     /// The sidecar and the JSON of each photo that has one.
-    speakers: HashMap<OsString, Sidecars>,
+    sidecars: HashMap<OsString, Sidecars>,
     /// Sidecars and JSON files that describe photos.
-    speaking: HashSet<PathBuf>,
+    describing: HashSet<PathBuf>,
     /// The JSON of the album that this folder is, and its title.
     album_json: Option<PathBuf>,
     album: Option<Arc<str>>,
@@ -182,19 +182,19 @@ impl Listing {
             ..Self::default()
         };
         for photo in &files.photos {
-            let speakers = Sidecars {
+            let sidecars = Sidecars {
                 xmp: files.sidecar_of(photo),
                 json: files.json_of(photo),
             };
-            listing.add(photo.name(), speakers);
+            listing.add(photo.name(), sidecars);
         }
         for other in &files.others {
             let name = other.file_name().unwrap_or_default();
-            let speakers = Sidecars {
+            let sidecars = Sidecars {
                 xmp: files.sidecar_of_other(name),
                 json: None,
             };
-            listing.add(name, speakers);
+            listing.add(name, sidecars);
         }
         let photos = files.photos.iter().map(|photo| &photo.path);
         for path in photos.chain(&files.others) {
@@ -208,18 +208,18 @@ impl Listing {
             listing.picasa.extend(notes.unwrap_or_default());
         }
         if !files.photos.is_empty()
-            && let Some((json, title)) = album_of(&files, dir, &listing.speaking)
+            && let Some((json, title)) = album_of(&files, dir, &listing.describing)
         {
             (listing.album_json, listing.album) = (Some(json), title);
         }
         listing
     }
 
-    fn add(&mut self, photo: &OsStr, speakers: Sidecars) {
-        let both = [&speakers.xmp, &speakers.json];
-        if both.iter().any(|speaker| speaker.is_some()) {
-            self.speaking.extend(both.into_iter().flatten().cloned());
-            self.speakers.insert(photo.to_owned(), speakers);
+    fn add(&mut self, photo: &OsStr, sidecars: Sidecars) {
+        let both = [&sidecars.xmp, &sidecars.json];
+        if both.iter().any(|sidecar| sidecar.is_some()) {
+            self.describing.extend(both.into_iter().flatten().cloned());
+            self.sidecars.insert(photo.to_owned(), sidecars);
         }
     }
 
@@ -230,10 +230,10 @@ impl Listing {
         };
         for (photo, json) in &part.jsons {
             let name = photo.file_name().unwrap_or_default();
-            let speakers = self.speakers.entry(name.to_owned()).or_default();
-            speakers.json = Some(json.clone());
+            let sidecars = self.sidecars.entry(name.to_owned()).or_default();
+            sidecars.json = Some(json.clone());
         }
-        self.speaking.extend(part.speaking.iter().cloned());
+        self.describing.extend(part.describing.iter().cloned());
         self.album_json = self.album_json.or_else(|| part.album_json.clone());
         self.album = self.album.or_else(|| part.album.clone());
         self
@@ -246,11 +246,11 @@ impl Listing {
 
     /// The files that describe the file with this name.
     pub(crate) fn beside(&self, name: &OsStr) -> DescribingFiles {
-        let speakers = self.speakers.get(name).cloned().unwrap_or_default();
+        let sidecars = self.sidecars.get(name).cloned().unwrap_or_default();
         let is_photo = Photo::at(Path::new(name)).is_some();
         DescribingFiles {
-            xmp: speakers.xmp,
-            json: speakers.json,
+            xmp: sidecars.xmp,
+            json: sidecars.json,
             album: self.album.clone().filter(|_| is_photo),
             picasa: self.notes(name).cloned(),
         }
@@ -265,16 +265,16 @@ impl Listing {
 
     /// Whether this file describes photos or belongs to one, so that it is not imported itself. Files that cannot be
     /// parsed are imported.
-    pub(crate) fn is_heard(&self, path: &Path) -> bool {
+    pub(crate) fn is_assigned(&self, path: &Path) -> bool {
         let is_json = without(path, ".json").is_some();
         self.album_json.as_deref() == Some(path)
             || self.helpers.contains_key(path)
-            || (self.speaking.contains(path) && (!is_json || self.kind(path) != JsonKind::Other))
+            || (self.describing.contains(path) && (!is_json || self.kind(path) != JsonKind::Other))
     }
 
     /// Whether the photo with this name was in the trash of Google Photos.
     pub(crate) fn is_trashed(&self, name: &OsStr) -> bool {
-        let json = self.speakers.get(name).and_then(|all| all.json.as_ref());
+        let json = self.sidecars.get(name).and_then(|all| all.json.as_ref());
         json.is_some_and(|json| self.kind(json) == JsonKind::Trashed)
     }
 
@@ -289,37 +289,37 @@ impl Listing {
     }
 
     /// The files that describe one of these photos or belong to one.
-    pub(crate) fn heard_with(&self, photos: &[&OsStr]) -> HashSet<PathBuf> {
+    pub(crate) fn assigned_to(&self, photos: &[&OsStr]) -> HashSet<PathBuf> {
         let given: HashSet<_> = photos.iter().map(|name| self.path(name)).collect();
         let helpers = self.helpers.iter();
         let helpers = helpers.filter(|(_, owner)| given.contains(*owner));
-        let mut heard: HashSet<_> = helpers.map(|(path, _)| path.clone()).collect();
+        let mut assigned: HashSet<_> = helpers.map(|(path, _)| path.clone()).collect();
         for photo in photos {
-            if let Some(Sidecars { xmp, json }) = self.speakers.get(*photo) {
-                heard.extend([xmp, json].into_iter().flatten().cloned());
+            if let Some(Sidecars { xmp, json }) = self.sidecars.get(*photo) {
+                assigned.extend([xmp, json].into_iter().flatten().cloned());
             }
         }
         if photos
             .iter()
             .any(|photo| Photo::at(Path::new(photo)).is_some())
         {
-            heard.extend(self.album_json.iter().cloned());
+            assigned.extend(self.album_json.iter().cloned());
         }
-        heard
+        assigned
     }
 }
 
-/// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `speaking` are
+/// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `describing` are
 /// files that describe photos.
 fn album_of(
     files: &Files,
     dir: &Path,
-    speaking: &HashSet<PathBuf>,
+    describing: &HashSet<PathBuf>,
 ) -> Option<(PathBuf, Option<Arc<str>>)> {
     let jsons = files
         .jsons
         .all()
-        .filter(|(_, path)| !speaking.contains(*path));
+        .filter(|(_, path)| !describing.contains(*path));
     let mut candidates: Vec<(bool, &PathBuf)> = jsons
         .map(|(key, path)| (!names::is_album(key), path))
         .collect();

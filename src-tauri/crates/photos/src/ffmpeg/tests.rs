@@ -2,14 +2,14 @@
 
 use super::*;
 
-/// Runs a script that may make no progress for `patience`. Returns its output.
-async fn run_script(script: &str, patience: Duration) -> Result<Vec<u8>, FfmpegError> {
+/// Runs a script that may make no progress for `timeout`. Returns its output.
+async fn run_script(script: &str, timeout: Duration) -> Result<Vec<u8>, FfmpegError> {
     let mut command = Command::new("sh");
     command.args(["-c", script]);
     command.stdout(Stdio::piped()).stderr(Stdio::piped());
     command.kill_on_drop(true);
     let mut output = Vec::new();
-    run(command, patience, &mut output, |_| ()).await?;
+    run(command, timeout, &mut output, |_| ()).await?;
     Ok(output)
 }
 
@@ -40,14 +40,14 @@ async fn the_last_errors_are_the_reason() {
 
 #[tokio::test]
 async fn one_that_makes_no_progress_is_ended() {
-    let patience = Duration::from_secs(1);
+    let timeout = Duration::from_secs(1);
     for script in [
         "printf abc; exec sleep 600",
         "while :; do echo out_time=5 >&2; echo speed=0 >&2; sleep 0.1; done",
         "exec >&- 2>&-; exec sleep 600",
     ] {
         let began = Instant::now();
-        let ended = run_script(script, patience).await;
+        let ended = run_script(script, timeout).await;
         assert!(
             matches!(ended, Err(FfmpegError::Stalled { seconds: 1 })),
             "{ended:?}"
@@ -55,5 +55,5 @@ async fn one_that_makes_no_progress_is_ended() {
         assert!(began.elapsed() < LONG, "{script}");
     }
     let slow = "for i in 1 2 3 4 5 6; do echo out_time=$i >&2; sleep 0.3; done; printf done";
-    assert_eq!(run_script(slow, patience).await.unwrap(), b"done");
+    assert_eq!(run_script(slow, timeout).await.unwrap(), b"done");
 }

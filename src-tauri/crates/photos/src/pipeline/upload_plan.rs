@@ -42,7 +42,9 @@ pub fn plan(paths: &[String]) -> Vec<PlannedUpload> {
         album: position(folders.album(path)),
     };
     let mut uploads: Vec<_> = wanted.into_iter().map(upload).collect();
-    let sidecars = uploads.iter().flat_map(|one| [one.xmp, one.json, one.album]);
+    let sidecars = uploads
+        .iter()
+        .flat_map(|one| [one.xmp, one.json, one.album]);
     let sidecars: HashSet<usize> = sidecars.flatten().collect();
     uploads.retain(|one| !sidecars.contains(&one.file));
     uploads
@@ -131,7 +133,14 @@ mod tests {
         check(&["d/Trash/files/a.jpg", "d/Trash/info/a.trashinfo"], &[]);
         check(&["d/Trash/a.jpg", "d/export_status.json"], &[]);
         check(&["C0001.MP4", "C0001M01.XML"], &["C0001.MP4"]);
-        for path in ["d/Trash/a.jpg", ".Trash/a.jpg", ".hidden.jpg", "", "/", ".."] {
+        for path in [
+            "d/Trash/a.jpg",
+            ".Trash/a.jpg",
+            ".hidden.jpg",
+            "",
+            "/",
+            "..",
+        ] {
             check(&[path], &[path]);
         }
     }

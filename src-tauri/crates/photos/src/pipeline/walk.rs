@@ -98,7 +98,7 @@ impl<'a> Walk<'a> {
             .map(Vec::as_slice)
             .unwrap_or_default();
         Together {
-            heard: listing.heard_with(names),
+            assigned: listing.assigned_to(names),
             folder: folder.to_owned(),
             listing,
         }
@@ -147,8 +147,8 @@ impl<'a> Walk<'a> {
                 listings.truncate(entry.depth());
                 let (listing, above) = listings.split_last()?;
                 // The files that describe photos can be in a folder beside these.
-                let is_heard = |listing: &Listing| listing.is_heard(entry.path());
-                if is_heard(listing) || above.last().is_some_and(is_heard) {
+                let is_assigned = |listing: &Listing| listing.is_assigned(entry.path());
+                if is_assigned(listing) || above.last().is_some_and(is_assigned) {
                     return None;
                 }
                 if listing.is_trashed(entry.file_name()) {
@@ -175,13 +175,13 @@ struct Together {
     folder: PathBuf,
     listing: Listing,
     /// Files that describe another given file. If the photo itself was not given, they are imported.
-    heard: HashSet<PathBuf>,
+    assigned: HashSet<PathBuf>,
 }
 
 impl Together {
     fn found(&self, path: &Path, kind: &FileType) -> Option<Found> {
         let listed = self.listing.path(path.file_name().unwrap_or_default());
-        if self.heard.contains(&listed) && self.listing.is_heard(&listed) {
+        if self.assigned.contains(&listed) && self.listing.is_assigned(&listed) {
             return None;
         }
         let absolute = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());

@@ -29,7 +29,7 @@ const HANDFUL: usize = 1024;
 
 /// Receives entries over one connection.
 pub(crate) struct EntryService {
-    pub(crate) door: EntryOptions,
+    pub(crate) options: EntryOptions,
     /// Set when the token was correct.
     pub(crate) known: Arc<AtomicBool>,
     /// Cancelled when the connection ends.
@@ -44,7 +44,7 @@ impl EntryService {
             .and_then(|value| value.split_once(' '))
             .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"));
         match given {
-            Some((_, token)) if self.door.token.accepts(token.trim()) => Ok(()),
+            Some((_, token)) if self.options.token.accepts(token.trim()) => Ok(()),
             Some(_) => Err(Status::unauthenticated("the token is wrong")),
             None => Err(Status::unauthenticated(
                 "a token is required. Send the metadata `authorization: Bearer TOKEN`",
@@ -71,7 +71,7 @@ impl proto::ledger_server::Ledger for EntryService {
         };
         let reading = read(
             request.into_inner(),
-            self.door.entries.clone(),
+            self.options.entries.clone(),
             Replies(replies),
             window,
         );

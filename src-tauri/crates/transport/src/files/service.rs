@@ -14,7 +14,7 @@ pub(crate) const REQUEST_BYTES_MAX: usize = 4096;
 
 /// Serves files over one connection.
 pub(crate) struct FilesService {
-    pub(crate) door: FileOptions,
+    pub(crate) options: FileOptions,
     pub(crate) caller: Caller,
 }
 
@@ -29,7 +29,7 @@ impl proto::files_server::Files for FilesService {
         _: Request<proto::CheckpointRequest>,
     ) -> Result<Response<Self::CheckpointStream>, Status> {
         self.caller.member()?;
-        let pieces = self.door.files.checkpoint();
+        let pieces = self.options.files.checkpoint();
         let pieces = pieces.map_ok(|data| proto::CheckpointReply { data });
         let pieces = pieces.map_err(|error| Status::data_loss(error.to_string()));
         Ok(Response::new(pieces.boxed()))
@@ -46,7 +46,7 @@ impl proto::files_server::Files for FilesService {
             let text = format!("{} originals at a time are too many", ids.len());
             return Err(Status::invalid_argument(text));
         }
-        let found = self.door.files.inspect(ids);
+        let found = self.options.files.inspect(ids);
         let found = found.map(|found| Ok(convert::inspection(found)));
         Ok(Response::new(found.boxed()))
     }
@@ -60,7 +60,7 @@ impl proto::files_server::Files for FilesService {
         let offset = request.offset;
         let file =
             convert::file(&request).map_err(|error| Status::invalid_argument(error.to_string()))?;
-        let opened = self.door.files.open(file, offset).await;
+        let opened = self.options.files.open(file, offset).await;
         let OpenedFile { size, pieces } = opened.map_err(|refused| match refused {
             FileRefused::NotHere => Status::not_found(refused.to_string()),
             FileRefused::Unreadable(_) => Status::data_loss(refused.to_string()),

@@ -54,17 +54,17 @@ impl AcceptedConnection {
             return;
         };
         match &self.server.files {
-            Some(door) if Alpn::Files.is_meant_by(&hello.client_hello()) => {
-                let door = door.clone();
+            Some(options) if Alpn::Files.is_meant_by(&hello.client_hello()) => {
+                let options = options.clone();
                 let StartHandshake { accepted, io, .. } = hello;
                 let moved = io.into_std();
                 let connections = self.connections.clone();
-                let runtime = door.runtime.clone();
+                let runtime = options.runtime.clone();
                 let going_on = async move {
                     match moved.and_then(TcpStream::from_std) {
                         Ok(io) => {
                             let hello = StartHandshake::from_parts(accepted, io);
-                            self.shake_hands(hello, until, Some(door)).await;
+                            self.shake_hands(hello, until, Some(options)).await;
                         }
                         Err(error) => {
                             tracing::warn!(%error, "a connection for files cannot be served");
@@ -111,7 +111,7 @@ impl AcceptedConnection {
             known: Arc::default(),
         };
         let routes = match files {
-            Some(door) => file_routes(door, &caller),
+            Some(options) => file_routes(options, &caller),
             None => self.routes(&caller),
         };
         self.serve_calls(stream, routes, &caller).await;
@@ -146,9 +146,9 @@ impl AcceptedConnection {
         };
         let peer = PeerServer::new(peer).max_decoding_message_size(FRAME_READ_BYTES_MAX);
         let mut routes = Routes::new(peer);
-        if let Some(door) = &self.server.entries {
+        if let Some(options) = &self.server.entries {
             let entries = EntryService {
-                door: door.clone(),
+                options: options.clone(),
                 known: caller.known.clone(),
                 over: self.over.clone(),
             };
@@ -169,9 +169,9 @@ impl AcceptedConnection {
     }
 }
 
-fn file_routes(door: FileOptions, caller: &Caller) -> Routes {
+fn file_routes(options: FileOptions, caller: &Caller) -> Routes {
     let files = FilesService {
-        door,
+        options,
         caller: caller.clone(),
     };
     let files = FilesServer::new(files).max_decoding_message_size(files::REQUEST_BYTES_MAX);

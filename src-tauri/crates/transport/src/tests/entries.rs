@@ -8,7 +8,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use kinfolio_chain::BlockHash;
 
-use super::{Listening, PATIENCE, id};
+use super::{Listening, WAIT_MAX, id};
 use crate::{
     ENTRIES_UNANSWERED_MAX, ENTRY_BYTES_MAX, Entries, Entry, EntryClient, EntryOptions,
     EntryReceipt, EntryRefused, EntryStreamError, Replies, Token,
@@ -64,7 +64,7 @@ impl Entries for Silent {
     }
 }
 
-fn door(entries: Arc<dyn Entries>) -> Option<EntryOptions> {
+fn options(entries: Arc<dyn Entries>) -> Option<EntryOptions> {
     let token = Token::new(TOKEN);
     Some(EntryOptions { entries, token })
 }
@@ -76,7 +76,7 @@ fn entry(id: u64, payload: &'static [u8]) -> Entry {
 
 #[tokio::test]
 async fn each_of_ten_thousand_entries_is_answered_once() {
-    let a = Listening::new(1, &[1], 8, door(Arc::new(Echo))).await;
+    let a = Listening::new(1, &[1], 8, options(Arc::new(Echo))).await;
     let client = EntryClient::connect(a.addr, id(1), TOKEN).await.unwrap();
     let (sender, mut receipts) = client.open().await.unwrap();
     let sending = tokio::spawn(async move {
@@ -96,7 +96,7 @@ async fn each_of_ten_thousand_entries_is_answered_once() {
 
 #[tokio::test]
 async fn a_refused_entry_says_why_and_the_next_one_goes_on() {
-    let a = Listening::new(1, &[1], 8, door(Arc::new(Echo))).await;
+    let a = Listening::new(1, &[1], 8, options(Arc::new(Echo))).await;
     let client = EntryClient::connect(a.addr, id(1), TOKEN).await.unwrap();
     let (sender, mut receipts) = client.open().await.unwrap();
     sender.send(entry(0, b"no")).await.unwrap();
@@ -119,7 +119,7 @@ async fn a_refused_entry_says_why_and_the_next_one_goes_on() {
 
 #[tokio::test]
 async fn a_wrong_token_a_closed_door_and_another_device_are_refused() {
-    let open = Listening::new(1, &[1], 8, door(Arc::new(Echo))).await;
+    let open = Listening::new(1, &[1], 8, options(Arc::new(Echo))).await;
     let closed = Listening::new(1, &[1], 8, None).await;
     for (addr, token, expect) in [
         (open.addr, "0123456789abcdeg", "the token is wrong"),
@@ -139,7 +139,7 @@ async fn a_wrong_token_a_closed_door_and_another_device_are_refused() {
 #[tokio::test]
 async fn no_more_is_read_than_may_be_unanswered() {
     let silent = Arc::new(Silent::default());
-    let a = Listening::new(1, &[1], 8, door(silent.clone())).await;
+    let a = Listening::new(1, &[1], 8, options(silent.clone())).await;
     let client = EntryClient::connect(a.addr, id(1), TOKEN).await.unwrap();
     let (sender, mut receipts) = client.open().await.unwrap();
     let taken = || silent.0.lock().unwrap().len();
@@ -161,7 +161,7 @@ async fn no_more_is_read_than_may_be_unanswered() {
     }
     let first = receipts.next().await.unwrap();
     assert!(first.is_some_and(|(_, result)| result.is_ok()));
-    tokio::time::timeout(PATIENCE, async {
+    tokio::time::timeout(WAIT_MAX, async {
         while taken() == 0 {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }
@@ -172,12 +172,12 @@ async fn no_more_is_read_than_may_be_unanswered() {
 
 #[tokio::test]
 async fn shutting_down_ends_the_streams() {
-    let a = Listening::new(1, &[1], 8, door(Arc::new(Silent::default()))).await;
+    let a = Listening::new(1, &[1], 8, options(Arc::new(Silent::default()))).await;
     let client = EntryClient::connect(a.addr, id(1), TOKEN).await.unwrap();
     let (sender, mut receipts) = client.open().await.unwrap();
     sender.send(entry(1, b"never answered")).await.unwrap();
     a.stop().await;
-    let ended = tokio::time::timeout(PATIENCE, receipts.next()).await;
+    let ended = tokio::time::timeout(WAIT_MAX, receipts.next()).await;
     let ended = ended.expect("the stream ends");
     assert!(
         matches!(ended, Ok(None) | Err(EntryStreamError::Status(_))),

@@ -96,11 +96,11 @@ async fn members_get_files_from_any_byte_on_and_strangers_none() {
         .build()
         .unwrap();
     let shelf = Arc::new(Shelf::default());
-    let door = FileOptions {
+    let options = FileOptions {
         files: shelf.clone(),
         runtime: elsewhere.handle().clone(),
     };
-    let a = Listening::with_files(1, &[1, 2], door).await;
+    let a = Listening::with_files(1, &[1, 2], options).await;
     let (member, stranger, at) = (identity(2), identity(3), [a.addr]);
     let client = FileClient::connect(&member, id(1), &at).await.unwrap();
     for offset in [0, 1, 2_999_999, 3_000_000] {

@@ -105,7 +105,7 @@ impl Cluster {
     }
 
     /// The address where a node accepts entries, and its device id.
-    pub(super) fn door(&self, n: usize) -> (SocketAddr, &str) {
+    pub(super) fn endpoint(&self, n: usize) -> (SocketAddr, &str) {
         (self.members[n].address, &self.members[n].device)
     }
 

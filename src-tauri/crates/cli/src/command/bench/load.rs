@@ -42,20 +42,20 @@ impl Load {
         args: &BenchLedgerArgs,
         cluster: &mut Cluster,
     ) -> Result<Self, Failure> {
-        let mut doors = Vec::new();
+        let mut connections = Vec::new();
         for n in 0..cluster.size() {
-            doors.push(Arc::new(NodeConnection::open(cluster, n).await?));
+            connections.push(Arc::new(NodeConnection::open(cluster, n).await?));
         }
         let left = Arc::new(AtomicU64::new(args.entries));
         let (done, mut dones) = mpsc::unbounded_channel();
         let began = Instant::now();
         for client in 0..args.clients {
-            let (doors, left, done) = (doors.clone(), Arc::clone(&left), done.clone());
+            let (connections, left, done) = (connections.clone(), Arc::clone(&left), done.clone());
             let size = args.size as usize;
             tokio::spawn(async move {
                 let mut chance = Rng::with_seed(client.into());
                 while take_one(&left) {
-                    let one = write_one(&doors, &mut chance, size).await;
+                    let one = write_one(&connections, &mut chance, size).await;
                     if done.send(one).is_err() {
                         return;
                     }
@@ -73,10 +73,10 @@ impl Load {
             if !killed && all.len() as u64 * 2 >= args.entries {
                 killed = true;
                 let victim = Rng::with_seed(args.entries).usize(..cluster.size());
-                doors[victim].close().await;
+                connections[victim].close().await;
                 cluster.kill(victim).await?;
                 cluster.launch(victim).await?;
-                doors[victim].reopen(cluster, victim).await?;
+                connections[victim].reopen(cluster, victim).await?;
             }
         }
         Ok(Self::of(all, unknown, began))
@@ -110,7 +110,7 @@ impl Load {
 /// Writes strings, each to a random node, until one is acknowledged. Also returns those that got no answer because
 /// their node died.
 async fn write_one(
-    doors: &[Arc<NodeConnection>],
+    connections: &[Arc<NodeConnection>],
     chance: &mut Rng,
     size: usize,
 ) -> Result<(Done, Vec<Vec<u8>>), Failure> {
@@ -120,7 +120,9 @@ async fn write_one(
         let text: String = repeat_with(|| chance.alphanumeric()).take(size).collect();
         let payload = text.into_bytes();
         let began = Instant::now();
-        let outcome = doors[chance.usize(..doors.len())].write(&payload).await;
+        let outcome = connections[chance.usize(..connections.len())]
+            .write(&payload)
+            .await;
         let at = Instant::now();
         match outcome {
             Ok(()) => {
@@ -166,7 +168,7 @@ impl NodeConnection {
     }
 
     async fn reopen(&self, cluster: &Cluster, n: usize) -> Result<(), Failure> {
-        let (address, device) = cluster.door(n);
+        let (address, device) = cluster.endpoint(n);
         let failed = |what: String| Failure::Bench {
             reason: format!("node {n} accepts no entries: {what}"),
         };

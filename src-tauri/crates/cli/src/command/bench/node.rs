@@ -38,13 +38,13 @@ pub(crate) async fn node(root: &Path, args: BenchNodeArgs) -> Result<ExitCode, F
         source,
     })?;
     let peers: Result<_, _> = args.others.iter().map(|text| other(text)).collect();
-    let door = NetworkOptions {
+    let options = NetworkOptions {
         listener: Some(listener),
         peers: peers?,
         token,
         ..NetworkOptions::default()
     };
-    let node = Node::open_with(root, door)?;
+    let node = Node::open_with(root, options)?;
     let mut out = tokio::io::stdout();
     loop {
         let mut text = serde_json::to_string(&state(&node)).unwrap_or_default();

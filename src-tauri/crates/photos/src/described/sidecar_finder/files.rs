@@ -154,7 +154,8 @@ impl Files {
 
     /// The sidecar of a file that is not a photo. It has the file's whole name.
     pub(super) fn sidecar_of_other(&self, name: &OsStr) -> Option<PathBuf> {
-        self.xmps.find(&names::folded(&name.to_string_lossy()), name)
+        self.xmps
+            .find(&names::folded(&name.to_string_lossy()), name)
     }
 
     pub(super) fn sidecar_of(&self, photo: &Photo) -> Option<PathBuf> {

@@ -17,7 +17,7 @@ pub(super) struct Part {
     /// The JSON files of photos in this folder, by the photos' paths.
     pub(super) jsons: HashMap<PathBuf, PathBuf>,
     /// JSON files in this folder that describe photos in other parts.
-    pub(super) speaking: HashSet<PathBuf>,
+    pub(super) describing: HashSet<PathBuf>,
     /// The JSON in this folder that describes the album.
     pub(super) album_json: Option<PathBuf>,
     /// The title of the album, which only one of the parts has.
@@ -58,15 +58,15 @@ impl TakeoutParts {
         let mut albums = Vec::new();
         for folder in folders {
             let files = Files::in_folder(folder);
-            let mut speaking = HashSet::new();
+            let mut describing = HashSet::new();
             for photo in &files.photos {
                 named.insert(folder.join(&photo.folded));
                 match files.json_of(photo) {
-                    Some(json) => drop(speaking.insert(json)),
+                    Some(json) => drop(describing.insert(json)),
                     None => alone.push((folder, photo.clone())),
                 }
             }
-            albums.push(album_of(&files, folder, &speaking));
+            albums.push(album_of(&files, folder, &describing));
             all.unite(files);
         }
         for (folder, photo) in alone {
@@ -81,7 +81,7 @@ impl TakeoutParts {
                 continue;
             }
             let part = self.0.entry(other).or_default();
-            part.speaking.insert(json.clone());
+            part.describing.insert(json.clone());
             let part = self.0.entry(folder.clone()).or_default();
             part.jsons.insert(photo.path, json);
         }

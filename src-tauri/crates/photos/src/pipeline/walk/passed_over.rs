@@ -159,7 +159,8 @@ fn is_known_folder(path: &Path, name: &OsStr, exists: impl Fn(&Path) -> bool) ->
         Some(beside) => path.with_file_name(beside),
         None => path.join(marker),
     };
-    let is_marked = |(known, marker): &(&str, &str)| is(name, known) && exists(&marker_path(marker));
+    let is_marked =
+        |(known, marker): &(&str, &str)| is(name, known) && exists(&marker_path(marker));
     INSIDE.iter().any(is_inside) || MARKED.iter().any(is_marked)
 }
 

@@ -42,7 +42,7 @@ struct Decided {
 
 /// All that was ever decided, said or acknowledged, in each line of history by itself.
 #[derive(Debug, Default)]
-pub struct Witness {
+pub struct Checker {
     decided: BTreeMap<(EpochId, Height), Decided>,
     /// All lines, each with those that led to it.
     branches: BTreeMap<EpochId, Vec<EpochStart>>,
@@ -70,7 +70,7 @@ pub fn line_at(branches: &[EpochStart], height: Height) -> EpochId {
     branch.map_or(EpochId([0; 32]), |begun| begun.epoch)
 }
 
-impl Witness {
+impl Checker {
     /// `who` has this block in its chain.
     pub fn block(
         &mut self,

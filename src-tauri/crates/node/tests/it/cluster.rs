@@ -23,7 +23,7 @@ pub(crate) struct Device {
 }
 
 /// Devices in virtual time.
-pub(crate) struct Room {
+pub(crate) struct Cluster {
     pub(crate) devices: Vec<Device>,
     pub(crate) links: BTreeSet<(usize, usize)>,
     now: u64,
@@ -53,7 +53,7 @@ fn founded(keys: &[SigningKey]) -> Arc<Block> {
     Arc::new(founding_block(&keys[0], owner, 0, founding))
 }
 
-impl Room {
+impl Cluster {
     pub(crate) fn new(count: u8) -> Self {
         Self::with(count, &MissingVotes::Nothing)
     }

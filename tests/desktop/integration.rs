@@ -121,7 +121,7 @@ fn files_are_handed_over_and_imported() -> Result<(), Failure> {
     let told = page.wait("[data-testid=notices] p[title]")?;
     let told = page.attribute(&told, "title")?;
     assert!(told.contains(gone.to_str().unwrap()), "{told}");
-    page.picture("manners-1-handed")?;
+    page.picture("integration-1-handed")?;
 
     // The native menu, by its letters: Help, About.
     let window = "Home – Kinfolio";
@@ -129,7 +129,7 @@ fn files_are_handed_over_and_imported() -> Result<(), Failure> {
     desktop.press_on("Up")?;
     desktop.press_on("Return")?;
     page.wait("[data-testid=about-version]")?;
-    page.picture("manners-2-about")
+    page.picture("integration-2-about")
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn a_file_that_was_rejected_is_shown_in_its_folder() -> Result<(), Failure> {
 }
 
 #[test]
-fn the_desktop_starts_it_and_offers_it_as_wished() -> Result<(), Failure> {
+fn the_desktop_starts_it_and_offers_it_as_chosen() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("the family's 100% \"photos\"");
     run(desktop
@@ -165,7 +165,7 @@ fn the_desktop_starts_it_and_offers_it_as_wished() -> Result<(), Failure> {
     let quoted = r#"--data "/"#;
     let name = r#"/the family's 100%% \\"photos\\"""#;
 
-    let wishes = [
+    let settings = [
         (
             "at_login",
             desktop.folder(".config/autostart"),
@@ -177,9 +177,12 @@ fn the_desktop_starts_it_and_offers_it_as_wished() -> Result<(), Failure> {
             "%F",
         ),
     ];
-    for (wish, folder, end) in wishes {
+    for (setting, folder, end) in settings {
         assert_eq!(entries(&folder), Vec::<PathBuf>::new());
-        assert_eq!(shell(page, &format!("{{\"{wish}\":true}}"))?[wish], true);
+        assert_eq!(
+            shell(page, &format!("{{\"{setting}\":true}}"))?[setting],
+            true
+        );
         let [entry]: [PathBuf; 1] = entries(&folder).try_into().unwrap();
         let entry = fs::read_to_string(entry)?;
         let command = entry
@@ -189,7 +192,10 @@ fn the_desktop_starts_it_and_offers_it_as_wished() -> Result<(), Failure> {
         assert!(command.contains(quoted), "{command}");
         assert!(command.ends_with(&format!("{name} {end}")), "{command}");
 
-        assert_eq!(shell(page, &format!("{{\"{wish}\":false}}"))?[wish], false);
+        assert_eq!(
+            shell(page, &format!("{{\"{setting}\":false}}"))?[setting],
+            false
+        );
         assert_eq!(entries(&folder), Vec::<PathBuf>::new());
     }
     Ok(())
@@ -226,7 +232,7 @@ fn the_tray_keeps_it_and_notifications_tell_what_happens() -> Result<(), Failure
 }
 
 #[test]
-fn a_window_that_is_closed_stays_in_the_tray_as_wished() -> Result<(), Failure> {
+fn a_window_that_is_closed_stays_in_the_tray_as_chosen() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let mut panel = desktop.panel()?;
     let library = made(&desktop)?;
@@ -312,10 +318,10 @@ fn receipt(page: &Page, added: usize) -> Result<(), Failure> {
     .map(|_| ())
 }
 
-/// What the shell answers to a wish of the page.
-fn shell(page: &Page, wish: &str) -> Result<Value, Failure> {
+/// What the shell answers to a request of the page.
+fn shell(page: &Page, setting: &str) -> Result<Value, Failure> {
     page.eval(&format!(
-        "return fetch('/shell', {{ method: 'PATCH', headers: {{ 'content-type': 'application/json' }}, body: '{wish}' }})
+        "return fetch('/shell', {{ method: 'PATCH', headers: {{ 'content-type': 'application/json' }}, body: '{setting}' }})
             .then(answer => answer.json())"
     ))
 }

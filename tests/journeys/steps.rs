@@ -47,7 +47,7 @@ pub(crate) fn until_attribute(
     })
 }
 
-/// Waits until the library of this seat finds as many photos, whoever is asked.
+/// Waits until the library of this session finds as many photos.
 pub(crate) fn until_found(session: &UiSession, query: &str, count: u64) -> Result<(), Failure> {
     session
         .page
