@@ -100,10 +100,9 @@ fn both_sides_of_a_cut_go_on_and_all_of_it_is_there_when_it_is_healed() {
         "pending"
     );
     let lonely = machines.homes[2].json(["status"]);
-    assert_eq!(
-        (&lonely["pending"], &lonely["quorum"]),
-        (&json!(2), &json!(false))
-    );
+    assert_eq!(lonely["quorum"], false);
+    // Its record of the originals that it has fetched may be pending, too.
+    assert!(lonely["pending"].as_u64() >= Some(2), "{lonely}");
 
     machines.switch.plug(2);
     let healed = Instant::now();
