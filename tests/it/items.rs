@@ -170,6 +170,17 @@ fn edits_of_an_iphone_and_small_copies_are_kept_with_their_photo_or_video() {
         let stored = client.get(&format!("/api/v1/photos/{id}/original"));
         assert_eq!(stored.body, fs::read(folder.join(name)).unwrap(), "{name}");
     }
+
+    let to = home.folder("exported");
+    home.json([
+        "export".as_ref(),
+        "".as_ref(),
+        OsStr::new("--sidecars"),
+        "--to".as_ref(),
+        to.as_os_str(),
+    ]);
+    let again = Household::found().json([OsStr::new("import"), to.as_os_str()]);
+    assert_eq!(again["added"], 6, "notes have no sidecars: {again}");
 }
 
 #[test]
@@ -241,5 +252,57 @@ fn the_json_of_a_takeout_finds_a_photo_that_came_before_it() {
             .unwrap()
             .starts_with("2019-07-31"),
         "{found}"
+    );
+}
+
+#[test]
+fn the_archives_of_a_takeout_are_imported_in_any_order() {
+    for order in [["Takeout", "Takeout 2"], ["Takeout 2", "Takeout"]] {
+        let home = Household::found();
+        let said = json!({ "title": "a.jpg", "description": "pier", "photoTakenTime": { "timestamp": "1564610400" } });
+        for (path, text) in [
+            ("Takeout/Trip/a.jpg", "the photo"),
+            ("Takeout/Trip/a-edited.jpg", "its edited version"),
+            ("Takeout/Trip/a-2.jpg", "another photo"),
+            ("Takeout/Home/a.jpg", "the same name in another folder"),
+            (
+                "Takeout 2/Trip/a.jpg.supplemental-metadata.json",
+                &said.to_string(),
+            ),
+        ] {
+            fs::create_dir_all(home.folder(path).parent().unwrap()).unwrap();
+            fs::write(home.folder(path), text).unwrap();
+        }
+        for part in order {
+            home.json([OsStr::new("import"), home.folder(part).as_os_str()]);
+        }
+        let found = home.json(["search", "has:caption taken:2019-07-31"]);
+        let photos = found["photos"].as_array().unwrap().iter();
+        let mut names: Vec<_> = photos.map(|one| one["name"].as_str().unwrap()).collect();
+        names.sort_unstable();
+        assert_eq!(names, ["a-edited.jpg", "a.jpg"], "{order:?}");
+    }
+}
+
+#[test]
+fn a_photo_gets_the_stars_and_the_caption_of_its_other_files() {
+    let home = Household::found();
+    let (photo, _) = imported(&home, |_| Vec::new());
+    let clip = home.folder("later").join(photo["name"].as_str().unwrap());
+    fs::create_dir(home.folder("later")).unwrap();
+    video(
+        &clip.with_extension("MOV"),
+        &photo,
+        photo["taken_at"].as_str().unwrap(),
+    );
+    let sidecar = r#"<rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#"><rdf:Description
+        xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmlns:dc="http://purl.org/dc/elements/1.1/"
+        xmp:Rating="4" dc:description="pier"/></rdf:RDF>"#;
+    fs::write(clip.with_extension("xmp"), sidecar).unwrap();
+    home.json([OsStr::new("import"), home.folder("later").as_os_str()]);
+    let photo = home.json(["show", photo["id"].as_str().unwrap()]);
+    assert_eq!(
+        (&photo["rating"], &photo["caption"]),
+        (&json!(4), &json!("pier"))
     );
 }

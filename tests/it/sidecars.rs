@@ -523,3 +523,24 @@ fn a_table_has_one_record_for_each_photo() {
     let wrong = home.run(["search", "what:x", "--csv"]).exited(2);
     assert!(wrong.stderr.contains("what"), "{}", wrong.stderr);
 }
+
+#[test]
+fn a_corrected_date_and_place_come_back_from_an_embedded_copy() {
+    let home = Household::found();
+    let photo = Path::new(env!("CARGO_MANIFEST_DIR")).join("it/cases/apple-xmp-utc/phone.jpg");
+    let run = |home: &Household, args: &[&str], path: &Path| {
+        harness::library::ran(home.command(args).arg(path)).succeeded();
+    };
+    run(&home, &["import"], &photo);
+    let corrections = ["--taken", "1965-07-04T10:00:00", "--position", "40.7,-74.0"];
+    home.run([&["edit", "phone.jpg"], &corrections[..]].concat())
+        .succeeded();
+    let to = home.folder("exported");
+    run(&home, &["export", "", "--embed", "--to"], &to);
+    let other = Household::found();
+    run(&other, &["import"], &to);
+    assert_eq!(
+        other.json(["search", "taken:1965-07-04 near:40.7,-74.0,1km"])["total"],
+        1
+    );
+}

@@ -107,6 +107,27 @@ fn without_a_working_ffmpeg_it_is_said_what_to_do() {
 }
 
 #[test]
+fn a_video_without_its_end_is_kept_and_called_incomplete() {
+    let home = Household::found();
+    let whole = Path::new(env!("CARGO_MANIFEST_DIR")).join("it/cases/video-anamorphic/wide.mp4");
+    let (whole, path) = (fs::read(whole).unwrap(), home.folder("cut.mp4"));
+    let cut = &whole[..200];
+    fs::write(&path, cut).unwrap();
+    let receipt = home.json(["import".as_ref(), path.as_os_str()]);
+    assert!(
+        receipt["warned"].to_string().contains("incomplete"),
+        "{receipt}"
+    );
+    let id = receipt["ids"][0].as_str().unwrap();
+    assert_eq!(fs::read(home.blob(id)).unwrap(), cut);
+    let node = home.serve();
+    let refused = node
+        .client()
+        .send("POST", &format!("/api/v1/photos/{id}/video"), &json!({}));
+    refused.is_problem(409, "video_damaged");
+}
+
+#[test]
 fn the_household_converts_a_video_once() {
     let first = Household::found();
     let (_, video) = with_video(&first, 2);

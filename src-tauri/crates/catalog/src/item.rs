@@ -44,6 +44,13 @@ pub enum Role {
     File,
 }
 
+impl Role {
+    /// The role that a file of this name and kind has.
+    pub fn of(name: &str, kind: Kind) -> Role {
+        role_and_stem(name, kind).0
+    }
+}
+
 /// What a file's record says about where it belongs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Clues {
@@ -194,7 +201,8 @@ fn by_camera(taken: Taken) -> Option<(i64, Option<i16>)> {
 }
 
 /// File extensions of notes, in lower case.
-const NOTES: [&str; 2] = ["aae", "xmp"];
+/// Those after `xmp` are from RawTherapee, ART, DxO, ON1, Capture One and Camera Raw.
+const NOTES: [&str; 8] = ["aae", "xmp", "pp3", "arp", "dop", "on1", "cos", "acr"];
 /// File extensions of the small copies that cameras make, in lower case.
 const COMPANIONS: [&str; 3] = ["thm", "lrv", "lrf"];
 

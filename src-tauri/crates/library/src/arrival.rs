@@ -10,7 +10,6 @@ use kinfolio_catalog::{
     ActionId, Change, CopyLocations, EditContext, FeatureLevel, FieldType, ImportId, LabelKind,
     LibraryEdit, Metadata, PhotoAdded, PhotoId, Position, Taken,
 };
-use kinfolio_photos::described::late_json::LateJson;
 use kinfolio_photos::{Described, Pipeline, PipelineOptions};
 use kinfolio_search::folded;
 use parking_lot::Mutex;
@@ -18,9 +17,9 @@ use tokio::sync::Notify;
 
 use crate::edit::edit_context;
 use crate::error::LibraryError;
-use crate::file_names;
 use crate::household::settings;
 use crate::library::Library;
+use crate::takeout_parts::TakeoutParts;
 
 /// What is recorded about an original in addition to the file's own metadata.
 pub(crate) struct ImportSource<'a> {
@@ -217,9 +216,7 @@ pub(crate) fn pipeline(library: &Library, zone: Option<TimeZone>) -> Pipeline {
         Arc::new(known),
         options,
     )
-    .finding_described(Arc::new(move |json: &LateJson| {
-        file_names::find_described(&library, json)
-    }))
+    .with_earlier_parts(Arc::new(TakeoutParts::new(library)))
 }
 
 /// The originals that uploads and imports are adding right now, so that bytes that arrive twice at

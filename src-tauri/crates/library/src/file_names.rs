@@ -2,8 +2,7 @@
 
 use std::collections::HashSet;
 
-use kinfolio_catalog::{Photo, PhotoId, Precision, View, WallTime};
-use kinfolio_photos::described::late_json::{DescribedPhoto, LateJson};
+use kinfolio_catalog::{Photo, PhotoId, View};
 use kinfolio_photos::names::escaped;
 use kinfolio_search::{Query, Sort, folded};
 use unicode_normalization::UnicodeNormalization;
@@ -71,49 +70,23 @@ pub async fn find_by_name(
     library.blocking(look).await
 }
 
-/// The photo that a JSON file of a Takeout describes. Its name must fit, and its capture time or its folder. `None`
-/// also if several photos fit.
-pub(crate) fn find_described(library: &Library, json: &LateJson) -> Option<DescribedPhoto> {
-    let view = library.shown().view();
-    for name in &json.names {
-        let found = Wanted::read(name).look_up(library, &view).ok()?;
-        let ids: Vec<_> = found.photos.iter().map(|one| one.id).collect();
-        let mut photos = view.photos(&ids).ok()?;
-        let is_at_time = |photo: &Photo| is_taken_at(photo.metadata.taken.at, json.taken_ms);
-        match photos.iter().any(is_at_time) {
-            true => photos.retain(is_at_time),
-            false => photos.retain(|photo| is_same_folder(&photo.folder, &json.folder)),
-        }
-        if let [photo] = photos.as_slice() {
-            return Some(DescribedPhoto {
-                id: photo.id,
-                name: photo.name.clone(),
-                size: photo.size,
-            });
-        }
-    }
-    None
+/// The photos whose files have this name.
+pub(crate) fn named(
+    library: &Library,
+    view: &View,
+    name: &str,
+) -> Result<Vec<Photo>, LibraryError> {
+    let found = Wanted::read(name).look_up(library, view)?;
+    let ids: Vec<_> = found.photos.iter().map(|one| one.id).collect();
+    Ok(view.photos(&ids)?)
 }
 
-/// Whether a camera's clock can have shown this at a moment, in some time zone.
-fn is_taken_at(clock: WallTime, moment_ms: Option<i64>) -> bool {
-    const QUARTER_MS: i64 = 15 * 60_000;
-    const ZONE_MAX_MS: i64 = 14 * 3_600_000;
-    let Some(moment_ms) = moment_ms.filter(|_| clock.precision == Precision::Time) else {
-        return false;
-    };
-    // Google Photos counts whole seconds.
-    let ahead_ms = clock.wall_ms - clock.wall_ms.rem_euclid(1_000) - moment_ms;
-    match clock.offset_minutes {
-        Some(offset) => ahead_ms == i64::from(offset) * 60_000,
-        None => ahead_ms.abs() <= ZONE_MAX_MS && ahead_ms % QUARTER_MS == 0,
-    }
-}
-
-/// Whether two folders have the same name. The parts of a Takeout have the same folders.
-fn is_same_folder(one: &str, other: &str) -> bool {
-    let last = |folder: &str| folded(folder.rsplit('/').next().unwrap_or_default());
-    !last(one).is_empty() && last(one) == last(other)
+/// A query for the photos with these words in this order, also those in the trash. `None` if there are no letters or
+/// digits to search for.
+pub(crate) fn phrase(words: &str) -> Option<Query> {
+    // The search splits words at these characters, too.
+    let words = words.replace(['"', '“', '”', '„', '\\'], " ");
+    Query::parse(&format!("\"{words}\" (is:trashed OR -is:trashed)")).ok()
 }
 
 /// A file name and the folders before it, as far as they are given.
@@ -139,12 +112,7 @@ impl Wanted {
 
     fn look_up(&self, library: &Library, view: &View) -> Result<FileNameMatches, LibraryError> {
         let mut find_by_name = FileNameMatches::default();
-        // The search splits words at these characters, too. The query covers the trash explicitly
-        // so that nothing is left out.
-        let words = self.name.replace(['"', '“', '”', '„', '\\'], " ");
-        let query = format!("\"{words}\" (is:trashed OR -is:trashed)");
-        // A name without letters or digits cannot be searched for.
-        let Ok(query) = Query::parse(&query) else {
+        let Some(query) = phrase(&self.name) else {
             return Ok(find_by_name);
         };
         let names = [alike(&self.name), alike(&escaped(self.name.as_ref()))];
@@ -203,32 +171,6 @@ fn alike(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_moment_is_recognised_on_clocks_of_all_time_zones() {
-        let moment_ms = Some(1_564_610_400_000); // 2019-07-31T22:00:00Z
-        for (clock, expect) in [
-            ("2019-08-01T00:00:00+02:00", true),
-            ("2019-08-01T00:00:00-00:00", true),
-            ("2019-08-01T03:45:00.250-00:00", true),
-            ("2019-08-01T00:00:00+03:00", false),
-            ("2019-08-01T00:07:00-00:00", false),
-            ("2019-08-02T00:00:00-00:00", false),
-            ("2019-08-01", false),
-        ] {
-            assert_eq!(
-                is_taken_at(clock.parse().unwrap(), moment_ms),
-                expect,
-                "{clock}"
-            );
-        }
-        assert!(!is_taken_at(WallTime::default(), None));
-        assert!(is_same_folder(
-            "Takeout 2/Photos from 2019",
-            "Photos from 2019"
-        ));
-        assert!(!is_same_folder("", ""));
-    }
 
     #[test]
     fn paths_are_names_with_folders() {

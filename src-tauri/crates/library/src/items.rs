@@ -60,7 +60,8 @@ pub(crate) async fn of(library: &Library, photos: Vec<PhotoId>) -> Result<Items,
     Ok(library.read(read).await?.value)
 }
 
-/// The labels that some files lack and others of the same item have, as changes. Only for items with one of `files`.
+/// The labels, caption and stars that some files lack and others of the same item have, as changes. Only for items
+/// with one of `files`.
 pub(crate) fn missing_labels(
     view: &View,
     files: &[PhotoId],
@@ -81,6 +82,15 @@ pub(crate) fn missing_labels(
         };
         let (tags, albums) = (all(|photo| &photo.tags), all(|photo| &photo.albums));
         let people = all(|photo| &photo.people);
+        let caption = photos
+            .iter()
+            .map(|photo| &photo.caption)
+            .find(|caption| !caption.is_empty());
+        let rating = photos
+            .iter()
+            .map(|photo| photo.rating)
+            .find(|rating| *rating > 0);
+        let is_favorite = photos.iter().any(|photo| photo.favorite);
         for photo in photos.iter().filter(|photo| !photo.trashed) {
             let missing = |all: &BTreeSet<String>, own: &[String]| {
                 let missing = all.iter().filter(|label| !own.contains(label));
@@ -90,6 +100,9 @@ pub(crate) fn missing_labels(
                 add_tags: missing(&tags, &photo.tags),
                 add_albums: missing(&albums, &photo.albums),
                 add_people: missing(&people, &photo.people),
+                caption: caption.filter(|_| photo.caption.is_empty()).cloned(),
+                rating: rating.filter(|_| photo.rating == 0),
+                favorite: (is_favorite && !photo.favorite).then_some(true),
                 ..Change::default()
             };
             if change != Change::default() {

@@ -54,6 +54,7 @@ pub mod restore;
 pub mod scrub;
 mod shown;
 pub mod suggest;
+mod takeout_parts;
 mod token;
 pub mod undo;
 pub mod upload;

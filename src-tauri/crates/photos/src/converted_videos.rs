@@ -24,7 +24,7 @@ use crate::ffmpeg::{self, FfmpegError};
 
 /// How long `ffmpeg` may make no progress on a video that somebody watches, and on others.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
-const PATIENCE_GENTLY: Duration = Duration::from_secs(300);
+const BACKGROUND_STALL_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Removes the lines of interlaced pictures, makes pixels square, and fits the picture into 1920 × 1080 pixels, or
 /// upright into 1080 × 1920. Both sizes must be even.
@@ -179,7 +179,7 @@ impl ConvertedVideos {
     ) -> Result<(), FfmpegError> {
         let program = ffmpeg::find()?;
         let timeout = match gently {
-            true => PATIENCE_GENTLY,
+            true => BACKGROUND_STALL_TIMEOUT,
             false => STALL_TIMEOUT,
         };
         let store = FfmpegError::Store;
@@ -187,15 +187,14 @@ impl ConvertedVideos {
         let conversion = conversion(&program, original, gently);
         let bytes = ffmpeg::run(conversion, timeout, &mut file, written).await?;
         if bytes == 0 {
-            let reason = "it found no picture".to_owned();
-            return Err(FfmpegError::Failed { reason });
+            return Err(FfmpegError::Damaged);
         }
         let done = self.part().map_err(store)?;
         let mut indexed = ffmpeg::command(&program, gently);
         indexed.arg("-y").arg("-i").arg(input(&draft.0));
         indexed.args(["-c", "copy", "-movflags", "+faststart", "-f", "mp4"]);
         indexed.arg(input(done.path()));
-        ffmpeg::run(indexed, PATIENCE_GENTLY, &mut sink(), |_| ()).await?;
+        ffmpeg::run(indexed, BACKGROUND_STALL_TIMEOUT, &mut sink(), |_| ()).await?;
         let kept = done.persist(self.path(id));
         kept.map_err(|error| store(error.error)).map(drop)
     }

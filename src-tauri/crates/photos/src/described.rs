@@ -98,6 +98,9 @@ pub(crate) struct Account {
     pub(crate) created: Option<Evidence>,
     /// How the picture is turned, as in EXIF: 1 to 8. In a sidecar, it takes precedence over EXIF.
     pub(crate) orientation: Option<u8>,
+    /// Counts only if EXIF names no camera.
+    pub(crate) camera_make: Option<String>,
+    pub(crate) camera_model: Option<String>,
     pub(crate) fields: Vec<(String, String)>,
     /// Whether a person corrected `original` in Kinfolio, even if it differs from the camera's only by whole hours.
     pub(crate) is_date_corrected: bool,
@@ -136,8 +139,13 @@ impl Account {
         self.favorite |= weaker.favorite;
         if self.position.is_none() {
             (self.position, self.altitude_m) = (weaker.position, weaker.altitude_m);
+            self.is_position_corrected = weaker.is_position_corrected;
         }
-        self.original = self.original.or(weaker.original);
+        if self.original.is_none() {
+            (self.original, self.is_date_corrected) = (weaker.original, weaker.is_date_corrected);
+        }
+        self.camera_make = self.camera_make.or(weaker.camera_make);
+        self.camera_model = self.camera_model.or(weaker.camera_model);
         self.created = self.created.or(weaker.created);
         self.orientation = self.orientation.or(weaker.orientation);
         self

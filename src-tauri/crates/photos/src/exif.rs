@@ -187,12 +187,11 @@ impl Tags {
     }
 
     fn text(&self, tag: Tag) -> Option<String> {
-        let Value::Ascii(lines) = self.get(tag)? else {
-            return None;
+        let line = match self.get(tag)? {
+            Value::Ascii(lines) => String::from_utf8_lossy(lines.first()?),
+            _ => words::utf8(self, tag)?.into(),
         };
-        let line = String::from_utf8_lossy(lines.first()?)
-            .trim_matches(['\0', ' ', '\t', '\n', '\r'])
-            .to_owned();
+        let line = line.trim_matches(['\0', ' ', '\t', '\n', '\r']).to_owned();
         (!line.is_empty()).then_some(line)
     }
 

@@ -18,6 +18,14 @@ const OUTPUT_BYTES: usize = 256 << 10;
 /// Maximum length of a message that is kept, in bytes.
 const MESSAGE_BYTES_MAX: usize = 300;
 
+/// What ffmpeg says about a file that ends early or is not a video.
+const DAMAGE: [&str; 4] = [
+    "moov atom not found",
+    "matches no streams",
+    "Invalid data found",
+    "End of file",
+];
+
 /// Why `ffmpeg` did not do its work.
 #[derive(Debug, Error)]
 pub enum FfmpegError {
@@ -26,7 +34,7 @@ pub enum FfmpegError {
         "this type of video plays only after it is converted, and ffmpeg is missing for that: install ffmpeg on this device, then play the video again"
     )]
     Missing,
-    /// It cannot be started, does not know an option, or cannot read the video.
+    /// It cannot be started, or does not know an option or a codec.
     #[error(
         "ffmpeg could not convert this video ({reason}): install a current version of ffmpeg, or save the original and open it with another program"
     )]
@@ -34,6 +42,11 @@ pub enum FfmpegError {
         /// What it said last.
         reason: String,
     },
+    /// It finds no video in the file.
+    #[error(
+        "this video is incomplete or damaged, so it cannot be played: copy it from the camera or phone again, and import the new copy"
+    )]
+    Damaged,
     /// It made no progress for some time, and was ended.
     #[error(
         "ffmpeg made no progress for {seconds} s and was stopped: install a current version of ffmpeg, then play the video again"
@@ -136,9 +149,7 @@ pub(crate) async fn run(
     }
     match timeout_at(deadline, child.wait()).await {
         Ok(Ok(status)) if status.success() => Ok(bytes),
-        Ok(Ok(status)) => Err(FfmpegError::Failed {
-            reason: report.reason(status),
-        }),
+        Ok(Ok(status)) => Err(report.error(status)),
         Ok(Err(error)) => Err(failed(error)),
         Err(_) => Err(FfmpegError::Stalled {
             seconds: timeout.as_secs(),
@@ -187,13 +198,17 @@ impl Report {
         is_progress
     }
 
-    fn reason(&self, status: ExitStatus) -> String {
+    fn error(&self, status: ExitStatus) -> FfmpegError {
         let said = self.said.iter().map(|line| line.trim());
         let said = said.collect::<Vec<_>>().join(" ");
-        match said.is_empty() {
+        if DAMAGE.iter().any(|sign| said.contains(sign)) {
+            return FfmpegError::Damaged;
+        }
+        let reason = match said.is_empty() {
             true => status.to_string(),
             false => said,
-        }
+        };
+        FfmpegError::Failed { reason }
     }
 }
 

@@ -175,6 +175,17 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
         details.embedded = embedded;
         warnings.extend(fault);
     }
+    let (camera, xmp) = (&mut facts.metadata, &details.embedded);
+    if camera.camera_model.is_empty()
+        && movie.model.is_none()
+        && let Some(model) = &xmp.camera_model
+    {
+        camera.camera_model.clone_from(model);
+        camera.camera_make = or(
+            std::mem::take(&mut camera.camera_make),
+            xmp.camera_make.clone(),
+        );
+    }
     facts.date_sources.video = movie.created;
     facts.date_sources.video_duration_ms = movie.duration_ms;
     facts.date_sources.add_described(&details);

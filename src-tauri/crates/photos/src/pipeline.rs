@@ -28,7 +28,7 @@ use tokio::sync::mpsc;
 
 use crate::described::Described;
 use crate::described::late_json::{self, DescribedPhoto, LateJson};
-use crate::described::sidecar_finder::SidecarDetails;
+use crate::described::sidecar_finder::{SidecarDetails, is_in_takeout};
 use crate::metadata;
 use crate::original_store::{OriginalError, OriginalStore, Stored};
 use crate::preview_store::{PreviewError, PreviewStore};
@@ -62,8 +62,14 @@ impl Default for PipelineOptions {
 /// Returns whether the ledger already has an original.
 pub type Known = dyn Fn(&PhotoId) -> bool + Send + Sync;
 
-/// Finds the photo in the library that a JSON file of a Takeout describes.
-pub type FindDescribed = dyn Fn(&LateJson) -> Option<DescribedPhoto> + Send + Sync;
+/// The files of a Takeout that earlier imports have added.
+pub trait EarlierParts: Send + Sync {
+    /// The photo that a JSON file describes, and its edited versions.
+    fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto>;
+
+    /// The JSON file about the photo with this name in this folder.
+    fn json(&self, folder: &str, photo: &str) -> Option<PhotoId>;
+}
 
 /// Imports files into one library; clones share it.
 #[derive(Clone)]
@@ -71,7 +77,7 @@ pub struct Pipeline {
     originals: OriginalStore,
     previews: PreviewStore,
     known: Arc<Known>,
-    described: Option<Arc<FindDescribed>>,
+    earlier: Option<Arc<dyn EarlierParts>>,
     options: PipelineOptions,
 }
 
@@ -245,30 +251,43 @@ impl Pipeline {
             originals,
             previews,
             known,
-            described: None,
+            earlier: None,
             options,
         }
     }
 
-    /// The same pipeline, which also looks for the photos of JSON files that arrive without them.
-    pub fn finding_described(self, described: Arc<FindDescribed>) -> Self {
+    /// The same pipeline, which also pairs photos and JSON files of a Takeout with those of earlier imports.
+    pub fn with_earlier_parts(self, earlier: Arc<dyn EarlierParts>) -> Self {
         Self {
-            described: Some(described),
+            earlier: Some(earlier),
             ..self
         }
     }
 
-    /// The photo that a JSON file describes, with what the file adds to it. `None` for other files, and if the photo is
-    /// not in the library.
-    fn described_photo(&self, path: &Path, folder: &str) -> Option<(DescribedPhoto, Described)> {
-        let find = self.described.as_ref()?;
-        let (json, bytes) = late_json::read(path, folder)?;
-        let photo = find(&json)?;
-        let source = Source::new(&self.originals.path(&photo.id), photo.size, None);
-        let sidecars = SidecarDetails::sent(&photo.name, &[bytes]);
-        let file = self.dates(&photo.name, None);
-        let details = metadata::duplicate_details(source, &file, sidecars);
-        Some((photo, details))
+    /// The photos in the library that a JSON file describes, with what the file adds to them. Empty for other files.
+    fn described_photos(&self, path: &Path, folder: &str) -> Vec<(DescribedPhoto, Described)> {
+        let (Some(earlier), Some((json, bytes))) = (&self.earlier, late_json::read(path, folder))
+        else {
+            return Vec::new();
+        };
+        let described = |photo: DescribedPhoto| {
+            let source = Source::new(&self.originals.path(&photo.id), photo.size, None);
+            let sidecars = SidecarDetails::sent(&photo.name, std::slice::from_ref(&bytes));
+            let file = self.dates(&photo.name, None);
+            let details = metadata::duplicate_details(source, &file, sidecars);
+            (photo, details)
+        };
+        earlier.photos(&json).into_iter().map(described).collect()
+    }
+
+    /// The stored JSON about a photo of a Takeout, if an earlier import has added it.
+    fn earlier_json(&self, photo: &Path, folder: &str) -> Option<PathBuf> {
+        let earlier = self
+            .earlier
+            .as_ref()
+            .filter(|_| photo.parent().is_some_and(is_in_takeout))?;
+        let id = earlier.json(folder, &names::escaped(photo.file_name()?))?;
+        Some(self.originals.path(&id)).filter(|path| path.is_file())
     }
 
     /// Imports files and folders, recursively and including symbolic links. Blocks until everything is processed, so

@@ -90,7 +90,7 @@ impl Renderer {
         Self {
             zoom: budget.keeping(ZOOM_PX),
             budget,
-            ffmpeg: ffmpeg::find(),
+            ffmpeg: crate::ffmpeg::find().ok(),
         }
     }
 

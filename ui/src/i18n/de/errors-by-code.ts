@@ -50,6 +50,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieser Videotyp wird erst nach einer Umwandlung abgespielt, und dafür fehlt ffmpeg. Installieren Sie ffmpeg auf diesem Gerät, und spielen Sie das Video noch einmal ab.',
   ffmpeg_stalled:
     'ffmpeg kam nicht voran und wurde beendet. Installieren Sie eine aktuelle Version von ffmpeg, und spielen Sie das Video noch einmal ab.',
+  video_damaged:
+    'Dieses Video ist unvollständig oder beschädigt und lässt sich nicht abspielen. Kopieren Sie es noch einmal von der Kamera oder vom Telefon, und importieren Sie die neue Kopie.',
   field_alike: 'Es gibt schon ein Feld mit einem fast gleichen Namen. Wählen Sie einen anderen.',
   field_unknown: 'Dieses Feld gibt es nicht mehr. Legen Sie es in den Einstellungen wieder an.',
   foreign_origin: 'Diese Seite darf hier nichts ändern. Öffnen Sie Kinfolio unter seiner eigenen Adresse.',

@@ -114,6 +114,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'keine Vorschau: ffmpeg ließ sich nicht starten ({error})',
   'no preview: ffmpeg took longer than {seconds} s': 'keine Vorschau: ffmpeg brauchte länger als {seconds} s',
   'no preview: ffmpeg found no picture in it': 'keine Vorschau: ffmpeg hat darin kein Bild gefunden',
+  'no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again':
+    'keine Vorschau: ffmpeg hat darin kein Bild gefunden. Die Datei ist vielleicht unvollständig oder beschädigt: Kopieren Sie sie noch einmal von der Kamera oder vom Telefon',
   'no preview: ffmpeg reads only a tile of this AVIF':
     'keine Vorschau: ffmpeg liest nur einen Teil dieses AVIF',
   'no preview: it could not be drawn ({error})': 'keine Vorschau: sie konnte nicht erstellt werden ({error})',

@@ -19,7 +19,7 @@ export const timeline: In<typeof english> = {
   'badge.motion': 'Bewegung',
   'badge.raw': 'RAW',
   'badge.edited': 'Bearbeitet',
-  'badge.extras': 'Extras',
+  'badge.extras': 'Zusatzdateien',
   'burst.closed': '{photo}. Eine Serie aus {count} Fotos: S öffnet sie',
   'burst.opened': '{photo}. Teil einer Serie aus {count} Fotos: S schließt sie',
   'burst.open': 'Serie aus {count} Fotos öffnen (S)',

@@ -68,6 +68,7 @@ impl LibraryError {
             Self::NotConverted(error) => match **error {
                 FfmpegError::Missing => Code::Conflict("ffmpeg_missing"),
                 FfmpegError::Failed { .. } => Code::Conflict("ffmpeg_failed"),
+                FfmpegError::Damaged => Code::Conflict("video_damaged"),
                 FfmpegError::Stalled { .. } => Code::Conflict("ffmpeg_stalled"),
                 FfmpegError::Store(_) => Code::Internal,
             },

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::StreamExt;
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{Photo, PhotoId, Role};
 use kinfolio_photos::described::embed;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
@@ -196,7 +196,9 @@ impl Export<'_> {
         let needs_details = self.request.sidecars || self.request.embed;
         let photo = self.library.read(move |view| {
             let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
-            let outgoing = needs_details.then(|| Outgoing::of(view, &photo));
+            // Sidecars and notes of other programs get no sidecar themselves.
+            let is_notes = Role::of(&photo.name, photo.metadata.kind) == Role::Notes;
+            let outgoing = (needs_details && !is_notes).then(|| Outgoing::of(view, &photo));
             Ok((photo, outgoing.transpose()?))
         });
         let (photo, outgoing) = self.unless_stopped(photo).await?.value;

@@ -28,8 +28,13 @@ pub(crate) fn created(head: &[u8]) -> Option<Evidence> {
     }
 }
 
+/// Cameras write `IDIT`, editing programs `ICRD`.
 fn avi(head: &[u8]) -> Option<Evidence> {
-    let chunk = head.get(find(head, b"IDIT")? + 4..)?;
+    avi_chunk(head, b"IDIT").or_else(|| avi_chunk(head, b"ICRD"))
+}
+
+fn avi_chunk(head: &[u8], name: &[u8; 4]) -> Option<Evidence> {
+    let chunk = head.get(find(head, name)? + 4..)?;
     let (length, text) = chunk.split_first_chunk::<4>()?;
     let text = text.get(..u32::from_le_bytes(*length).min(64) as usize)?;
     taken::from_text(String::from_utf8_lossy(text).trim_end_matches(['\0', '\n', ' ']))
@@ -84,6 +89,10 @@ mod tests {
             (
                 b"RIFF\0\0\0\0AVI IDIT\x13\0\0\x002008-07-14 18:30:00".to_vec(),
                 "2008-07-14T18:30:00",
+            ),
+            (
+                b"RIFF\0\0\0\0AVI LIST....INFOICRD\x0b\0\0\x002008-07-14\0".to_vec(),
+                "2008-07-14",
             ),
             (
                 [

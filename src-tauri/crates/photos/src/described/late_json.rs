@@ -1,7 +1,8 @@
-//! JSON files of Google Takeout that arrive without their photo, because that is in the library already.
+//! JSON files of Google Takeout that are imported before or after their photo, because that is in another archive.
 //!
-//! This module reads what a file says about its photo. The library looks for that.
+//! This module reads what a file says about its photo, and compares names. The library looks for the files.
 
+use std::collections::HashMap;
 use std::ffi::OsStr;
 use std::path::Path;
 
@@ -35,6 +36,41 @@ pub struct DescribedPhoto {
     pub name: String,
     /// Its size in bytes.
     pub size: u64,
+}
+
+/// The JSON files that earlier imports kept because their photos were not there.
+#[derive(Debug, Default)]
+pub struct EarlierJsons {
+    /// By the name of their folder and their own without `.json`. `None` if several files have both.
+    files: HashMap<(String, String), Option<PhotoId>>,
+}
+
+impl EarlierJsons {
+    /// Adds a file of the library, if it has the name of a JSON file.
+    pub fn add(&mut self, folder: &str, name: &str, id: PhotoId) {
+        if let Some(name) = names::folded(name).strip_suffix(".json") {
+            let entry = self.files.entry((folder_name(folder), name.to_owned()));
+            entry.and_modify(|only| *only = None).or_insert(Some(id));
+        }
+    }
+
+    /// The JSON about the photo with this name in this folder.
+    pub fn find(&self, folder: &str, photo: &str) -> Option<PhotoId> {
+        let folder = folder_name(folder);
+        let mut names = names::candidates(&names::folded(photo)).into_iter();
+        *names.find_map(|name| self.files.get(&(folder.clone(), name)))?
+    }
+}
+
+/// The normalised last part of a folder's path. The parts of a Takeout have the same folders.
+pub fn folder_name(folder: &str) -> String {
+    names::folded(folder.rsplit('/').next().unwrap_or_default())
+}
+
+/// Whether Takeout gives the name `copy` to an edited version of `original`.
+pub fn is_edited_copy(copy: &str, original: &str) -> bool {
+    let [copy, original] = [copy, original].map(names::folded);
+    copy != original && names::candidates(&copy).contains(&original)
 }
 
 /// Reads a file if it is such a JSON; returns its content as well.

@@ -309,8 +309,8 @@ impl Listing {
     }
 }
 
-/// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `describing` are
-/// files that describe photos.
+/// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `describing`
+/// are files that describe photos.
 fn album_of(
     files: &Files,
     dir: &Path,

@@ -115,7 +115,7 @@ fn is_wanted(namespace: Namespace, local: &str) -> bool {
                     | "DateTimeOriginal"
             )
             | (Photoshop, "DateCreated")
-            | (Tiff, "Orientation")
+            | (Tiff, "Orientation" | "Make" | "Model")
             | (Iptc, "PersonInImage")
             | (Regions, "Regions")
             | (MicrosoftPeople, "RegionInfo")
@@ -290,6 +290,8 @@ fn account(xmp: &Properties) -> Account {
             .caption(Namespace::Dc, "description")
             .or_else(|| title().filter(|_| !removed.caption)),
         rating: xmp.rating(),
+        camera_make: xmp.text(Namespace::Tiff, "Make").and_then(words::name),
+        camera_model: xmp.text(Namespace::Tiff, "Model").and_then(words::name),
         favorite: xmp.text(Namespace::Kinfolio, "Favorite") == Some("True"),
         position: xmp.position(),
         altitude_m: xmp.altitude_m(),

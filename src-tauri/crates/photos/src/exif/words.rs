@@ -31,16 +31,23 @@ pub(super) fn read(tags: &Tags) -> Account {
     Account {
         keywords: words::distinct(keywords.collect()),
         caption: description.or_else(comment),
-        rating: tags
-            .uint(RATING)
-            .and_then(|stars| words::stars(f64::from(stars))),
+        rating: rating(tags).and_then(words::stars),
         ..Account::default()
+    }
+}
+
+/// Some programs write it as a signed number, for -1 (rejected).
+fn rating(tags: &Tags) -> Option<f64> {
+    match tags.get(RATING)? {
+        Value::SShort(stars) => stars.first().copied().map(f64::from),
+        Value::SLong(stars) => stars.first().copied().map(f64::from),
+        stars => stars.get_uint(0).map(f64::from),
     }
 }
 
 /// A text of the type UTF-8, which the EXIF reader does not know. It gives the place of the text, or of its offset if
 /// it has more than four bytes.
-fn utf8(tags: &Tags, tag: Tag) -> Option<&str> {
+pub(super) fn utf8(tags: &Tags, tag: Tag) -> Option<&str> {
     let exif = &tags
         .parts
         .iter()

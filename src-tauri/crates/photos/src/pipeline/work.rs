@@ -172,7 +172,10 @@ impl Job<'_> {
                     folder,
                     beside,
                 } => {
-                    let beside = beside.unwrap_or_default();
+                    let mut beside = beside.unwrap_or_default();
+                    if beside.json.is_none() {
+                        beside.json = self.pipeline.earlier_json(&path, &folder);
+                    }
                     if let Err(error) = self.import(path, folder, &beside, publisher) {
                         self.fail(error);
                     }
@@ -191,8 +194,13 @@ impl Job<'_> {
     ) -> Result<(), ImportError> {
         let name = path.file_name().map(escaped).unwrap_or_default();
         self.current.lock().clone_from(&name);
-        if let Some((photo, described)) = self.pipeline.described_photo(&path, &folder) {
-            self.duplicate(&path, (photo.id, photo.size), described, false);
+        let photos = self.pipeline.described_photos(&path, &folder);
+        if let Some(more) = photos.len().checked_sub(1) {
+            // The JSON counts once for each photo that it describes.
+            self.counts.found.fetch_add(more as u64, Ordering::Relaxed);
+            for (photo, described) in photos {
+                self.duplicate(&path, (photo.id, photo.size), described, false);
+            }
             return Ok(());
         }
         let Pipeline {

@@ -1,10 +1,9 @@
 //! Runs the `ffmpeg` program as a separate process, and reads the frames that it writes while it writes them. The time
 //! that it may take is limited, also if it leaves behind processes of its own that keep its output open.
 
-use std::env;
 use std::ffi::OsString;
 use std::io::{BufRead, BufReader, Read, Write, copy, sink};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread;
@@ -21,20 +20,10 @@ const HEADER_MAX: u64 = 64;
 const WIDTH_MAX: u32 = 1 << 17;
 /// What ffmpeg says about its input is at the beginning of its log.
 const LOG_MAX: u64 = 64 << 10;
+/// Camcorders record pixels that are not square.
+const SQUARE_PIXELS: &str = "scale='max(1,iw*clip(sar,0.25,4))':ih";
 /// Red, green and blue.
 pub(super) const CHANNELS: usize = 3;
-
-/// The program's path, if it is installed.
-pub(super) fn find() -> Option<PathBuf> {
-    let name = if cfg!(windows) {
-        "ffmpeg.exe"
-    } else {
-        "ffmpeg"
-    };
-    env::split_paths(&env::var_os("PATH")?)
-        .map(|dir| dir.join(name))
-        .find(|path| path.is_file())
-}
 
 pub(super) enum Input<'a> {
     /// One frame of a file, at this time.
@@ -69,9 +58,12 @@ impl Ffmpeg {
             Input::File { path, at_ms } => {
                 let mut url = OsString::from("file:");
                 url.push(path);
-                let at = format!("{}.{:03}", at_ms / 1000, at_ms % 1000);
-                command.args(["-ss", &at]).arg("-i").arg(url);
-                command.args(["-frames:v", "1", "-an", "-sn", "-dn"]);
+                // In a transport stream, even a seek to 0 can pass the only key frame.
+                if at_ms > 0 {
+                    command.args(["-ss", &format!("{at_ms}ms")]);
+                }
+                command.arg("-i").arg(url);
+                command.args(["-frames:v", "1", "-an", "-sn", "-dn", "-vf", SQUARE_PIXELS]);
                 None
             }
             Input::Ivf(stream) => {
@@ -144,7 +136,7 @@ impl Ffmpeg {
             Some(line) => {
                 messages::PICTURE_DAMAGED.with("error", format!("ffmpeg: {}", line.trim()))
             }
-            None => messages::FFMPEG_NOTHING.into(),
+            None => messages::FFMPEG_DAMAGED.into(),
         }
     }
 

@@ -21,7 +21,7 @@ pub(super) fn frame<'a>(
     let at_ms = duration_ms.map_or(1000, |duration| (duration / 10).min(1000));
     // A video can end earlier than it says.
     let times = if at_ms > 0 { vec![at_ms, 0] } else { vec![0] };
-    let mut reason = Reason::from(messages::FFMPEG_NOTHING);
+    let mut reason = Reason::from(messages::FFMPEG_DAMAGED);
     for at_ms in times {
         match read(program, Input::File { path, at_ms }, budget)? {
             Ok(pixels) => return Ok(pixels),

@@ -107,6 +107,10 @@ fn separated(groups: &[Digits<'_>]) -> Option<Evidence> {
     let [year, month, date, rest @ ..] = groups else {
         return None;
     };
+    // `04.07.1965`. With other marks between them, either number can be the month.
+    if (year.after, month.after, date.text.len()) == (".", ".", 4) && year.text.len() <= 2 {
+        return whole_day(date.text, month.text, year.text).map(Evidence::Local);
+    }
     let is_mark = |group: &Digits<'_>| matches!(group.after, "-" | "_" | "." | ":");
     let lengths = [year, month, date].map(|group| group.text.len());
     if lengths != [4, 2, 2] || !is_mark(year) || !is_mark(month) {
@@ -183,11 +187,14 @@ mod tests {
         check("IMG-20190721-WA0001.jpg", "2019-07-21");
         check("2019-07-21.jpg", "2019-07-21");
         check("1965-08-12 Oma.jpg", "1965-08-12");
+        check("Scan 04.07.1965.jpg", "1965-07-04");
         check("FB_IMG_1563726600000.jpg", "2019-07-21T16:30:00 UTC");
         for none in [
             "IMG_0001.JPG",
             "DSC12345678.jpg",
             "19650812.jpg",
+            "04-07-1965.jpg",
+            "40.07.1965.jpg",
             "IMG_20191340_183000.jpg",
             "5551234-2019.jpg",
             "",
