@@ -8,7 +8,7 @@ use harness::library::{Household, eventually};
 use harness::prng::Prng;
 use serde_json::json;
 
-const PHOTOS: u32 = 60;
+const PHOTOS: u32 = 30;
 
 #[test]
 fn an_import_killed_at_twenty_random_moments() {

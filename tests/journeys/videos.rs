@@ -2,7 +2,6 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::sync::Mutex;
 
 use harness::desktop::{ESCAPE, Failure, Page, run};
 use harness::library::Household;
@@ -27,14 +26,7 @@ const CLIPS: [(&str, &str); 3] = [
 /// Length of a video of more than 4 GiB, at the 57 Mbit/s of a phone's 4K.
 const LARGE_SECONDS: u32 = 620;
 
-/// The large video needs 9 GB of disk space, so only one test at a time has it.
-static LARGE: Mutex<()> = Mutex::new(());
-
-in_window_and_browser!(
-    videos_play,
-    a_video_of_4_gb_plays,
-    short_videos_of_photos_play
-);
+in_window_and_browser!(videos_play, short_videos_of_photos_play);
 
 fn videos_play(kind: Kind) -> Result<(), Failure> {
     let household = Household::found();
@@ -65,21 +57,26 @@ fn videos_play(kind: Kind) -> Result<(), Failure> {
     Ok(())
 }
 
-fn a_video_of_4_gb_plays(kind: Kind) -> Result<(), Failure> {
-    let _only = LARGE.lock();
-    let household = Household::found();
+/// One test for window and browser, because making and importing the video takes most of the time.
+#[test]
+fn a_video_of_4_gb_plays() -> Result<(), Failure> {
+    let mut household = Household::found();
     let clip = household.folder("clip.mp4");
     large(&clip)?;
     assert!(clip.metadata()?.len() > 1 << 32);
     household.json(["import".as_ref(), clip.as_os_str()]);
     std::fs::remove_file(&clip)?;
-    let session = UiSession::at(kind, household, Preferences::default())?;
-    let page = &session.page;
-    page.click(&page.wait(TILES)?)?;
-    open(page, kind)?;
-    moves(page)?;
-    jumps(page, f64::from(LARGE_SECONDS) * 0.95)?;
-    session.picture("video-large")
+    for kind in [Kind::Browser, Kind::Window] {
+        let session = UiSession::at(kind, household, Preferences::default())?;
+        let page = &session.page;
+        page.click(&page.wait(TILES)?)?;
+        open(page, kind)?;
+        moves(page)?;
+        jumps(page, f64::from(LARGE_SECONDS) * 0.95)?;
+        session.picture("video-large")?;
+        household = session.household;
+    }
+    Ok(())
 }
 
 /// A Live Photo is two files, a motion photo is one with a video at its end.

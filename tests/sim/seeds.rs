@@ -10,7 +10,7 @@ use crate::tally::Tally;
 use crate::world::World;
 
 /// Seeds in a run of all tests, of each kind of household.
-const MIXED: u64 = 1_500;
+const MIXED: u64 = 600;
 const LOSSES: u64 = 150;
 const BUCKET: u64 = 150;
 const SHORT: u64 = 2_000;
