@@ -46,8 +46,8 @@ pub(crate) fn asked(header: Option<&str>, len: u64) -> Asked {
 }
 
 /// The response with this `range` of a file of `len` bytes, or with all of it.
-pub(crate) fn response(range: Option<Range<u64>>, len: u64, body: Body) -> Response {
-    let sent = range.as_ref().map_or(len, |range| range.end - range.start);
+pub(crate) fn response(range: Option<&Range<u64>>, len: u64, body: Body) -> Response {
+    let sent = range.map_or(len, |range| range.end - range.start);
     let headers = [
         (header::ACCEPT_RANGES, "bytes".to_owned()),
         (header::CONTENT_LENGTH, sent.to_string()),

@@ -67,7 +67,7 @@ impl TakeoutParts {
         match photos.iter().any(is_at_time) {
             true => photos.retain(is_at_time),
             false => {
-                photos.retain(|photo| !folder.is_empty() && folder_name(&photo.folder) == folder)
+                photos.retain(|photo| !folder.is_empty() && folder_name(&photo.folder) == folder);
             }
         }
         photos.pop().filter(|_| photos.is_empty())

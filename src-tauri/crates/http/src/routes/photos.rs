@@ -247,7 +247,7 @@ async fn file_part(
         None => None,
     };
     let bytes = browse::original(&app.library, photo, in_file).await?;
-    let mut response = range::response(range, size, Body::from_stream(bytes));
+    let mut response = range::response(range.as_ref(), size, Body::from_stream(bytes));
     let into = response.headers_mut();
     let mut set = |name: HeaderName, value: &str| {
         if let Ok(value) = HeaderValue::from_str(value) {

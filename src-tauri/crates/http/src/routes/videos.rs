@@ -116,7 +116,7 @@ pub(crate) async fn video(
     let start = file.seek(SeekFrom::Start(part.start)).await;
     start.map_err(unreadable)?;
     let pieces = ReaderStream::with_capacity(file.take(part.end - part.start), PIECE_BYTES);
-    let response = range::response(range, size, Body::from_stream(pieces));
+    let response = range::response(range.as_ref(), size, Body::from_stream(pieces));
     let duration = duration.map(|duration| [(DURATION, duration.as_secs_f64().to_string())]);
     Ok(([(header::CONTENT_TYPE, MP4)], duration, response).into_response())
 }
