@@ -83,7 +83,7 @@ async fn a_file_that_is_no_video_is_refused_with_a_reason() {
         .convert(&id, (&path, None), &draft, true, |_| ())
         .await;
     assert!(
-        matches!(converted, Err(FfmpegError::Failed { .. })),
+        matches!(converted, Err(FfmpegError::Damaged)),
         "{converted:?}"
     );
     assert!(videos.get(&id).unwrap().is_none());
