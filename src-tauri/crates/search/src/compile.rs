@@ -101,15 +101,14 @@ impl Compiler<'_> {
             Node::Iso(numbers) => range(self.fields.iso, *numbers),
             Node::Rating(numbers) => range(self.fields.rating, *numbers),
             Node::Taken(period) => {
-                let (start, end) = (period.start, period.end);
-                let first = Term::from_field_i64(self.fields.taken, start);
-                let after = Term::from_field_i64(self.fields.taken_last, end);
-                let ranges: [Boxed; 2] = [
-                    Box::new(RangeQuery::new(Bound::Included(first), Bound::Unbounded)),
-                    Box::new(RangeQuery::new(Bound::Unbounded, Bound::Excluded(after))),
-                ];
-                let both = ranges.map(|range| (Occur::Must, range));
-                fixed(BooleanQuery::new(both.into()), 0.0)
+                // One bound for each field would be enough, but then each would match half of the library.
+                let within = [self.fields.taken, self.fields.taken_last].map(|field| {
+                    let [start, end] =
+                        [period.start, period.end].map(|ms| Term::from_field_i64(field, ms));
+                    let range = RangeQuery::new(Bound::Included(start), Bound::Excluded(end));
+                    (Occur::Must, Box::new(range) as Boxed)
+                });
+                fixed(BooleanQuery::new(within.into()), 0.0)
             }
             Node::Near(circle) => {
                 let circle = *circle;
