@@ -118,10 +118,16 @@ pub async fn photo(
     library: &Library,
     id: PhotoId,
 ) -> Result<At<WithDeviceNames<Photo>>, LibraryError> {
+    let preview = library.previews().path(&id, PreviewSize::Small);
     library
         .read(move |catalog| {
             let what = catalog.photo(&id)?;
-            let what = what.ok_or(LibraryError::PhotoUnknown { id })?;
+            let mut what = what.ok_or(LibraryError::PhotoUnknown { id })?;
+            // The importing device made no preview, for example without ffmpeg. This one has made it since.
+            if what.metadata.thumbhash.is_empty() && preview.is_file() {
+                let warnings = &mut what.metadata.warnings;
+                warnings.retain(|warning| !warning.sentence().starts_with("no preview:"));
+            }
             let devices = catalog.devices()?;
             Ok(WithDeviceNames { what, devices })
         })

@@ -11,7 +11,7 @@ use exif::{
 };
 use kinfolio_messages::Message;
 
-use crate::containers::{isobmff, old_raw};
+use crate::containers::{isobmff, old_raw, tiff};
 use crate::described::Account;
 use crate::described::embedded::png;
 use crate::messages;
@@ -109,6 +109,7 @@ impl Tags {
                     self.keep(reader().read_raw(block), Context::Tiff);
                 }
             }
+            Format::Tiff if tiff::is_big(bytes) => {}
             Format::Tiff => self.keep(reader().read_raw(bytes.to_vec()), Context::Tiff),
             Format::TiffRaw => {
                 // Olympus and Panasonic use other magic numbers than TIFF's 42.

@@ -146,7 +146,8 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
         mut kept,
     } = beside;
     let sniffed = classify(source, &mut warnings);
-    if sniffed.mime == sniff::UNKNOWN && sniff::has_detectable_extension(name) {
+    let is_sound = sniffed.mime.starts_with("audio/");
+    if sniffed.kind == Kind::File && !is_sound && sniff::has_detectable_extension(name) {
         warnings.push(messages::UNLIKE_ITS_NAME.into());
     }
     let mut facts = exif::Facts::default();
@@ -154,7 +155,10 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
     if let (Kind::Photo | Kind::Raw, Ok(Some(bytes))) = (sniffed.kind, source.load()) {
         facts = exif::read(&bytes, sniffed.format);
         if sniffed.kind == Kind::Photo {
-            facts.metadata.motion = motion::find(&bytes);
+            match motion::find(&bytes) {
+                Ok(video) => facts.metadata.motion = video,
+                Err(motion::Cut) => warnings.push(messages::MOTION_CUT.into()),
+            }
         }
         let words = std::mem::take(&mut facts.words);
         let (embedded, fault) = embedded::read(&bytes, sniffed.format, words);
@@ -279,10 +283,13 @@ pub(crate) fn whole_picture(
 pub(crate) fn is_drawn_differently(mime: &str, source: &Source) -> bool {
     match mime {
         "image/avif" => true,
-        // It took every profile for sRGB that names it, such as "Display P3 Gamut with sRGB Transfer".
+        // It took Adobe RGB without a profile for sRGB, and so every profile that names sRGB, such as "Display P3 Gamut
+        // with sRGB Transfer".
         "image/jpeg" | "image/png" | "image/webp" => source.head().is_ok_and(|head| {
             let names = |name: &[u8]| memmem::find(&head, name).is_some();
-            (names(b"sRGB") && names(b"P3")) || (names(b"s\0R\0G\0B") && names(b"P\x003"))
+            preview::is_adobe_rgb(&head)
+                || (names(b"sRGB") && names(b"P3"))
+                || (names(b"s\0R\0G\0B") && names(b"P\x003"))
         }),
         _ => false,
     }

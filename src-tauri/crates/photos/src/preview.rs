@@ -11,6 +11,7 @@ mod jpeg;
 mod jpeg2000;
 mod jxl;
 mod pixels;
+mod planes;
 mod raw;
 mod still;
 mod tiff;
@@ -19,7 +20,7 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-pub(crate) use jpeg::encode_rgb;
+pub(crate) use jpeg::{encode_rgb, is_adobe_rgb};
 pub(crate) use jxl::exif as jxl_exif;
 pub(crate) use raw::raf_jpeg;
 
@@ -150,7 +151,10 @@ impl Renderer {
             Format::Heic | Format::Avif if isobmff::is_video(&bytes) => {
                 video::frame(self.ffmpeg.as_deref(), source.path(), Some(0), budget)?
             }
-            Format::Heic | Format::Avif => heif::decode(&bytes, self.ffmpeg.as_deref(), budget)?,
+            Format::Heic | Format::Avif => Pixels {
+                fault: isobmff::is_cut(&bytes).then(|| messages::PICTURE_CUT.into()),
+                ..heif::decode(&bytes, self.ffmpeg.as_deref(), budget)?
+            },
             Format::Jxl => jxl::decode(&bytes, budget)?,
             Format::Jpeg2000 => jpeg2000::decode(&bytes, budget)?,
             Format::TiffRaw | Format::Raf | Format::Cr3 | Format::OldRaw => {

@@ -9,13 +9,14 @@ use kinfolio_metadata::Kind;
 use crate::containers::{isobmff, tiff};
 
 /// Media type of unknown files.
-pub(crate) const UNKNOWN: &str = "application/octet-stream";
+const UNKNOWN: &str = "application/octet-stream";
 
 /// Extensions of formats that are detected in every intact file. For others, such as `.psd`, it is unknown whether a
 /// file is damaged.
-const PROMISED: [&str; 20] = [
-    "jpg", "jpeg", "jpe", "jfif", "jp2", "png", "webp", "gif", "bmp", "tif", "tiff", "heic",
-    "heif", "avif", "dng", "crw", "mrw", "x3f", "mp4", "mov",
+const PROMISED: &[&str] = &[
+    "jpg", "jpeg", "jpe", "jfif", "jp2", "jxl", "png", "webp", "gif", "bmp", "tif", "tiff", "heic",
+    "heif", "hif", "avif", "dng", "cr2", "cr3", "nef", "arw", "raf", "orf", "rw2", "crw", "mrw",
+    "x3f", "mp4", "m4v", "mov", "3gp", "avi", "mts", "m2ts", "mkv", "webm", "wmv",
 ];
 
 /// Formats that are handled differently.
@@ -158,6 +159,7 @@ fn tiff_based(bytes: &[u8]) -> Option<Sniffed> {
     match bytes.get(0..4)? {
         b"IIRO" | b"IIRS" | b"MMOR" => return raw("image/x-olympus-orf"),
         b"IIU\0" => return raw("image/x-panasonic-rw2"),
+        _ if tiff::is_big(bytes) => return Some(found(Kind::Photo, "image/tiff", Format::Tiff)),
         b"II*\0" | b"MM\0*" => {}
         _ => return None,
     }
@@ -352,6 +354,7 @@ mod tests {
         check(b"\0MRM\0\0\x0a\x0c", Kind::Raw, "image/x-minolta-mrw");
         check(b"FOVb\0\0\x02\0", Kind::Raw, "image/x-sigma-x3f");
         check(b"II*\0\x10\0\0\0CR\x02\0", Kind::Raw, "image/x-canon-cr2");
+        check(b"II+\0\x08\0\0\0", Kind::Photo, "image/tiff");
         check(b"IIRO\x08\0\0\0", Kind::Raw, "image/x-olympus-orf");
         check(b"II*\0\x08\0\0\0\0\0", Kind::Photo, "image/tiff");
         check(

@@ -22,45 +22,56 @@ const BOXES: [&[u8; 4]; 12] = [
     b"sidx", b"udta",
 ];
 
-/// The video inside the file of a photo; `None` if there is none, or it is incomplete.
-pub(crate) fn find(bytes: &[u8]) -> Option<EmbeddedVideo> {
+/// The file ends within its video.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Cut;
+
+/// The video inside the file of a photo; `None` if there is none.
+pub(crate) fn find(bytes: &[u8]) -> Result<Option<EmbeddedVideo>, Cut> {
     let head = &bytes[..bytes.len().min(HEAD)];
     let notes = [&b"MotionPhoto"[..], b"MicroVideo"];
     let is_noted = bytes.ends_with(SAMSUNG_END)
         || notes.iter().any(|note| memmem::find(head, note).is_some())
         || boxes(bytes).any(|(name, _)| &name == b"mpvd");
     if !is_noted {
-        return None;
+        return Ok(None);
     }
     let starts = memmem::find_iter(bytes, b"ftyp").filter_map(|at| at.checked_sub(4));
+    let mut found = Ok(None);
     // A HEIC file itself begins with such a box.
-    let mut videos = starts.filter(|start| *start > 0).take(STARTS_MAX);
-    videos.find_map(|start| {
-        let length = video_length(&bytes[start..])?;
-        Some(EmbeddedVideo {
-            start: start as u64,
-            length: length as u64,
-        })
-    })
+    for start in starts.filter(|start| *start > 0).take(STARTS_MAX) {
+        match video_length(&bytes[start..]) {
+            Ok(Some(length)) => {
+                let (start, length) = (start as u64, length as u64);
+                return Ok(Some(EmbeddedVideo { start, length }));
+            }
+            Ok(None) => {}
+            Err(Cut) => found = Err(Cut),
+        }
+    }
+    found
 }
 
-/// The length of the video that begins here.
-fn video_length(bytes: &[u8]) -> Option<usize> {
+/// The length of the video that begins here; `None` if none does.
+fn video_length(bytes: &[u8]) -> Result<Option<usize>, Cut> {
     let mut at = 0;
     let (mut has_index, mut has_data) = (false, false);
     while let Some((_, size)) = header(&bytes[at..]) {
-        let name = &bytes[at + 4..at + 8];
+        let Some(name) = bytes.get(at + 4..at + 8) else {
+            break;
+        };
         if !BOXES.iter().any(|known| *known == name) {
             break;
         }
         if size > bytes.len() - at {
-            return None;
+            // The name of the first box can be there by chance.
+            return if at == 0 { Ok(None) } else { Err(Cut) };
         }
         has_index |= name == b"moov";
         has_data |= name == b"mdat";
         at += size;
     }
-    (has_index && has_data).then_some(at)
+    Ok((has_index && has_data).then_some(at))
 }
 
 #[cfg(test)]
@@ -89,7 +100,7 @@ mod tests {
                 start: start as u64,
                 length: video().len() as u64,
             });
-            assert_eq!(find(&bytes), expect, "{what}");
+            assert_eq!(find(&bytes), Ok(expect), "{what}");
         };
         let video = video();
         let google = b"\xff\xd8<GCamera:MotionPhoto=\"1\">..ftyp..\xff\xd9";
@@ -106,7 +117,7 @@ mod tests {
         );
         check("HEIC", &[&heic, &packed], Some(heic.len() + 8));
         check("a photo from which the video was removed", &[google], None);
-        check("a video that is cut off", &[google, cut], None);
+        assert_eq!(find(&[google, cut].concat()), Err(Cut));
         check(
             "a file that says nothing about a video",
             &[b"\xff\xd8\xff\xd9", &video],

@@ -33,6 +33,26 @@ pub(crate) fn read(bytes: &[u8]) -> OldRaw {
     found.unwrap_or_default()
 }
 
+/// Whether the end of the file is missing.
+pub(crate) fn is_cut(bytes: &[u8]) -> bool {
+    // The last four bytes of CRW and X3F say where the directory is.
+    let directory = || Some(u32::from_le_bytes(*bytes.last_chunk()?) as usize);
+    let is_whole = match bytes {
+        [0, b'M', b'R', b'M', rest @ ..] => rest
+            .split_first_chunk()
+            .map(|(length, rest)| u32::from_be_bytes(*length) as usize <= rest.len()),
+        [b'F', b'O', b'V', b'b', ..] => directory()
+            .and_then(|at| bytes.get(at..))
+            .map(|rest| rest.starts_with(b"SECd")),
+        _ => u32_at(bytes, 2).and_then(|heap| {
+            let rest = bytes.get(heap as usize..)?.get(directory()?..)?;
+            let (count, entries) = rest.split_first_chunk()?;
+            Some(entries.len() == usize::from(u16::from_le_bytes(*count)) * 10 + 4)
+        }),
+    };
+    is_whole != Some(true)
+}
+
 /// Blocks with a name and a length each. One is the EXIF block.
 fn minolta(bytes: &[u8]) -> Option<OldRaw> {
     let mut found = OldRaw::default();

@@ -60,6 +60,11 @@ pub(crate) fn first_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
     bytes.get(entry.at..entry.at.checked_add(length)?)
 }
 
+/// Whether it is a BigTIFF, with offsets of 64 bits. Its directories are not read here.
+pub(crate) fn is_big(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"II+\0\x08\0\0\0") || bytes.starts_with(b"MM\0+\0\x08\0\0")
+}
+
 struct Data<'a> {
     bytes: &'a [u8],
     little_endian: bool,
@@ -85,6 +90,7 @@ fn value_size(kind: u16) -> usize {
 impl<'a> Data<'a> {
     fn new(bytes: &'a [u8]) -> Option<Self> {
         match bytes.get(0..2)? {
+            _ if is_big(bytes) => None,
             b"II" => Some(Self {
                 bytes,
                 little_endian: true,

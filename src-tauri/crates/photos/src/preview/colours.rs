@@ -10,6 +10,7 @@ use moxcms::{ColorProfile, Layout, ToneReprCurve, TransformOptions};
 pub(super) enum Colours {
     #[default]
     Srgb,
+    AdobeRgb,
     /// An ICC profile.
     Icc(Vec<u8>),
     Coded(Coded),
@@ -52,6 +53,7 @@ impl Colours {
     pub(super) fn to_srgb(&self, rgb: &[u8]) -> Option<Vec<u8>> {
         let profile = match self {
             Self::Srgb => return None,
+            Self::AdobeRgb => ColorProfile::new_adobe_rgb(),
             Self::Icc(icc) => ColorProfile::new_from_slice(icc).ok()?,
             Self::Coded(coded) => coded.profile()?,
         };

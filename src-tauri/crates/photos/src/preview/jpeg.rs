@@ -3,15 +3,16 @@
 
 use std::borrow::Cow;
 
+use memchr::memmem;
 use turbojpeg::{
     Colorspace, Compressor, DecompressHeader, Decompressor, Error, Image, PixelFormat,
     ScalingFactor, Subsamp,
 };
 
 use super::colours::Colours;
-use super::pixels::Pixels;
-use super::{Reason, check_size, too_many_pixels};
-use crate::budget::{Budget, Grant};
+use super::pixels::{Pixels, fitted};
+use super::{LARGE_PX, Reason, check_size, planes, too_many_pixels};
+use crate::budget::Budget;
 use crate::containers::jpeg::{segments, without_stray_bytes};
 use crate::messages;
 use crate::sniff::Format;
@@ -33,13 +34,7 @@ const UNDECODED: u8 = 128;
 pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
     let mut decompressor = Decompressor::new().map_err(unreadable)?;
     match decompressor.read_header(bytes) {
-        Ok(header) => scaled(
-            decompressor,
-            header,
-            bytes,
-            |longest| scale_for(longest, budget.kept_px()),
-            |size| Some(budget.take(size)),
-        ),
+        Ok(header) => scaled(decompressor, header, bytes, Some(budget)),
         // This interface does not support all kinds of subsampling; the slower decoder does.
         Err(Error::BadSubsamp(_)) => super::still::decode(bytes, Format::Jpeg, budget),
         Err(error) if is_about_stray_bytes(&error) => match without_stray_bytes(bytes) {
@@ -54,21 +49,15 @@ pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>,
 pub(super) fn decode_tile(bytes: &[u8]) -> Result<Pixels<'static>, Reason> {
     let mut decompressor = Decompressor::new().map_err(unreadable)?;
     let header = decompressor.read_header(bytes).map_err(unreadable)?;
-    scaled(
-        decompressor,
-        header,
-        bytes,
-        |_| ScalingFactor::ONE,
-        |_| None,
-    )
+    scaled(decompressor, header, bytes, None)
 }
 
+/// Without a budget, the size stays as it is.
 fn scaled<'a>(
     mut decompressor: Decompressor,
     header: DecompressHeader,
     bytes: &[u8],
-    scale_for: impl Fn(usize) -> ScalingFactor,
-    reserve: impl FnOnce(u64) -> Option<Grant<'a>>,
+    budget: Option<&'a Budget>,
 ) -> Result<Pixels<'a>, Reason> {
     let pixels = header.width as u64 * header.height as u64;
     let limit = if header.is_progressive {
@@ -79,11 +68,10 @@ fn scaled<'a>(
     if pixels > limit {
         return Err(too_many_pixels(header.width, header.height));
     }
-    let scale = if header.is_lossless {
-        ScalingFactor::ONE
-    } else {
-        scale_for(header.width.max(header.height))
-    };
+    let kept_px = budget.filter(|_| !header.is_lossless).map(Budget::kept_px);
+    let scale = kept_px.map_or(ScalingFactor::ONE, |kept_px| {
+        scale_for(header.width.max(header.height), kept_px)
+    });
     decompressor.set_scaling_factor(scale).map_err(unreadable)?;
     decompressor.set_scan_limit(SCANS_MAX).map_err(unreadable)?;
     decompressor.set_fast_upsample(true).map_err(unreadable)?;
@@ -102,22 +90,28 @@ fn scaled<'a>(
     };
     let needed = size as u64 + coefficients;
     check_size(header.width as u32, header.height as u32, needed)?;
-    let grant = reserve(needed);
-    let mut data = vec![UNDECODED; size];
-    let output = Image {
-        pixels: data.as_mut_slice(),
-        width,
-        pitch: width * format.size(),
-        height,
-        format,
-    };
-    let fault = match decompressor.decompress(bytes, output) {
-        Ok(()) => None,
-        Err(error) if is_about_stray_bytes(&error) => None,
-        Err(error) if data.iter().all(|value| *value == UNDECODED) => {
-            return Err(unreadable(error));
-        }
-        Err(error) => Some(messages::JPEG_CUT.with("error", brief(error))),
+    let grant = budget.map(|budget| budget.take(needed));
+    let mut decoded = (width as u32, height as u32);
+    let is_reduced = kept_px == Some(LARGE_PX) && width.max(height) > LARGE_PX as usize;
+    let is_planar = header.colorspace == Colorspace::YCbCr && header.subsamp != Subsamp::Unknown;
+    let (mut data, fault) = if is_reduced && is_planar {
+        let mut image = planes::filled((width, height), header.subsamp, UNDECODED);
+        let result = decompressor.decompress_to_yuv(bytes, image.as_deref_mut());
+        let fault = fault(result, &image.pixels)?;
+        decoded = fitted(decoded.0, decoded.1, LARGE_PX);
+        (planes::to_rgb(&image, decoded)?, fault)
+    } else {
+        let mut data = vec![UNDECODED; size];
+        let output = Image {
+            pixels: data.as_mut_slice(),
+            width,
+            pitch: width * format.size(),
+            height,
+            format,
+        };
+        let result = decompressor.decompress(bytes, output);
+        let fault = fault(result, &data)?;
+        (data, fault)
     };
     let app = Segments::read(bytes);
     if cmyk {
@@ -126,14 +120,21 @@ fn scaled<'a>(
     Ok(Pixels {
         full: (header.width as u32, header.height as u32),
         // A CMYK profile does not apply to the converted RGB data.
-        colours: app
-            .icc
-            .filter(|_| !cmyk)
-            .map_or(Colours::Srgb, Colours::Icc),
+        colours: if cmyk { Colours::Srgb } else { app.colours },
         fault,
         _grant: grant,
-        ..Pixels::new((width as u32, height as u32), 3, data)
+        ..Pixels::new(decoded, 3, data)
     })
+}
+
+/// The warning if only a part was decoded into `data`; an error if nothing was.
+fn fault(result: Result<(), Error>, data: &[u8]) -> Result<Option<Reason>, Reason> {
+    match result {
+        Ok(()) => Ok(None),
+        Err(error) if is_about_stray_bytes(&error) => Ok(None),
+        Err(error) if data.iter().all(|value| *value == UNDECODED) => Err(unreadable(error)),
+        Err(error) => Ok(Some(messages::JPEG_CUT.with("error", brief(error)))),
+    }
 }
 
 fn unreadable(error: Error) -> Reason {
@@ -203,7 +204,7 @@ fn from_cmyk(data: &[u8], stores_light: bool) -> Vec<u8> {
 
 /// The application segments that affect how colours are interpreted.
 struct Segments {
-    icc: Option<Vec<u8>>,
+    colours: Colours,
     adobe: bool,
 }
 
@@ -226,9 +227,27 @@ impl Segments {
             .flat_map(|(_, part)| part)
             .copied()
             .collect();
-        Self {
-            icc: (!icc.is_empty()).then_some(icc),
-            adobe,
-        }
+        let colours = if !icc.is_empty() {
+            Colours::Icc(icc)
+        } else if is_adobe_rgb(bytes) {
+            Colours::AdobeRgb
+        } else {
+            Colours::Srgb
+        };
+        Self { colours, adobe }
     }
+}
+
+/// Cameras that are set to Adobe RGB write no profile, but `R03` as the interoperability index of EXIF (DCF 2.0).
+pub(crate) fn is_adobe_rgb(bytes: &[u8]) -> bool {
+    const ENTRIES: [&[u8]; 2] = [
+        b"\x01\0\x02\0\x04\0\0\0R03\0",
+        b"\0\x01\0\x02\0\0\0\x04R03\0",
+    ];
+    let exif = segments(bytes).find_map(|(_, body)| body.strip_prefix(b"Exif\0\0"));
+    exif.is_some_and(|exif| {
+        ENTRIES
+            .iter()
+            .any(|entry| memmem::find(exif, entry).is_some())
+    })
 }

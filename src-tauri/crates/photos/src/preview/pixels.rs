@@ -13,6 +13,9 @@ use crate::messages;
 /// time.
 const HASH_PX: u32 = 48;
 
+/// Lanczos takes half as long again, and previews look the same.
+pub(super) const FILTER: FilterType = FilterType::CatmullRom;
+
 /// A decoded image.
 pub(super) struct Pixels<'a> {
     pub(super) width: u32,
@@ -80,14 +83,8 @@ impl<'a> Pixels<'a> {
 
     fn resized(&self, width: u32, height: u32) -> Result<Vec<u8>, Reason> {
         let size = (self.width, self.height);
-        resize(
-            &self.data,
-            self.channels,
-            size,
-            (width, height),
-            FilterType::Lanczos3,
-        )
-        .map_err(|error| messages::NOT_DRAWN.with("error", error))
+        resize(&self.data, self.channels, size, (width, height), FILTER)
+            .map_err(|error| messages::NOT_DRAWN.with("error", error))
     }
 
     /// Makes RGB of grey, and RGBA of grey with alpha.
@@ -158,24 +155,26 @@ impl<'a> Pixels<'a> {
     /// Rotates the image upright according to its EXIF orientation.
     pub(super) fn turned(self, orientation: u8) -> Self {
         let (w, h) = (self.width as usize, self.height as usize);
-        // The stored position of the pixel at (x, y) of the upright image.
-        let stored: fn(usize, usize, usize, usize) -> (usize, usize) = match orientation {
-            2 => |x, y, w, _| (w - 1 - x, y),
-            3 => |x, y, w, h| (w - 1 - x, h - 1 - y),
-            4 => |x, y, _, h| (x, h - 1 - y),
-            5 => |x, y, _, _| (y, x),
-            6 => |x, y, _, h| (y, h - 1 - x),
-            7 => |x, y, w, h| (w - 1 - y, h - 1 - x),
-            8 => |x, y, w, _| (w - 1 - y, x),
+        // The first pixel of the upright image, and the steps to the right and down, in the stored one.
+        let (row, last) = (w as isize, w * h - 1);
+        let (first, right, down) = match orientation {
+            2 => (w - 1, -1, row),
+            3 => (last, -1, -row),
+            4 => (last + 1 - w, 1, -row),
+            5 => (0, row, 1),
+            6 => (last + 1 - w, -row, 1),
+            7 => (last, -row, -1),
+            8 => (w - 1, row, -1),
             _ => return self,
         };
         let (width, height) = if orientation >= 5 { (h, w) } else { (w, h) };
-        let mut data = Vec::with_capacity(self.data.len());
-        for y in 0..height {
-            for x in 0..width {
-                let (sx, sy) = stored(x, y, w, h);
-                let at = (sy * w + sx) * 3;
-                data.extend_from_slice(&self.data[at..at + 3]);
+        let stored = self.data.as_chunks::<3>().0;
+        let mut data = vec![0; self.data.len()];
+        for (y, upright) in (0..).zip(data.as_chunks_mut().0.chunks_exact_mut(width)) {
+            let mut at = first.wrapping_add_signed(y * down);
+            for pixel in upright {
+                *pixel = stored[at];
+                at = at.wrapping_add_signed(right);
             }
         }
         Self {
@@ -203,7 +202,7 @@ impl<'a> Pixels<'a> {
 }
 
 /// The dimensions that fit a square of `edge`, never larger than the original and never 0.
-fn fitted(width: u32, height: u32, edge: u32) -> (u32, u32) {
+pub(super) fn fitted(width: u32, height: u32, edge: u32) -> (u32, u32) {
     let longest = width.max(height);
     if longest <= edge {
         return (width, height);

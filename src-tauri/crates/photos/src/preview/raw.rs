@@ -3,7 +3,7 @@
 use super::pixels::Pixels;
 use super::{LARGE_PX, Reason, jpeg};
 use crate::budget::Budget;
-use crate::containers::{old_raw, tiff};
+use crate::containers::{isobmff, old_raw, tiff};
 use crate::messages;
 use crate::sniff::Format;
 
@@ -46,7 +46,11 @@ pub(super) fn decode<'a>(
     {
         best = largest(beginnings(bytes).chain(best));
     }
-    let best = best.ok_or(messages::RAW_WITHOUT)?;
+    let best = best.ok_or_else(|| match format {
+        Format::OldRaw if old_raw::is_cut(bytes) => messages::RAW_CUT,
+        Format::Cr3 if isobmff::is_cut(bytes) => messages::RAW_CUT,
+        _ => messages::RAW_WITHOUT,
+    })?;
     let mut pixels = jpeg::decode(best, budget)?;
     if sensor.0 > pixels.full.0 {
         pixels.full = sensor;

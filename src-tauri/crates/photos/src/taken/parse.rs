@@ -86,10 +86,14 @@ pub(crate) fn from_text(text: &str) -> Option<Evidence> {
     })
 }
 
-/// `Mon Jul 14 18:30:00 2008`.
+/// `Mon Jul 14 18:30:00 2008`, or GNOME's `Sun 21 Jul 2019 10:30:00 PM CEST`. Names of zones are ambiguous, so they are
+/// ignored.
 fn from_ctime(text: &str) -> Option<Evidence> {
     let text = text.trim_end_matches(['\0', '\n', '\r', ' ']);
-    let civil = DateTime::strptime("%a %b %d %H:%M:%S %Y", text).ok()?;
+    let gnome = || DateTime::strptime("%a %d %b %Y %I:%M:%S %p", text.rsplit_once(' ')?.0).ok();
+    let civil = DateTime::strptime("%a %b %d %H:%M:%S %Y", text)
+        .ok()
+        .or_else(gnome)?;
     from_exif(&civil.strftime("%Y:%m:%d %H:%M:%S").to_string(), None, None).map(Evidence::Local)
 }
 
@@ -294,6 +298,10 @@ mod tests {
         assert_eq!(
             png("MON JUL 14 18:30:00 2008\n\0"),
             "2008-07-14T18:30:00-00:00"
+        );
+        assert_eq!(
+            png("Sun 21 Jul 2019 10:30:00 PM CEST"),
+            "2019-07-21T22:30:00-00:00"
         );
         assert_eq!(png("a summer's day"), "none");
         let iptc = |date, time| show(from_iptc(date, time));

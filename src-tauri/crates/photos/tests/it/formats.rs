@@ -190,6 +190,44 @@ fn transparency_is_shown_over_white() {
     );
 }
 
+/// Large photos are scaled before they become RGB, small ones afterwards.
+#[test]
+fn large_and_small_jpegs_have_the_same_colours() {
+    let house = House::new();
+    let colour = |rgb: [u8; 3], (width, height): (usize, usize), subsamp| {
+        let pixels = rgb.repeat(width * height);
+        let bytes = jpeg_with(&pixels, width, height, PixelFormat::RGB, subsamp, false);
+        let preview = house.preview(&house.import_one("a.jpg", &bytes), PreviewSize::Large);
+        preview
+            .get_pixel(preview.width() - 1, preview.height() - 1)
+            .0
+    };
+    let cases = [
+        ([200, 120, 40], Subsamp::Sub2x2),
+        ([0, 90, 255], Subsamp::Sub2x1),
+        ([30, 250, 200], Subsamp::None),
+        ([255, 0, 0], Subsamp::Sub4x1),
+    ];
+    for (rgb, subsamp) in cases {
+        let small = colour(rgb, (64, 64), subsamp);
+        for size in [(2211, 131), (1, 1501)] {
+            let large = colour(rgb, size, subsamp);
+            let is_near = large.iter().zip(small).all(|(a, b)| a.abs_diff(b) <= 3);
+            assert!(is_near, "{subsamp:?} {size:?}: {large:?}, {small:?}");
+        }
+    }
+}
+
+#[test]
+fn adobe_rgb_of_cameras_is_converted() {
+    let exif = exif_block(&[text(::exif::Tag::InteroperabilityIndex, "R03")]);
+    let bytes = with_exif(&jpeg(&[100, 180, 90].repeat(64 * 64), 64, 64), &exif);
+    let house = House::new();
+    let preview = house.preview(&house.import_one("_DSC1.JPG", &bytes), PreviewSize::Small);
+    let [red, green, _] = preview.get_pixel(9, 9).0;
+    assert!(red < 50 && green > 175, "{red} {green}");
+}
+
 #[test]
 fn wide_colours_are_converted() {
     let rgb = [230, 60, 40].repeat(64 * 64);
@@ -324,6 +362,8 @@ fn what_is_no_picture_whatever_its_name_is_kept_and_said_to_be_damaged() {
     let damaged = Some("neither picture nor film");
     check("broken.jpg", damaged);
     check("BROKEN.MOV", damaged);
+    check("broken.jxl", damaged);
+    check("00001.MTS", damaged);
     check("letters.bin", None);
     check("layers.psd", None);
     check("jpg", None);
@@ -338,10 +378,8 @@ fn a_text_named_jpg_is_kept_as_a_text() {
         (metadata.kind, metadata.mime.as_str()),
         (Kind::File, "text/plain")
     );
-    assert_eq!(
-        (united(&metadata.warnings).as_deref(), metadata.width),
-        (None, 0)
-    );
+    let warning = united(&metadata.warnings).unwrap();
+    assert!(warning.starts_with("neither picture nor film"), "{warning}");
     let refused = house
         .previews
         .ensure(&prepared.id, PreviewSize::Small, &house.originals, || {

@@ -267,7 +267,7 @@ fn pictures_beyond_all_cameras_are_refused_at_once() {
     );
 }
 
-/// Every kind of damage ends with a warning or a preview.
+/// Every kind of damage ends with a warning.
 #[test]
 fn damaged_pictures_are_kept() {
     let house = House::new();
@@ -275,11 +275,7 @@ fn damaged_pictures_are_kept() {
         let whole = coded.file(&[], true);
         for length in [12, 40, 200, whole.len() / 2, whole.len() - 1] {
             let prepared = house.import_one("cut.heic", &whole[..length]);
-            let has_warning = !prepared.metadata.warnings.is_empty();
-            assert!(
-                has_warning || !prepared.metadata.thumbhash.is_empty(),
-                "{length}"
-            );
+            assert!(!prepared.metadata.warnings.is_empty(), "{length}");
         }
     }
 }

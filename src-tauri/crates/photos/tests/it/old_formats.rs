@@ -266,4 +266,13 @@ fn raw_files_of_older_cameras() {
     head.extend(exif);
     let prepared = check("a.mrw", &raw(&head, &minolta), (3264, 2448));
     assert_eq!(prepared.metadata.camera_model, "DiMAGE A2");
+
+    for cut in [&sigma[..400], &canon[..400], b"\0MRM\0\0\x10\0\0PRD"] {
+        let warnings = House::new().import_one("cut", cut).metadata.warnings;
+        let warning = united(&warnings).unwrap();
+        assert!(
+            warning.contains("the end of the raw file is missing"),
+            "{warning}"
+        );
+    }
 }
