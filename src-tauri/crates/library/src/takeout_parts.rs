@@ -36,20 +36,37 @@ impl EarlierParts for TakeoutParts {
             return Vec::new();
         };
         let copies = self.edited_copies(&view, &photo).unwrap_or_default();
-        let described = |photo: Photo| DescribedPhoto {
-            id: photo.id,
-            name: photo.name,
-            size: photo.size,
-        };
         [photo].into_iter().chain(copies).map(described).collect()
     }
 
     fn json(&self, folder: &str, photo: &str) -> Option<PhotoId> {
-        let list = || {
-            let warn = |error: &LibraryError| tracing::warn!(%error, "JSON files of earlier imports are not used");
-            self.list_jsons().inspect_err(warn).unwrap_or_default()
-        };
-        self.jsons.get_or_init(list).find(folder, photo)
+        self.jsons().find(folder, photo)
+    }
+
+    fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto> {
+        let (name, mut photos) = (folder_name(folder), Vec::new());
+        let words = name.replace(['"', '“', '”', '„', '\\'], " ");
+        let listed = self.for_each(&format!("folder:\"{words}\" -type:file"), |photo| {
+            if folder_name(&photo.folder) == name {
+                photos.push(described(photo));
+            }
+        });
+        if let Err(error) = listed {
+            tracing::warn!(%error, "photos of earlier imports are not added to their album");
+        }
+        photos
+    }
+
+    fn album_json(&self, folder: &str) -> Option<PhotoId> {
+        self.jsons().album(folder)
+    }
+}
+
+fn described(photo: Photo) -> DescribedPhoto {
+    DescribedPhoto {
+        id: photo.id,
+        name: photo.name,
+        size: photo.size,
     }
 }
 
@@ -87,19 +104,30 @@ impl TakeoutParts {
         Some(photos)
     }
 
-    fn list_jsons(&self) -> Result<EarlierJsons, LibraryError> {
-        let (view, mut jsons) = (self.library.shown().view(), EarlierJsons::default());
-        let query = Query::parse("type:file").map_err(LibraryError::BadQuery)?;
+    fn jsons(&self) -> &EarlierJsons {
+        self.jsons.get_or_init(|| {
+            let mut jsons = EarlierJsons::default();
+            let listed = self.for_each("type:file", |file| {
+                jsons.add(&file.folder, &file.name, file.id)
+            });
+            if let Err(error) = listed {
+                tracing::warn!(%error, "JSON files of earlier imports are not used");
+            }
+            jsons
+        })
+    }
+
+    fn for_each(&self, query: &str, mut each: impl FnMut(Photo)) -> Result<(), LibraryError> {
+        let view = self.library.shown().view();
+        let query = Query::parse(query).map_err(LibraryError::BadQuery)?;
         let mut cursor: Option<String> = None;
         loop {
             let (index, limit) = (self.library.index(), SEARCH_LIMIT_MAX as usize);
             let page = index.search(&view, &query, Sort::Newest, cursor.as_deref(), limit)?;
-            for file in view.photos(&page.ids)? {
-                jsons.add(&file.folder, &file.name, file.id);
-            }
+            view.photos(&page.ids)?.into_iter().for_each(&mut each);
             cursor = page.next;
             if cursor.is_none() {
-                return Ok(jsons);
+                return Ok(());
             }
         }
     }

@@ -69,6 +69,12 @@ pub trait EarlierParts: Send + Sync {
 
     /// The JSON file about the photo with this name in this folder.
     fn json(&self, folder: &str, photo: &str) -> Option<PhotoId>;
+
+    /// The photos that were imported from a folder with this name.
+    fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto>;
+
+    /// The JSON file about the album that this folder is.
+    fn album_json(&self, folder: &str) -> Option<PhotoId>;
 }
 
 /// Imports files into one library; clones share it.
@@ -278,6 +284,34 @@ impl Pipeline {
             (photo, details)
         };
         earlier.photos(&json).into_iter().map(described).collect()
+    }
+
+    /// The photos in the library that belong to the album which a JSON file describes. Empty for other files.
+    fn album_photos(&self, path: &Path, folder: &str) -> Vec<(DescribedPhoto, Described)> {
+        let is_album =
+            path.parent().is_some_and(is_in_takeout) && late_json::is_about_album(path, folder);
+        let earlier = self.earlier.as_ref().filter(|_| is_album);
+        let Some((earlier, title)) =
+            earlier.and_then(|earlier| Some((earlier, late_json::album_title(path)?)))
+        else {
+            return Vec::new();
+        };
+        let described = Described {
+            albums: vec![title],
+            ..Described::default()
+        };
+        let photos = earlier.in_folder(folder).into_iter();
+        photos.map(|photo| (photo, described.clone())).collect()
+    }
+
+    /// The title of the album that a photo's folder is, if an earlier import has added the JSON about it.
+    fn earlier_album(&self, photo: &Path, folder: &str) -> Option<Arc<str>> {
+        let is_json = photo
+            .extension()
+            .is_some_and(|end| end.eq_ignore_ascii_case("json"));
+        let earlier = self.earlier.as_ref();
+        let earlier = earlier.filter(|_| !is_json && photo.parent().is_some_and(is_in_takeout))?;
+        late_json::album_title(&self.originals.path(&earlier.album_json(folder)?)).map(Into::into)
     }
 
     /// The stored JSON about a photo of a Takeout, if an earlier import has added it.

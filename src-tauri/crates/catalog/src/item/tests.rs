@@ -228,6 +228,7 @@ fn roles_follow_from_names_and_kinds() {
         ("a/IMG_1.CR2.pp3", Role::Notes),
         ("a/IMG_1.CR2.dop", Role::Notes),
         ("a/IMG_1.jpg.json", Role::Notes),
+        ("a/metadata.json", Role::Notes),
         ("a/recipe.json", Role::File),
         ("a/letter.pdf", Role::File),
     ] {

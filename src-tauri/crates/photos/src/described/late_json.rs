@@ -43,15 +43,25 @@ pub struct DescribedPhoto {
 pub struct EarlierJsons {
     /// By the name of their folder and their own without `.json`. `None` if several files have both.
     files: HashMap<(String, String), Option<PhotoId>>,
+    /// The files about albums, by the name of their folder.
+    albums: HashMap<String, PhotoId>,
 }
 
 impl EarlierJsons {
     /// Adds a file of the library, if it has the name of a JSON file.
     pub fn add(&mut self, folder: &str, name: &str, id: PhotoId) {
         if let Some(name) = names::folded(name).strip_suffix(".json") {
+            if names::is_album(name) && !names::is_year(&folder_name(folder)) {
+                self.albums.insert(folder_name(folder), id);
+            }
             let entry = self.files.entry((folder_name(folder), name.to_owned()));
             entry.and_modify(|only| *only = None).or_insert(Some(id));
         }
+    }
+
+    /// The JSON about the album that this folder is.
+    pub fn album(&self, folder: &str) -> Option<PhotoId> {
+        self.albums.get(&folder_name(folder)).copied()
     }
 
     /// The JSON about the photo with this name in this folder.
@@ -71,6 +81,18 @@ pub fn folder_name(folder: &str) -> String {
 pub fn is_edited_copy(copy: &str, original: &str) -> bool {
     let [copy, original] = [copy, original].map(names::folded);
     copy != original && names::candidates(&copy).contains(&original)
+}
+
+/// Whether a file in this folder has the name of the JSON about an album.
+pub(crate) fn is_about_album(path: &Path, folder: &str) -> bool {
+    let name = path.file_name().map(OsStr::to_string_lossy);
+    let name = names::folded(&name.unwrap_or_default());
+    name.strip_suffix(".json").is_some_and(names::is_album) && !names::is_year(&folder_name(folder))
+}
+
+/// The title in the JSON about an album.
+pub(crate) fn album_title(path: &Path) -> Option<String> {
+    takeout::album(&read_bounded(path, JSON_MAX).ok()?, true)
 }
 
 /// Reads a file if it is such a JSON; returns its content as well.

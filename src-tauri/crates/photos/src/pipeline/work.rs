@@ -176,6 +176,9 @@ impl Job<'_> {
                     if beside.json.is_none() {
                         beside.json = self.pipeline.earlier_json(&path, &folder);
                     }
+                    if beside.album.is_none() {
+                        beside.album = self.pipeline.earlier_album(&path, &folder);
+                    }
                     if let Err(error) = self.import(path, folder, &beside, publisher) {
                         self.fail(error);
                     }
@@ -202,6 +205,11 @@ impl Job<'_> {
                 self.duplicate(&path, (photo.id, photo.size), described, false);
             }
             return Ok(());
+        }
+        // The JSON about an album is also kept, for the photos of archives that follow.
+        for (photo, described) in self.pipeline.album_photos(&path, &folder) {
+            self.counts.found.fetch_add(1, Ordering::Relaxed);
+            self.duplicate(&path, (photo.id, photo.size), described, false);
         }
         let Pipeline {
             originals,
