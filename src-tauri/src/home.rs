@@ -7,7 +7,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use axum::Router;
-use kinfolio_http::log::{self, WorkerGuard};
+use kinfolio_http::log::{self, Logging};
 use kinfolio_http::{Access, serve, socket};
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
@@ -23,7 +23,7 @@ pub struct LibraryHost {
     stage: watch::Sender<Stage>,
     /// Locked while the state changes, so that two requests never overlap. Holds the guard of the library's log
     /// between changes.
-    moving: Mutex<Option<WorkerGuard>>,
+    moving: Mutex<Option<Logging>>,
     /// Number of ledger blocks restored so far; `None` if no restore is running.
     restoring: watch::Sender<Option<u64>>,
     /// The check words that the user has to compare before the current join continues.
@@ -76,7 +76,10 @@ impl LibraryHost {
         let mut log = self.moving.lock().await;
         // Start logging first, so that errors on opening are logged.
         let layout = Layout::new(&self.data);
-        let opened = layout.token().exists().then(|| log::to(&layout.logs()));
+        let opened = layout
+            .token()
+            .exists()
+            .then(|| log::to(&layout.logs(), &log::Also::default()));
         match household::open(&self.data).await {
             Ok(library) => {
                 *log = opened.flatten();
@@ -181,9 +184,9 @@ impl LibraryHost {
         }
     }
 
-    async fn open_made(&self, log: &mut Option<WorkerGuard>) -> Result<(), LibraryError> {
+    async fn open_made(&self, log: &mut Option<Logging>) -> Result<(), LibraryError> {
         let library = household::open(&self.data).await?;
-        *log = log::to(&library.layout().logs());
+        *log = log::to(&library.layout().logs(), &log::Also::default());
         self.enter(library);
         Ok(())
     }
@@ -194,6 +197,7 @@ impl LibraryHost {
         let router = kinfolio_http::router(library.clone(), Access::Local);
         tokio::spawn(serve_commands(library.clone(), router.clone()));
         tokio::spawn(resume_imports(library.clone()));
+        tokio::spawn(kinfolio_http::webhooks::deliver(library.clone()));
         bucket::start(&library);
         self.stage
             .send_replace(Stage::Open(Box::new(Open { library, router })));

@@ -12,4 +12,5 @@ pub mod prng;
 pub mod program;
 pub mod session;
 pub mod three;
+pub mod tools;
 pub mod videos;

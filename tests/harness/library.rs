@@ -332,7 +332,13 @@ impl Household {
     /// Serves on a machine of its own, at the usual ports.
     #[must_use]
     pub fn serve_on(&self, switch: &Switch, machine: u8) -> Node {
-        self.serving(&mut switch.on(machine, &self.command(["serve"])))
+        self.serve_api_on(switch, machine, "127.0.0.1:8787")
+    }
+
+    /// The same with its API at this address.
+    #[must_use]
+    pub fn serve_api_on(&self, switch: &Switch, machine: u8, api: &str) -> Node {
+        self.serving(&mut switch.on(machine, &self.command(["serve", "--api", api])))
     }
 
     fn serving(&self, command: &mut Command) -> Node {
@@ -392,6 +398,12 @@ impl Node {
     /// What its one line on stdout says behind `name`.
     fn ready_word(&self, name: &str) -> String {
         word(&self.ready, name)
+    }
+
+    /// The address of its API, as `127.0.0.1:1234`.
+    #[must_use]
+    pub fn api(&self) -> &str {
+        &self.address
     }
 
     /// A client that has the token.

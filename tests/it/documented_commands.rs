@@ -162,6 +162,7 @@ fn every_command_in_the_pages_works() {
             }
             "invite" => invitation = here.run(&switch, &line).trim().to_owned(),
             "join" => drop(there.run(&switch, &line)),
+            "password" => drop(here.run(&switch, &format!("echo four words are enough | {line}"))),
             "restore" => {
                 let key = here.run(&switch, "kinfolio recovery-key");
                 let other = Machine::new(1);

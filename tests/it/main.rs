@@ -6,6 +6,7 @@
     reason = "what a test expects and does not get ends it, in its parts too"
 )]
 
+mod access;
 mod accounts;
 mod again;
 mod alike;
@@ -25,6 +26,7 @@ mod empty_battery;
 mod errors;
 mod export;
 mod first_day;
+mod following;
 mod foreseen;
 mod full_disk;
 mod household;
@@ -34,6 +36,7 @@ mod ledger;
 mod licences;
 mod lines;
 mod membership;
+mod monitoring;
 mod names;
 mod namespaces;
 mod offline;
@@ -58,5 +61,6 @@ mod together;
 mod told_later;
 mod trouble;
 mod unplugged;
+mod uploads;
 mod videos;
 mod voter;

@@ -76,7 +76,7 @@ const DEPENDENCIES: [(&str, &[&str]); 18] = [
             "kinfolio-node",
         ],
     ),
-    ("kinfolio-http", &["kinfolio-library"]),
+    ("kinfolio-http", &["kinfolio-common", "kinfolio-library"]),
     (
         "kinfolio-cli",
         &["kinfolio-common", "kinfolio-http", "kinfolio-library"],

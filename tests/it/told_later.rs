@@ -7,6 +7,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use harness::library::Household;
 use harness::prng::Prng;
+use harness::tools::project;
 use serde_json::{Value, json};
 
 /// Writes a picture without any facts of its own, of 2020-09-13.
@@ -253,4 +254,32 @@ fn a_damaged_sidecar_of_a_photo_that_is_known_is_named() {
     let receipt = home.json(&import);
     let reason = receipt["warned"][0]["reason"].as_str().unwrap_or_default();
     assert!(reason.contains("was not used"), "{receipt}");
+}
+
+#[test]
+fn an_album_finds_its_photos_in_another_archive() {
+    for order in [[1, 2], [2, 1]] {
+        let home = Household::found();
+        let album = |part: u8| home.folder(&format!("takeout-{part}/Takeout/Google Photos/Trip"));
+        fs::create_dir_all(album(1)).unwrap();
+        fs::copy(
+            project("tests/it/cases/takeout-before-1970/photo.jpg"),
+            album(1).join("a.jpg"),
+        )
+        .unwrap();
+        fs::create_dir_all(album(2)).unwrap();
+        fs::write(
+            album(2).join("metadata.json"),
+            r#"{"title": "Trip: Munich", "access": "protected"}"#,
+        )
+        .unwrap();
+        for part in order {
+            import(&home, &home.folder(&format!("takeout-{part}")));
+        }
+        assert_eq!(
+            record(&home, "a.jpg")["albums"],
+            json!(["Trip: Munich"]),
+            "{order:?}"
+        );
+    }
 }

@@ -3,6 +3,7 @@
 //!
 //! Pictures of what was seen are in `target/shots`.
 
+mod access;
 mod alone;
 mod first_day;
 mod household;

@@ -209,8 +209,9 @@ export class App {
     return (await this.backend.desktop?.joinHousehold(invitation, device)) ?? null;
   }
 
-  async signIn(token: string): Promise<void> {
-    await this.backend.signIn(token);
+  /** Signs in with the password or a token. */
+  async signIn(secret: string): Promise<void> {
+    await this.backend.access.signIn({ token: secret, password: secret });
     await this.check();
   }
 

@@ -357,7 +357,7 @@ describe('trouble', () => {
     const ledger = backend.ledger.bind(backend);
     backend.ledger = () => Promise.reject(new BackendError('unauthorized', 'Sign in.', { status: 401 }));
     await app?.check();
-    const token = await screen.findByLabelText('Access code');
+    const token = await screen.findByLabelText('Password or access code');
     expect(await faults()).toEqual([]);
     backend.ledger = ledger;
     await fireEvent.input(token, { target: { value: 'secret' } });

@@ -2,11 +2,12 @@
 import './design/tokens.css';
 import './design/base.css';
 import { mount } from 'svelte';
+import { signInByAddress } from './access/sign-in-code';
 import { App } from './app.svelte';
 import Root from './Root.svelte';
-import type { Backend } from './backend/backend';
+import { codeOf, messageOf, type Backend } from './backend/backend';
 import { WebBackend } from './backend/web';
-import { loadTexts, texts } from './i18n/i18n';
+import { loadTexts, t, texts } from './i18n/i18n';
 import { SCRIPT } from './timeline/marks';
 import Unloaded from './Unloaded.svelte';
 
@@ -37,7 +38,9 @@ async function start(target: HTMLElement): Promise<void> {
   document.documentElement.lang = texts.language;
   try {
     const [backend] = await Promise.all([chooseBackend(), loadTexts()]);
+    const refused = await signInByAddress(backend);
     const app = new App(backend);
+    if (refused) app.notify(codeOf(refused) === 'unauthorized' ? t('access.code.wrong') : messageOf(refused));
     app.preferences.apply();
     // Start the first request before the page is built.
     void app.check();

@@ -47,6 +47,10 @@ impl<'a> Schemas<'a> {
 
     /// What of `then` is not so in `now`, each with its path, which begins with `at`.
     pub fn breaks(&self, direction: Direction, at: &str, then: &Value, now: &Value) -> Vec<String> {
+        // The release described bytes as an array of numbers.
+        if now["format"] == "binary" && then["type"] == "array" {
+            return Vec::new();
+        }
         let before = alternatives(self.released, then);
         let after = alternatives(self.today, now);
         self.in_alternatives(direction, at, &before, &after)

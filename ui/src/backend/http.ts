@@ -5,6 +5,7 @@
 import createClient from 'openapi-fetch';
 import type { paths } from '../generated/api';
 import { t, texts, type LibraryMessage } from '../i18n/i18n';
+import { access } from './access';
 import { BackendError, isAbort, messageOf } from './backend';
 import { rowOf } from './row';
 import type {
@@ -234,21 +235,20 @@ export class HttpClient {
       api.POST('/api/v1/files', {
         params: { query: { name: path, import: batch, modified, zone, beside: sizes } },
         headers: { 'content-type': 'application/octet-stream' },
-        // The generated type of a binary body is `number[]`.
-        body: [],
+        // The generated type of a binary body is a text.
+        body: '',
         bodySerializer: () => new Blob([...beside, file]),
         signal,
       }),
     );
   };
 
-  /** Exchanges the API token for a session cookie. */
-  signIn = (token: string) => data(api.POST('/api/v1/session', { body: { token } }));
+  readonly access = access;
 }
 
-const at = <T>(path: T) => ({ params: { path } });
+export const at = <T>(path: T) => ({ params: { path } });
 
-const bearer = (token?: string) => ({ authorization: token && `Bearer ${token}` });
+export const bearer = (token?: string) => ({ authorization: token && `Bearer ${token}` });
 
 /** The body of a response. `answered` has thrown the errors. */
 export async function data<T>(call: Promise<{ data?: T }>): Promise<T> {

@@ -1,5 +1,6 @@
 /** A library in memory, for tests and for `npm run dev` with `?backend=memory` (`&photos=`, `&devices=`). */
 import { BackendError, type Backend, type Desktop } from './backend';
+import { MemoryAccess } from './memory-access';
 import { MemoryExports } from './memory-exports';
 import { MemoryHousehold } from './memory-household';
 import { MemoryImports, planned, uploaded } from './memory-imports';
@@ -57,6 +58,7 @@ export class MemoryBackend implements Backend {
   /** Where the recovery key or a list of photos was last saved. */
   savedTo: string | null = null;
 
+  readonly access = new MemoryAccess();
   readonly videos = new MemoryVideos();
   private readonly options: Required<MemoryOptions>;
   private readonly listeners = new Set<(event: BackendEvent) => void>();
@@ -384,10 +386,6 @@ export class MemoryBackend implements Backend {
   planUploads = (paths: string[], signal: AbortSignal) => this.answer(signal).then(() => planned(paths));
   upload = (file: File, _about: AboutUpload, signal: AbortSignal) =>
     this.answer(signal).then(() => uploaded(this.library, file));
-
-  async signIn(): Promise<undefined> {
-    await this.answer();
-  }
 
   subscribe(listener: (event: BackendEvent) => void): () => void {
     this.listeners.add(listener);

@@ -1,5 +1,25 @@
 /* Generated from openapi.json by `npm run generate`: never edited. */
 export interface paths {
+    "/api/v1/admin-token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replaces this device's admin token
+         * @description The old one stops working at once, and all browsers that use this device are signed out.
+         */
+        post: operations["renew_admin_token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/albums": {
         parameters: {
             query?: never;
@@ -83,6 +103,27 @@ export interface paths {
         };
         /** Lists cameras that took photos, with counts */
         get: operations["cameras"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the photos that were added or changed after a height
+         * @description Includes photos that were moved to the trash or purged. Heights are the same on all devices. Pending edits appear
+         *     once they are in a block.
+         */
+        get: operations["changes"];
         put?: never;
         post?: never;
         delete?: never;
@@ -199,6 +240,9 @@ export interface paths {
          * @description `block` (a `BlockEvent`), `import` (an `ImportJob` without its ids and with the last 100 rejected files), `export`
          *     (an `ExportJob` with the last 100 photos that failed; only in the app's window and on `api.sock`), `photos` (a
          *     `PhotosEvent`), `devices` (a `DevicesEvent`). A client that was too slow gets `photos` with `ids: null`.
+         *
+         *     The id of an event is a height up to which all changes of photos were sent. A client that returns with it in
+         *     `Last-Event-ID` or `since` misses no change, but can get one twice.
          */
         get: operations["stream"];
         put?: never;
@@ -299,7 +343,8 @@ export interface paths {
         put?: never;
         /**
          * Stores a file
-         * @description Responds once the bytes are durable and the record is committed or durably pending.
+         * @description The body is the file, or a form with files. Responds once the bytes are durable and
+         *     the record is committed or durably pending.
          */
         post: operations["upload"];
         delete?: never;
@@ -330,6 +375,26 @@ export interface paths {
         patch: operations["change_settings"];
         trace?: never;
     };
+    "/api/v1/household/certificate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Replaces the household's root certificate
+         * @description For when a device that knows its key is in other hands. Browsers have to install the new one and remove the old one.
+         */
+        delete: operations["replace_root_certificate"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/household/conflicts": {
         parameters: {
             query?: never;
@@ -345,6 +410,27 @@ export interface paths {
          */
         post: operations["choose_setting"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/household/password": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Sets the household's password
+         * @description People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out.
+         */
+        put: operations["set_password"];
+        post?: never;
+        /** Removes the household's password */
+        delete: operations["remove_password"];
         options?: never;
         head?: never;
         patch?: never;
@@ -693,14 +779,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a photo's record */
+        /**
+         * Returns a photo's record
+         * @description Its `ETag` is for `If-Match` of a change.
+         */
         get: operations["record"];
         put?: never;
         post?: never;
         delete?: never;
         options?: never;
         head?: never;
-        /** Changes a photo */
+        /**
+         * Changes a photo
+         * @description `If-Match` is compared with the record as this device shows it. Changes on other devices that it does not know yet
+         *     become conflicts, as without it.
+         */
         patch: operations["change"];
         trace?: never;
     };
@@ -967,14 +1060,56 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** Returns what the caller may do */
+        get: operations["session"];
         put?: never;
         /**
          * Signs in
-         * @description Sets a cookie for the web UI that is valid for 30 days.
+         * @description Sets a cookie for the web UI that is valid for 30 days, or until its token or password is no longer valid.
          */
         post: operations["begin"];
+        /**
+         * Signs out
+         * @description Ends the session in the request's cookie, if there is one. A copy of the cookie no longer works either.
+         */
+        delete: operations["sign_out"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/session/codes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Creates a code that signs in another browser
+         * @description It works once, for five minutes, on this device. The other browser gets the caller's scope, but at most `edit`.
+         */
+        post: operations["new_code"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sessions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Signs out all browsers that use this device */
+        delete: operations["sign_out_all"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1110,6 +1245,47 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tokens": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the household's named tokens */
+        get: operations["list_tokens"];
+        put?: never;
+        /**
+         * Creates a named token
+         * @description This device accepts it at once. The others do when a majority has recorded it.
+         */
+        post: operations["create_token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tokens/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Revokes a named token
+         * @description This device refuses it at once. The others do when a majority has recorded that.
+         */
+        delete: operations["revoke_token"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/undo": {
         parameters: {
             query?: never;
@@ -1158,6 +1334,91 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/uploads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Begins a resumable upload
+         * @description Follows tus 1.0. An upload is deleted a day after its last change.
+         */
+        post: operations["create_upload"];
+        delete?: never;
+        /** Says what the server supports of tus */
+        options: operations["upload_options"];
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/uploads/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns how far an upload is
+         * @description `HEAD` returns the same in `Upload-Offset` and `Upload-Length`. A request that still sends bytes is stopped.
+         */
+        get: operations["upload_progress"];
+        put?: never;
+        post?: never;
+        /** Cancels an upload */
+        delete: operations["cancel_upload"];
+        options?: never;
+        head?: never;
+        /**
+         * Adds bytes to an upload
+         * @description With the last byte, the file is stored as by `POST /files`, and `Kinfolio-Photo` has the photo's id.
+         */
+        patch: operations["continue_upload"];
+        trace?: never;
+    };
+    "/api/v1/webhooks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the household's webhooks */
+        get: operations["list_webhooks"];
+        put?: never;
+        /**
+         * Creates a webhook
+         * @description This device calls it whenever photos change, with `{"type": "photos.changed", "timestamp": …, "data": ChangesBody}`
+         *     and the signature of Standard Webhooks. It repeats a call until the answer is 2xx.
+         */
+        post: operations["create_webhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/webhooks/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Removes a webhook */
+        delete: operations["remove_webhook"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/healthz": {
         parameters: {
             query?: never;
@@ -1167,6 +1428,26 @@ export interface paths {
         };
         /** Checks whether the node is running */
         get: operations["healthz"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/kinfolio-ca.crt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the household's root certificate
+         * @description A browser or program that trusts it can use HTTPS with every device of the household.
+         */
+        get: operations["root_certificate"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1192,10 +1473,35 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/readyz": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Checks whether the node should get requests
+         * @description It needs no majority for that: without one it still shows photos and accepts changes.
+         */
+        get: operations["readyz"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** @description The new admin token of this device. */
+        AdminToken: {
+            /** @description The secret. It is also in the file `api-token`. */
+            token: string;
+        };
         /** @description The household's albums. */
         Albums: {
             /** @description By name. */
@@ -1359,6 +1665,20 @@ export interface components {
             taken_at?: string | null;
             /** @description `true` moves it to the trash, `false` restores it. */
             trash?: boolean | null;
+        };
+        /** @description The photos that have changed after a height. */
+        ChangesBody: {
+            /**
+             * Format: int64
+             * @description The height up to which the list is complete. Continue with it as `since`.
+             */
+            height: number;
+            /** @description Their ids, each once, in the order of their last change. */
+            ids: string[];
+            /** @description Whether there are blocks after that height. */
+            more: boolean;
+            /** @description Whether the list begins at the start, because this device's ledger is shorter than `since`. */
+            restarted: boolean;
         };
         /** @description Photos that are close together at this zoom level. */
         ClusterBody: {
@@ -2296,6 +2616,35 @@ export interface components {
             /** @description Its name; `/` separates the parts of a nested tag. */
             name: string;
         };
+        /** @description A new password for the household. */
+        NewPassword: {
+            /** @description 8 to 200 characters. */
+            password: string;
+        };
+        /** @description What a sign-in code is for. */
+        NewSignInCode: {
+            /**
+             * @description The address at which the other browser reaches this device, such as `https://192.168.1.5:8787`. By default, the
+             *     one of this request.
+             */
+            address?: string | null;
+        };
+        /** @description A token to create. */
+        NewToken: {
+            /** @description How long it works, such as `90d` or `12h`. Without this, it never expires. */
+            expires?: string | null;
+            /** @description What uses it, in up to 60 characters. */
+            name: string;
+            /** @description What it allows. */
+            scope: components["schemas"]["ScopeBody"];
+        };
+        /** @description A webhook to create. */
+        NewWebhook: {
+            /** @description Its name: up to 60 letters, digits, `-` and `_`. */
+            name: string;
+            /** @description The address that gets a `POST` when photos change. */
+            url: string;
+        };
         /** @description A photo that was not exported. */
         NotExported: {
             /** @description The stable code of the error. */
@@ -2574,6 +2923,11 @@ export interface components {
             code: string;
             /** @description What happened, to what, and what to do next. */
             detail: string;
+            /**
+             * Format: int32
+             * @description For `too_many_attempts`: how long to wait, in seconds.
+             */
+            retry_after?: number | null;
             said?: null | components["schemas"]["SaidBody"];
             /**
              * Format: int32
@@ -2723,7 +3077,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing, so the preview is incomplete: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the end of the raw file is missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -2736,6 +3090,11 @@ export interface components {
             /** @description The query. */
             query: string;
         };
+        /**
+         * @description What a token allows. Each scope includes the ones before it.
+         * @enum {string}
+         */
+        ScopeBody: "metrics" | "read" | "add" | "edit" | "admin";
         /** @description The latest scrub, which hashes every original again and repairs damaged ones. */
         ScrubBody: {
             /**
@@ -2786,10 +3145,23 @@ export interface components {
             /** @description By name. */
             searches: components["schemas"]["SavedSearch"][];
         };
-        /** @description The credentials for signing in. */
+        /** @description The credentials for signing in. If a person typed one text, it can be given as both `token` and `password`. */
         SessionBody: {
-            /** @description The token in the library's file `api-token`. */
-            token: string;
+            /** @description A sign-in code. */
+            code?: string | null;
+            /** @description The household's password. */
+            password?: string | null;
+            /** @description A named token, or the one in the library's file `api-token`. */
+            token?: string | null;
+        };
+        /** @description Who is asking. */
+        SessionState: {
+            /** @description Whether the household has a password. */
+            has_password: boolean;
+            /** @description What the caller may do. */
+            scope: components["schemas"]["ScopeBody"];
+            /** @description Whether the caller is a signed-in browser, which can sign out. */
+            signed_in: boolean;
         };
         /** @description The value to choose. */
         SettingChoice: {
@@ -2817,6 +3189,17 @@ export interface components {
             edit: string;
             /** @description The value as text; `null` if the setting was removed. */
             value?: string | null;
+        };
+        /** @description A code that signs in one browser. */
+        SignInCode: {
+            /** @description The code. */
+            code: string;
+            /** @description When the code stops working. */
+            expires_at: string;
+            /** @description The address as a QR code in SVG. */
+            qr: string;
+            /** @description A browser that opens this address is signed in. */
+            url: string;
         };
         /**
          * @description Whether the data is already in the chain.
@@ -2889,6 +3272,33 @@ export interface components {
              */
             total: number;
         };
+        /** @description A named token, without its secret. */
+        TokenBody: {
+            /** @description When it was created. */
+            created_at: string;
+            /** @description Whether that time has passed. */
+            expired: boolean;
+            /** @description When it expires; `null`: never. */
+            expires_at?: string | null;
+            /** @description When it was last used on this device, to the minute; `null`: never. */
+            last_used_at?: string | null;
+            /** @description Its name. */
+            name: string;
+            /** @description What it allows. */
+            scope: components["schemas"]["ScopeBody"];
+            /** @description While it is pending, only this device accepts it. */
+            state: components["schemas"]["State"];
+        };
+        /** @description A new token. */
+        TokenCreated: components["schemas"]["TokenBody"] & {
+            /** @description The secret. It is not shown again. */
+            token: string;
+        };
+        /** @description The household's tokens. */
+        Tokens: {
+            /** @description By name, including expired ones. */
+            tokens: components["schemas"]["TokenBody"][];
+        };
         /** @description Result of an undo. */
         UndoDone: {
             /** @description When the undone action took place, by that device's clock. */
@@ -2946,6 +3356,14 @@ export interface components {
          * @enum {string}
          */
         UndoneWhat: "added" | "changed" | "label";
+        /** @description A form with files. The names of its fields do not matter, and fields without a file name are ignored. */
+        UploadForm: {
+            /**
+             * Format: binary
+             * @description A file; may be repeated.
+             */
+            file: string;
+        };
         /** @description The files that a client has. */
         UploadPaths: {
             /** @description Their paths, with `/` between folders. They are only compared, never opened. */
@@ -2955,6 +3373,21 @@ export interface components {
         UploadPlan: {
             /** @description In the order of the paths. */
             uploads: components["schemas"]["PlannedUpload"][];
+        };
+        /** @description How far an upload is. */
+        UploadProgress: {
+            /**
+             * Format: int64
+             * @description The size of the file in bytes.
+             */
+            length: number;
+            /**
+             * Format: int64
+             * @description How many bytes are stored.
+             */
+            offset: number;
+            /** @description The id of the photo, once the upload is complete. */
+            photo?: string | null;
         };
         /**
          * @description Whether the file is new.
@@ -2978,6 +3411,8 @@ export interface components {
             id: string;
             /** @description Whether the stored original was damaged and is now repaired. */
             mended?: boolean;
+            /** @description If the body is a form with several files: the results of those after the first. */
+            others?: components["schemas"]["Uploaded"][];
             /** @description Whether its photo was known but its original was missing on every device of the household. */
             returned: boolean;
             /** @description Whether the record is in the chain. */
@@ -2996,6 +3431,32 @@ export interface components {
          * @enum {string}
          */
         VideoState: "ready" | "converting";
+        /** @description A webhook, without its secret. */
+        WebhookBody: {
+            /** @description The id of the device that calls it. */
+            device: string;
+            /**
+             * Format: int64
+             * @description The height up to which changes were delivered; `null` on other devices.
+             */
+            height?: number | null;
+            /** @description Its name. */
+            name: string;
+            /** @description The scheme, host and port of its address. The rest can be a secret. */
+            origin: string;
+            /** @description Why the last call failed; `null` if it worked. */
+            trouble?: string | null;
+        };
+        /** @description A new webhook. */
+        WebhookCreated: components["schemas"]["WebhookBody"] & {
+            /** @description The key of its signatures, in the form of Standard Webhooks. It is not shown again. */
+            secret: string;
+        };
+        /** @description The household's webhooks. */
+        Webhooks: {
+            /** @description By name. */
+            webhooks: components["schemas"]["WebhookBody"][];
+        };
         /** @description A value and who wrote it. */
         WrittenBody: {
             /** @description The device that wrote it. */
@@ -3032,6 +3493,11 @@ export interface components {
                     code: string;
                     /** @description What happened, to what, and what to do next. */
                     detail: string;
+                    /**
+                     * Format: int32
+                     * @description For `too_many_attempts`: how long to wait, in seconds.
+                     */
+                    retry_after?: number | null;
                     said?: null | components["schemas"]["SaidBody"];
                     /**
                      * Format: int32
@@ -3051,6 +3517,7 @@ export interface components {
     headers: never;
     pathItems: never;
 }
+export type AdminToken = components['schemas']['AdminToken'];
 export type Albums = components['schemas']['Albums'];
 export type AlikeBody = components['schemas']['AlikeBody'];
 export type AwayDevice = components['schemas']['AwayDevice'];
@@ -3061,6 +3528,7 @@ export type BlockEvent = components['schemas']['BlockEvent'];
 export type BucketBody = components['schemas']['BucketBody'];
 export type Cameras = components['schemas']['Cameras'];
 export type ChangeBody = components['schemas']['ChangeBody'];
+export type ChangesBody = components['schemas']['ChangesBody'];
 export type ClusterBody = components['schemas']['ClusterBody'];
 export type ConflictBody = components['schemas']['ConflictBody'];
 export type Counted = components['schemas']['Counted'];
@@ -3116,6 +3584,10 @@ export type NamedPhoto = components['schemas']['NamedPhoto'];
 export type NamesBody = components['schemas']['NamesBody'];
 export type NamesFound = components['schemas']['NamesFound'];
 export type NewLabel = components['schemas']['NewLabel'];
+export type NewPassword = components['schemas']['NewPassword'];
+export type NewSignInCode = components['schemas']['NewSignInCode'];
+export type NewToken = components['schemas']['NewToken'];
+export type NewWebhook = components['schemas']['NewWebhook'];
 export type NotExported = components['schemas']['NotExported'];
 export type Note = components['schemas']['Note'];
 export type OtherFile = components['schemas']['OtherFile'];
@@ -3145,13 +3617,16 @@ export type RoleBody = components['schemas']['RoleBody'];
 export type Row = components['schemas']['Row'];
 export type SaidBody = components['schemas']['SaidBody'];
 export type SavedSearch = components['schemas']['SavedSearch'];
+export type ScopeBody = components['schemas']['ScopeBody'];
 export type ScrubBody = components['schemas']['ScrubBody'];
 export type SearchResults = components['schemas']['SearchResults'];
 export type Searches = components['schemas']['Searches'];
 export type SessionBody = components['schemas']['SessionBody'];
+export type SessionState = components['schemas']['SessionState'];
 export type SettingChoice = components['schemas']['SettingChoice'];
 export type SettingConflictBody = components['schemas']['SettingConflictBody'];
 export type SettingValue = components['schemas']['SettingValue'];
+export type SignInCode = components['schemas']['SignInCode'];
 export type State = components['schemas']['State'];
 export type SuggestionBody = components['schemas']['SuggestionBody'];
 export type Suggestions = components['schemas']['Suggestions'];
@@ -3160,18 +3635,53 @@ export type TakenPrecision = components['schemas']['TakenPrecision'];
 export type TaskBody = components['schemas']['TaskBody'];
 export type Tasks = components['schemas']['Tasks'];
 export type Timeline = components['schemas']['Timeline'];
+export type TokenBody = components['schemas']['TokenBody'];
+export type TokenCreated = components['schemas']['TokenCreated'];
+export type Tokens = components['schemas']['Tokens'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
+export type UploadForm = components['schemas']['UploadForm'];
 export type UploadPaths = components['schemas']['UploadPaths'];
 export type UploadPlan = components['schemas']['UploadPlan'];
+export type UploadProgress = components['schemas']['UploadProgress'];
 export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
 export type VideoState = components['schemas']['VideoState'];
+export type WebhookBody = components['schemas']['WebhookBody'];
+export type WebhookCreated = components['schemas']['WebhookCreated'];
+export type Webhooks = components['schemas']['Webhooks'];
 export type WrittenBody = components['schemas']['WrittenBody'];
 export type ResponseProblem = components['responses']['Problem'];
 export type $defs = Record<string, never>;
 export interface operations {
+    renew_admin_token: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AdminToken"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     albums: {
         parameters: {
             query?: {
@@ -3192,6 +3702,11 @@ export interface operations {
                     "application/json": components["schemas"]["Albums"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3204,6 +3719,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewLabel"];
             };
         };
@@ -3216,6 +3736,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3224,7 +3755,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description percent-encoded, `/` as `%2F` */
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
@@ -3239,6 +3773,14 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3247,13 +3789,21 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description percent-encoded, `/` as `%2F` */
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Summer holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["LabelChange"];
             };
         };
@@ -3266,6 +3816,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3293,6 +3854,11 @@ export interface operations {
                     "application/json": components["schemas"]["AlikeBody"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3305,6 +3871,14 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "keep": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+                 *       "others": [
+                 *         "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752"
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["KeepBody"];
             };
         };
@@ -3317,6 +3891,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3337,6 +3922,41 @@ export interface operations {
                     "application/json": components["schemas"]["Cameras"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    changes: {
+        parameters: {
+            query?: {
+                /** @description `height` of the last answer; 0 (the default) for all photos. */
+                since?: number;
+                /** @description About how many photos to return: 1,000 by default, 10,000 at most. The list ends with a whole block. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangesBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3357,6 +3977,11 @@ export interface operations {
                     "application/json": components["schemas"]["MemberBody"][];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3369,6 +3994,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "household": "The Millers"
+                 *     }
+                 */
                 "application/json": components["schemas"]["RecoverBody"];
             };
         };
@@ -3381,6 +4011,17 @@ export interface operations {
                     "application/json": components["schemas"]["RecoveredBody"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3389,7 +4030,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The device's id, hex */
+                /**
+                 * @description The device's id, hex
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
                 id: string;
             };
             cookie?: never;
@@ -3404,6 +4048,14 @@ export interface operations {
                     "application/json": components["schemas"]["HouseholdChanged"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3412,13 +4064,22 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The device's id, hex */
+                /**
+                 * @description The device's id, hex
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
                 id: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Kitchen",
+                 *       "placement": "recent:90"
+                 *     }
+                 */
                 "application/json": components["schemas"]["DeviceChange"];
             };
         };
@@ -3431,6 +4092,17 @@ export interface operations {
                     "application/json": components["schemas"]["HouseholdChanged"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3439,7 +4111,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The device's id, hex */
+                /**
+                 * @description The device's id, hex
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
                 id: string;
             };
             cookie?: never;
@@ -3452,6 +4127,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3464,6 +4147,16 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "change": {
+                 *         "add_albums": [
+                 *           "Holidays"
+                 *         ]
+                 *       },
+                 *       "query": "taken:2019-07"
+                 *     }
+                 */
                 "application/json": components["schemas"]["EditsBody"];
             };
         };
@@ -3476,13 +4169,30 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
     stream: {
         parameters: {
-            query?: never;
-            header?: never;
+            query?: {
+                /** @description Begin with `photos` events for everything that has changed after this height. */
+                since?: number;
+            };
+            header?: {
+                /** @description As `since`, which it overrides */
+                "Last-Event-ID"?: number | null;
+            };
             path?: never;
             cookie?: never;
         };
@@ -3497,6 +4207,11 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3517,6 +4232,11 @@ export interface operations {
                     "application/json": components["schemas"]["Exports"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3529,6 +4249,13 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "query": "album:Holidays",
+                 *       "sidecars": true,
+                 *       "to": "/media/usb/Holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["ExportBody"];
             };
         };
@@ -3542,6 +4269,17 @@ export interface operations {
                     "application/json": components["schemas"]["ExportJob"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3550,7 +4288,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The export's id */
+                /**
+                 * @description The export's id
+                 * @example 5d41402abc4b2a76
+                 */
                 id: string;
             };
             cookie?: never;
@@ -3565,6 +4306,12 @@ export interface operations {
                     "application/json": components["schemas"]["ExportJob"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3573,7 +4320,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The export's id */
+                /**
+                 * @description The export's id
+                 * @example 5d41402abc4b2a76
+                 */
                 id: string;
             };
             cookie?: never;
@@ -3588,6 +4338,14 @@ export interface operations {
                     "application/json": components["schemas"]["ExportJob"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3608,6 +4366,11 @@ export interface operations {
                     "application/json": components["schemas"]["Fields"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3620,6 +4383,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Box",
+                 *       "type": "number"
+                 *     }
+                 */
                 "application/json": components["schemas"]["FieldBody"];
             };
         };
@@ -3632,6 +4401,17 @@ export interface operations {
                     "application/json": components["schemas"]["Defined"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3640,7 +4420,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description the field's name */
+                /**
+                 * @description the field's name
+                 * @example Box
+                 */
                 name: string;
             };
             cookie?: never;
@@ -3655,6 +4438,14 @@ export interface operations {
                     "application/json": components["schemas"]["Defined"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3663,13 +4454,25 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description the field's name */
+                /**
+                 * @description the field's name
+                 * @example Box
+                 */
                 name: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "choices": [
+                 *         "Attic",
+                 *         "Cellar"
+                 *       ],
+                 *       "type": "choice"
+                 *     }
+                 */
                 "application/json": components["schemas"]["FieldChange"];
             };
         };
@@ -3682,14 +4485,29 @@ export interface operations {
                     "application/json": components["schemas"]["Defined"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
     upload: {
         parameters: {
-            query: {
-                /** @description The file's name. It is stored only as text and never used as a path. Folders before it are shown. */
-                name: string;
+            query?: {
+                /**
+                 * @description The file's name. It is stored only as text and never used as a path. Folders before it are shown. Needed unless
+                 *     the body is a form.
+                 * @example 2019/IMG_0001.JPG
+                 */
+                name?: string;
                 /** @description When the file was last modified. Used as the capture time if the file has no better one. */
                 modified?: string;
                 /**
@@ -3714,7 +4532,14 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/octet-stream": number[];
+                /** @example the bytes of a file */
+                "application/octet-stream": string;
+                /**
+                 * @example {
+                 *       "file": "the bytes of a file"
+                 *     }
+                 */
+                "multipart/form-data": components["schemas"]["UploadForm"];
             };
         };
         responses: {
@@ -3736,6 +4561,17 @@ export interface operations {
                     "application/json": components["schemas"]["Uploaded"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3756,6 +4592,11 @@ export interface operations {
                     "application/json": components["schemas"]["HouseholdBody"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3768,6 +4609,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "scrub_every": "14d"
+                 *     }
+                 */
                 "application/json": components["schemas"]["HouseholdChange"];
             };
         };
@@ -3780,6 +4626,43 @@ export interface operations {
                     "application/json": components["schemas"]["HouseholdChanged"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    replace_root_certificate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description `/kinfolio-ca.crt` has a new one */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3792,6 +4675,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "edit": "5d41402abc4b2a76b9719d911017c592-1-7"
+                 *     }
+                 */
                 "application/json": components["schemas"]["SettingChoice"];
             };
         };
@@ -3804,6 +4692,82 @@ export interface operations {
                     "application/json": components["schemas"]["HouseholdChanged"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    set_password: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "password": "four words are enough"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewPassword"];
+            };
+        };
+        responses: {
+            /** @description It is set */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    remove_password: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description There is none now */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3824,6 +4788,11 @@ export interface operations {
                     "application/json": components["schemas"]["RecoveryKeyBody"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3836,6 +4805,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "path": "/media/usb/recovery-key.txt"
+                 *     }
+                 */
                 "application/json": components["schemas"]["RecoveryKeyFile"];
             };
         };
@@ -3846,6 +4820,17 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3866,6 +4851,11 @@ export interface operations {
                     "application/json": components["schemas"]["Imports"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3878,6 +4868,16 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "albums": [
+                 *         "Holidays"
+                 *       ],
+                 *       "paths": [
+                 *         "/media/card/DCIM"
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["ImportBody"];
             };
         };
@@ -3891,6 +4891,17 @@ export interface operations {
                     "application/json": components["schemas"]["ImportJob"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3911,6 +4922,13 @@ export interface operations {
                     "application/json": components["schemas"]["Imports"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3919,7 +4937,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The import's id */
+                /**
+                 * @description The import's id
+                 * @example 5d41402abc4b2a76
+                 */
                 id: string;
             };
             cookie?: never;
@@ -3934,6 +4955,12 @@ export interface operations {
                     "application/json": components["schemas"]["ImportJob"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3942,7 +4969,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The import's id */
+                /**
+                 * @description The import's id
+                 * @example 5d41402abc4b2a76
+                 */
                 id: string;
             };
             cookie?: never;
@@ -3957,6 +4987,14 @@ export interface operations {
                     "application/json": components["schemas"]["ImportJob"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3977,6 +5015,11 @@ export interface operations {
                     "application/json": components["schemas"]["InvitationListed"][];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -3989,6 +5032,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "for_minutes": 15
+                 *     }
+                 */
                 "application/json": components["schemas"]["InvitationBody"];
             };
         };
@@ -4001,6 +5049,17 @@ export interface operations {
                     "application/json": components["schemas"]["InvitationMade"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4009,7 +5068,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The invitation's id, hex */
+                /**
+                 * @description The invitation's id, hex
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4022,6 +5084,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4030,13 +5100,21 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The invitation's id, hex */
+                /**
+                 * @description The invitation's id, hex
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
                 id: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "check_words": "river-apple-stone"
+                 *     }
+                 */
                 "application/json": components["schemas"]["LetIn"];
             };
         };
@@ -4047,6 +5125,17 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4067,6 +5156,11 @@ export interface operations {
                     "application/json": components["schemas"]["LedgerStatus"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4092,6 +5186,11 @@ export interface operations {
                     "application/json": components["schemas"]["BlockBody"][];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4100,7 +5199,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The block's height */
+                /**
+                 * @description The block's height
+                 * @example 0
+                 */
                 height: number;
             };
             cookie?: never;
@@ -4115,6 +5217,12 @@ export interface operations {
                     "application/json": components["schemas"]["BlockDetail"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4130,7 +5238,8 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/octet-stream": number[];
+                /** @example the bytes of a file */
+                "application/octet-stream": string;
             };
         };
         responses: {
@@ -4142,6 +5251,17 @@ export interface operations {
                     "application/json": components["schemas"]["EntryBody"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4152,7 +5272,10 @@ export interface operations {
                 edit?: string;
                 /** @description The height of the edit's block; avoids a search for it. */
                 height?: number;
-                /** @description The height of an older tip. */
+                /**
+                 * @description The height of an older tip.
+                 * @example 0
+                 */
                 from?: number;
                 /** @description The height of the newer tip; the current tip by default. */
                 to?: number;
@@ -4171,15 +5294,29 @@ export interface operations {
                     "application/json": unknown;
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
     map: {
         parameters: {
             query: {
-                /** @description `south,west,north,east` in degrees; if west is greater than east, the area crosses the date line. */
+                /**
+                 * @description `south,west,north,east` in degrees; if west is greater than east, the area crosses the date line.
+                 * @example 47,5,55,15
+                 */
                 bbox: string;
-                /** @description Zoom level as in web maps, 0 to 20. */
+                /**
+                 * @description Zoom level as in web maps, 0 to 20.
+                 * @example 6
+                 */
                 zoom: number;
                 /** @description `true`: files that belong together count as one. */
                 group?: boolean;
@@ -4198,6 +5335,11 @@ export interface operations {
                     "application/json": components["schemas"]["MapBody"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4210,6 +5352,13 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "names": [
+                 *         "IMG_0001.JPG"
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["NamesBody"];
             };
         };
@@ -4222,6 +5371,17 @@ export interface operations {
                     "application/json": components["schemas"]["NamesFound"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4245,6 +5405,11 @@ export interface operations {
                     "application/json": components["schemas"]["People"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4257,6 +5422,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewLabel"];
             };
         };
@@ -4269,6 +5439,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4277,7 +5458,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description percent-encoded, `/` as `%2F` */
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
@@ -4292,6 +5476,14 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4300,13 +5492,21 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description percent-encoded, `/` as `%2F` */
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Summer holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["LabelChange"];
             };
         };
@@ -4319,6 +5519,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4331,6 +5542,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "query": "taken:2019"
+                 *     }
+                 */
                 "application/json": components["schemas"]["ListBody"];
             };
         };
@@ -4350,6 +5566,17 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4358,7 +5585,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4373,6 +5603,14 @@ export interface operations {
                     "application/json": components["schemas"]["PhotoRecord"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4382,15 +5620,29 @@ export interface operations {
                 /** @description `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
             };
-            header?: never;
+            header?: {
+                /** @description The `ETag` that the record must still have */
+                "If-Match"?: string | null;
+            };
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "add_tags": [
+                 *         "Beach"
+                 *       ],
+                 *       "rating": 4
+                 *     }
+                 */
                 "application/json": components["schemas"]["ChangeBody"];
             };
         };
@@ -4403,6 +5655,18 @@ export interface operations {
                     "application/json": components["schemas"]["PhotoEdited"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            412: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4411,7 +5675,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4426,6 +5693,14 @@ export interface operations {
                     "application/json": components["schemas"]["History"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4437,7 +5712,10 @@ export interface operations {
                 Range?: string | null;
             };
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4450,7 +5728,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "video/mp4": number[];
+                    "video/mp4": string;
                 };
             };
             /** @description The range asked for */
@@ -4459,7 +5737,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "video/mp4": number[];
+                    "video/mp4": string;
                 };
             };
             /** @description You have it */
@@ -4469,6 +5747,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            416: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4480,7 +5767,10 @@ export interface operations {
                 Range?: string | null;
             };
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4493,7 +5783,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "*/*": number[];
+                    "*/*": string;
                 };
             };
             /** @description The range asked for */
@@ -4502,7 +5792,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "*/*": number[];
+                    "*/*": string;
                 };
             };
             /** @description You have it */
@@ -4512,6 +5802,15 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            416: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4520,7 +5819,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4532,7 +5834,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "image/jpeg": number[];
+                    "image/jpeg": string;
                 };
             };
             /** @description You have it */
@@ -4542,6 +5844,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4550,7 +5860,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4565,6 +5878,14 @@ export interface operations {
                     "application/rdf+xml": string;
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4581,7 +5902,10 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4593,7 +5917,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "image/jpeg": number[];
+                    "image/jpeg": string;
                 };
             };
             /** @description You have it */
@@ -4603,6 +5927,14 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4614,7 +5946,10 @@ export interface operations {
                 Range?: string | null;
             };
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4627,7 +5962,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "video/mp4": number[];
+                    "video/mp4": string;
                 };
             };
             /** @description The range asked for */
@@ -4636,9 +5971,18 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "video/mp4": number[];
+                    "video/mp4": string;
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            416: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4647,7 +5991,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description SHA-256 of the original, hex */
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
                 id: string;
             };
             cookie?: never;
@@ -4662,6 +6009,14 @@ export interface operations {
                     "application/json": components["schemas"]["Prepared"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4682,6 +6037,11 @@ export interface operations {
                     "application/json": components["schemas"]["Places"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4694,6 +6054,13 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["PurgeBody"];
             };
         };
@@ -4706,6 +6073,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4718,6 +6096,13 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["PurgeBody"];
             };
         };
@@ -4730,6 +6115,17 @@ export interface operations {
                     "application/json": components["schemas"]["PurgeForeseen"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4767,6 +6163,11 @@ export interface operations {
                     "application/json": components["schemas"]["SearchResults"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4787,6 +6188,11 @@ export interface operations {
                     "application/json": components["schemas"]["Searches"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4799,6 +6205,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Holidays",
+                 *       "query": "tag:Beach rating:>3"
+                 *     }
+                 */
                 "application/json": components["schemas"]["SavedSearch"];
             };
         };
@@ -4811,6 +6223,17 @@ export interface operations {
                     "application/json": components["schemas"]["Defined"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4819,7 +6242,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description the search's name, percent-encoded */
+                /**
+                 * @description the search's name, percent-encoded
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
@@ -4834,6 +6260,39 @@ export interface operations {
                     "application/json": components["schemas"]["Defined"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    session: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionState"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4846,6 +6305,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "password": "four words are enough"
+                 *     }
+                 */
                 "application/json": components["schemas"]["SessionBody"];
             };
         };
@@ -4857,13 +6321,117 @@ export interface operations {
                 };
                 content?: never;
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            429: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    sign_out: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Signed out */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    new_code: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "address": "https://192.168.1.5:8787"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewSignInCode"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInCode"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    sign_out_all: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All are signed out */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
     suggestions: {
         parameters: {
             query: {
-                /** @description The start of a word. */
+                /**
+                 * @description The start of a word.
+                 * @example hol
+                 */
                 q: string;
             };
             header?: never;
@@ -4880,6 +6448,11 @@ export interface operations {
                     "application/json": components["schemas"]["Suggestions"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4903,6 +6476,11 @@ export interface operations {
                     "application/json": components["schemas"]["Tags"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4915,6 +6493,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewLabel"];
             };
         };
@@ -4927,6 +6510,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4935,7 +6529,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description percent-encoded, `/` as `%2F` */
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
@@ -4950,6 +6547,14 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4958,13 +6563,21 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description percent-encoded, `/` as `%2F` */
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
                 name: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Summer holidays"
+                 *     }
+                 */
                 "application/json": components["schemas"]["LabelChange"];
             };
         };
@@ -4977,6 +6590,17 @@ export interface operations {
                     "application/json": components["schemas"]["EditsDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -4997,6 +6621,11 @@ export interface operations {
                     "application/json": components["schemas"]["Tasks"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5020,6 +6649,11 @@ export interface operations {
                     "application/json": components["schemas"]["Timeline"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5035,7 +6669,10 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description yyyy-mm */
+                /**
+                 * @description yyyy-mm
+                 * @example 2019-07
+                 */
                 month: string;
             };
             cookie?: never;
@@ -5050,6 +6687,12 @@ export interface operations {
                     "application/json": components["schemas"]["Month"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5065,7 +6708,10 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description yyyy-mm */
+                /**
+                 * @description yyyy-mm
+                 * @example 2019-07
+                 */
                 month: string;
             };
             cookie?: never;
@@ -5080,6 +6726,113 @@ export interface operations {
                     "application/json": components["schemas"]["MonthDays"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    list_tokens: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Tokens"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    create_token: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "expires": "90d",
+                 *       "name": "Photo frame",
+                 *       "scope": "read"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewToken"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TokenCreated"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    revoke_token: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The token's name, percent-encoded
+                 * @example Photo frame
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Defined"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5100,6 +6853,12 @@ export interface operations {
                     "application/json": components["schemas"]["UndoForeseen"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5120,6 +6879,13 @@ export interface operations {
                     "application/json": components["schemas"]["UndoDone"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5132,6 +6898,14 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "paths": [
+                 *         "2019/IMG_0001.JPG",
+                 *         "2019/IMG_0001.JPG.xmp"
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["UploadPaths"];
             };
         };
@@ -5144,6 +6918,297 @@ export interface operations {
                     "application/json": components["schemas"]["UploadPlan"];
                 };
             };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    create_upload: {
+        parameters: {
+            query?: never;
+            header: {
+                /**
+                 * @description `1.0.0`
+                 * @example 1.0.0
+                 */
+                "Tus-Resumable": string;
+                /**
+                 * @description The size of the file in bytes
+                 * @example 2400000
+                 */
+                "Upload-Length": number;
+                /** @description `filename` (or `name`), `modified`, `zone` and `import` as for `POST /files`, in base64 */
+                "Upload-Metadata"?: string | null;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description `Location` names the upload */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            412: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    upload_options: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description See `Tus-Version`, `Tus-Extension` and `Tus-Max-Size` */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    upload_progress: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The upload's id
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UploadProgress"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    cancel_upload: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The upload's id
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Its bytes are deleted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    continue_upload: {
+        parameters: {
+            query?: never;
+            header: {
+                /**
+                 * @description `1.0.0`
+                 * @example 1.0.0
+                 */
+                "Tus-Resumable": string;
+                /**
+                 * @description Where the bytes belong in the file
+                 * @example 0
+                 */
+                "Upload-Offset": number;
+            };
+            path: {
+                /**
+                 * @description The upload's id
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /** @example the bytes of a file */
+                "application/offset+octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description The bytes up to `Upload-Offset` are safe */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            412: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    list_webhooks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Webhooks"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    create_webhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "name": "home-assistant",
+                 *       "url": "http://localhost:8123/api/webhook/photos"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewWebhook"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebhookCreated"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    remove_webhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The webhook's name
+                 * @example home-assistant
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It is no longer called */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5164,6 +7229,27 @@ export interface operations {
                     "application/json": components["schemas"]["Health"];
                 };
             };
+            default: components["responses"]["Problem"];
+        };
+    };
+    root_certificate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-x509-ca-cert": string;
+                };
+            };
+            default: components["responses"]["Problem"];
         };
     };
     metrics: {
@@ -5183,6 +7269,31 @@ export interface operations {
                     "text/plain": string;
                 };
             };
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    readyz: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Health"];
+                };
+            };
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };

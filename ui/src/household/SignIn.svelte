@@ -9,6 +9,7 @@
   let token = $state('');
   let busy = $state(false);
   let fault = $state<string | null>(null);
+  let needsTls = $state(false);
 
   async function signIn(event: SubmitEvent) {
     event.preventDefault();
@@ -16,8 +17,9 @@
     busy = true;
     fault = null;
     try {
-      await app.signIn(token.trim());
+      await app.signIn(token);
     } catch (error) {
+      needsTls = codeOf(error) === 'tls_required';
       fault =
         codeOf(error) === 'unauthorized'
           ? t('signin.wrong')
@@ -31,7 +33,7 @@
 <LogoPage testid="sign-in" title={t('signin.title')} lead={t('signin.lead')}>
   <form onsubmit={signIn}>
     <label class="field">
-      <span>{t('signin.token')}</span>
+      <span>{t('signin.secret')}</span>
       <!-- svelte-ignore a11y_autofocus -->
       <input
         class="input"
@@ -45,6 +47,7 @@
       />
     </label>
     {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
+    {#if needsTls}<a href="https://{location.host}/">{t('signin.secure')}</a>{/if}
     <button class="button primary" type="submit" disabled={busy || token.trim() === ''}
       >{t('signin.go')}</button
     >

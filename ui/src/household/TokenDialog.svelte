@@ -13,7 +13,7 @@
   let token = $state('');
 
   function why(error: unknown): string {
-    return codeOf(error) === 'unauthorized' ? t('signin.wrong') : messageOf(error);
+    return codeOf(error) === 'unauthorized' ? t('token.wrong') : messageOf(error);
   }
 </script>
 

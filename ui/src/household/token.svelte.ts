@@ -11,7 +11,7 @@ export interface TokenQuestion {
   leave: () => void;
 }
 
-const WRONG: readonly string[] = ['unauthorized', 'token_needed_again'];
+const WRONG: readonly string[] = ['unauthorized', 'token_needed_again', 'insufficient_scope'];
 /** The characters that are allowed in a header. Every token consists of them. */
 const SENDABLE = /^[\x21-\x7e]+$/;
 
@@ -38,7 +38,7 @@ export class TokenAgain {
         give: async (token) => {
           trying = true;
           try {
-            if (!SENDABLE.test(token)) throw new BackendError('unauthorized', t('signin.wrong'));
+            if (!SENDABLE.test(token)) throw new BackendError('unauthorized', t('token.wrong'));
             done(await act(token));
           } catch (error) {
             trying = false;

@@ -1,4 +1,5 @@
 /** Every text of the UI in German. */
+import { access } from './de/access';
 import { alike } from './de/alike';
 import { app } from './de/app';
 import { bucket } from './de/bucket';
@@ -30,6 +31,7 @@ export const de: Catalogue = {
   ...app,
   ...commands,
   ...start,
+  ...access,
   ...shell,
   ...timeline,
   ...selection,

@@ -1,4 +1,5 @@
 /** Every text of the UI in English. A message with `one` and `other` is chosen by its parameter `count`. */
+import { access } from './en/access';
 import { alike } from './en/alike';
 import { app } from './en/app';
 import { bucket } from './en/bucket';
@@ -28,6 +29,7 @@ export const en = {
   ...app,
   ...commands,
   ...start,
+  ...access,
   ...shell,
   ...timeline,
   ...selection,

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { version } from '../../package.json';
+  import AccessSettings from '../access/AccessSettings.svelte';
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
@@ -26,6 +27,7 @@
     <ShellSettings />
   {/if}
   <FieldsSettings />
+  <AccessSettings />
   <Section testid="settings-more" title={t('prefs.more')}>
     <Row title={t('prefs.storage')} lead={t('prefs.storage.lead')}>
       <button class="button" data-testid="settings-household" onclick={() => app.show({ name: 'household' })}>

@@ -33,6 +33,8 @@ impl FeatureLevel {
     pub const TIME_ZONE: Self = Self(2);
     /// [`Change::separate`](crate::Change::separate) is supported.
     pub const SEPARATED_FILES: Self = Self(2);
+    /// [`Settings::tokens`](crate::Settings::tokens) and the version of the secrets are supported.
+    pub const TOKENS: Self = Self(2);
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(2);
 }

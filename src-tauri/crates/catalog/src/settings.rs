@@ -5,6 +5,7 @@
 
 mod conflicts;
 mod span;
+mod tokens;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -17,6 +18,9 @@ use crate::field::{self, FieldError, FieldType};
 pub(crate) use conflicts::Writers;
 pub use conflicts::{Setting, SettingConflict};
 pub use span::{ParseSpanError, Span};
+pub use tokens::{
+    NamedToken, Scope, TOKEN_NAME_CHARS_MAX, TOKENS_MAX, TokenChanges, TokenHash, is_token_name,
+};
 
 /// Maximum length of a bucket's address in bytes.
 pub const BUCKET_BYTES_MAX: usize = 100;
@@ -64,6 +68,10 @@ pub struct Settings {
     pub fields: BTreeMap<String, FieldType>,
     /// Saved searches: their queries by name.
     pub searches: BTreeMap<String, String>,
+    /// The named tokens.
+    pub tokens: BTreeMap<TokenHash, NamedToken>,
+    /// Changes whenever a secret of the household does. The secrets are not in the ledger.
+    pub secrets_version: u64,
 }
 
 impl Default for Settings {
@@ -77,6 +85,8 @@ impl Default for Settings {
             placements: BTreeMap::new(),
             fields: BTreeMap::new(),
             searches: BTreeMap::new(),
+            tokens: BTreeMap::new(),
+            secrets_version: 0,
         }
     }
 }
@@ -109,6 +119,8 @@ impl Settings {
         }
         define(&mut self.fields, change.fields, FIELDS_MAX);
         define(&mut self.searches, change.searches, SEARCHES_MAX);
+        define(&mut self.tokens, change.tokens, TOKENS_MAX);
+        self.secrets_version = change.secrets_version.unwrap_or(self.secrets_version);
     }
 
     /// Removes the settings of a device that left the household.
@@ -136,10 +148,14 @@ pub struct SettingsChange {
     pub fields: BTreeMap<String, Option<FieldType>>,
     /// [`Settings::searches`] to save, or to remove (`None`).
     pub searches: BTreeMap<String, Option<String>>,
+    /// [`Settings::tokens`]. Needs [`FeatureLevel::TOKENS`](crate::FeatureLevel::TOKENS).
+    pub tokens: TokenChanges,
+    /// [`Settings::secrets_version`]. Needs the same.
+    pub secrets_version: Option<u64>,
 }
 
 /// Applies definitions, up to the maximum number.
-fn define<T>(all: &mut BTreeMap<String, T>, change: BTreeMap<String, Option<T>>, most: usize) {
+fn define<K: Ord, T>(all: &mut BTreeMap<K, T>, change: BTreeMap<K, Option<T>>, most: usize) {
     for (name, definition) in change {
         match definition {
             Some(definition) if all.len() < most || all.contains_key(&name) => {
@@ -191,6 +207,11 @@ pub enum SettingsError {
         "a saved search needs a name of 1 to {SEARCH_NAME_CHARS_MAX} characters on one line and a query of at most {SEARCH_CHARS_MAX}"
     )]
     Search,
+    /// A token is invalid.
+    #[error(
+        "a token needs a hash of 32 bytes and a name of 1 to {TOKEN_NAME_CHARS_MAX} characters on one line"
+    )]
+    Token,
     /// The number of recent days is out of range.
     #[error("the number of recent days must be between 1 and {RECENT_DAYS_MAX}, not {0}")]
     Recent(u32),
@@ -239,6 +260,14 @@ impl SettingsChange {
             if !named || !short || name.chars().any(char::is_control) {
                 return Err(SettingsError::Search);
             }
+        }
+        if !self
+            .tokens
+            .values()
+            .flatten()
+            .all(|token| is_token_name(&token.name))
+        {
+            return Err(SettingsError::Token);
         }
         let fields = self.fields.into_iter().map(|(name, of)| {
             let of = of.map(FieldType::checked).transpose()?;

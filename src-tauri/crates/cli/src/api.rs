@@ -83,6 +83,11 @@ impl Api {
         }
     }
 
+    /// Whether another process serves the library.
+    pub(crate) fn is_running_node(&self) -> bool {
+        matches!(self.way, Connection::Socket(_))
+    }
+
     /// Closes the library if this process has it open.
     pub(crate) async fn close(self) {
         if let Connection::Here { library, .. } = self.way {
@@ -137,7 +142,7 @@ impl Api {
         out.flush().map_err(Failure::Print)
     }
 
-    async fn send<B: Serialize, T: DeserializeOwned>(
+    pub(crate) async fn send<B: Serialize, T: DeserializeOwned>(
         &self,
         method: Method,
         path: &str,

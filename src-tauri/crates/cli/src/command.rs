@@ -1,5 +1,6 @@
 //! The commands: one module each, with its arguments. A new one is listed here.
 
+pub(crate) mod access;
 pub(crate) mod alike;
 pub(crate) mod bench;
 pub(crate) mod blocks;
@@ -25,8 +26,10 @@ pub(crate) mod search;
 pub(crate) mod serve;
 pub(crate) mod show;
 pub(crate) mod status;
+pub(crate) mod tokens;
 pub(crate) mod undo;
 pub(crate) mod verify;
+pub(crate) mod webhooks;
 
 use std::process::ExitCode;
 
@@ -56,6 +59,17 @@ pub(crate) enum Command {
     Devices(devices::DevicesArgs),
     /// Show or change the household's settings
     Household(household::HouseholdArgs),
+    /// List the household's tokens for programs, or add or revoke one
+    Tokens(tokens::TokensArgs),
+    /// Set or remove the password with which people sign in to the web UI
+    #[command(subcommand)]
+    Password(access::PasswordCommand),
+    /// Show a QR code that signs in one browser; needs a running node
+    SignInCode(access::SignInCodeArgs),
+    /// Sign out all browsers that use this device
+    SignOut,
+    /// List the addresses that are called when photos change, or add or remove one
+    Webhooks(webhooks::WebhooksArgs),
     /// Import files and folders, recursively
     Import(import::ImportArgs),
     /// Search, with the same syntax as the app's search box
@@ -108,6 +122,11 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failu
         Command::Restore(args) => restore::run(&folder(data)?, &args, output).await,
         Command::Devices(args) => devices::run(&folder(data)?, &args, output).await,
         Command::Household(args) => household::run(&folder(data)?, &args, output).await,
+        Command::Tokens(args) => tokens::run(&folder(data)?, &args, output).await,
+        Command::Password(command) => access::password(&folder(data)?, &command, output).await,
+        Command::SignInCode(args) => access::sign_in_code(&folder(data)?, &args, output).await,
+        Command::SignOut => access::sign_out(&folder(data)?, output).await,
+        Command::Webhooks(args) => webhooks::run(&folder(data)?, &args, output).await,
         Command::Import(args) => import::run(&folder(data)?, &args, output).await,
         Command::Search(args) => search::run(&folder(data)?, &args, output).await,
         Command::Show(args) => show::run(&folder(data)?, &args, output).await,

@@ -58,6 +58,18 @@ pub(crate) enum Failure {
     /// No device, or more than one, matches.
     #[error("{0}")]
     WhichDevice(String),
+    /// There is no usable certificate.
+    #[error(transparent)]
+    Tls(#[from] kinfolio_http::tls::TlsError),
+    /// The settings for OpenTelemetry are not valid.
+    #[error(transparent)]
+    Telemetry(#[from] kinfolio_http::telemetry::TelemetryError),
+    /// A sign-in code is only in the memory of a node.
+    #[error("a sign-in code needs a running node: start `kinfolio serve` first")]
+    NotServing,
+    /// No password was typed.
+    #[error("{0}")]
+    NoPassword(String),
     /// The API returned an error.
     #[error("{}", .0.detail)]
     Api(Box<Problem>),

@@ -1,34 +1,36 @@
 //! Access control: tokens and sessions over the network. Local access needs none, but requests from other web pages
 //! are refused.
 
+pub(crate) mod client;
+pub(crate) mod cookie;
+pub(crate) mod policy;
+pub(crate) mod throttle;
+
 use std::sync::Arc;
 
-use axum::extract::{Request, State};
-use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
+use axum::extract::{MatchedPath, Request, State};
+use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use hmac::{Hmac, Mac};
-use jiff::Timestamp;
-use kinfolio_library::Token;
-use sha2::Sha256;
+use kinfolio_library::Library;
+use kinfolio_library::access::{self, AccessError, Credential, Grant, Scope, sessions, tokens};
 
 use crate::App;
+use crate::dto::access::ScopeBody;
 use crate::problem::Problem;
+use client::{Client, TrustedProxy};
 
 /// How a router is reached, which determines the required credentials.
 #[derive(Clone, Debug)]
 pub enum Access {
     /// Over the network: needs a bearer token, or the session cookie that replaces it.
-    Token(Token),
+    Network {
+        /// The proxies that may say where a request comes from.
+        trusted_proxies: Vec<TrustedProxy>,
+    },
     /// In this process or over the library's own socket: the operating system has already checked access.
     Local,
 }
-
-/// Name of the session cookie, which replaces the token in a browser.
-const COOKIE: &str = "kinfolio_session";
-
-/// Validity of a session cookie: 30 days.
-const SESSION_SECONDS: i64 = 30 * 24 * 60 * 60;
 
 /// Origins of the app's own window.
 const OWN_ORIGINS: [&str; 3] = [
@@ -37,26 +39,48 @@ const OWN_ORIGINS: [&str; 3] = [
     "https://kinfolio.localhost",
 ];
 
-/// How a request was authenticated. [`guard`] stores it for the handlers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// How a request was authenticated. [`guard`] stores it for the handlers. It has no `Debug`, because it has secrets.
+#[derive(Clone)]
 pub(crate) enum Caller {
     /// The app's own window, this process or the library's own socket. TCP requests never count as local, because a
     /// proxy on this machine can forward requests from anywhere.
     Local,
-    /// Over the network, with the token.
-    Token,
-    /// Over the network, with the session cookie of a browser that signed in earlier.
-    Session,
+    /// Over the network, with this token.
+    Token(Arc<str>, Grant),
+    /// Over the network, with this session of a browser that signed in earlier.
+    Session(Arc<str>, Grant),
     /// Over the network without credentials, for routes that need none.
     Stranger,
 }
 
 impl Caller {
+    pub(crate) fn is_local(&self) -> bool {
+        matches!(self, Self::Local)
+    }
+
+    /// What the caller may do; `None` for a stranger.
+    pub(crate) fn grant(&self) -> Option<Grant> {
+        match self {
+            Self::Local => Some(Grant::ADMIN),
+            Self::Token(_, grant) | Self::Session(_, grant) => Some(*grant),
+            Self::Stranger => None,
+        }
+    }
+
+    /// Whether the credentials are still valid, for responses that last.
+    pub(crate) fn is_valid(&self, library: &Library) -> bool {
+        match self {
+            Self::Local | Self::Stranger => true,
+            Self::Token(token, _) => access::check_token(library, token).is_ok(),
+            Self::Session(session, _) => sessions::check(library, session).is_ok(),
+        }
+    }
+
     /// Accepts only local requests; for others, returns an error with `detail`.
-    pub(crate) fn expect_local(self, detail: &str) -> Result<(), Problem> {
+    pub(crate) fn expect_local(&self, detail: &str) -> Result<(), Problem> {
         match self {
             Self::Local => Ok(()),
-            Self::Token | Self::Session | Self::Stranger => Err(Problem::new(
+            _ => Err(Problem::new(
                 StatusCode::FORBIDDEN,
                 "not_this_machine",
                 detail,
@@ -66,10 +90,10 @@ impl Caller {
 
     /// Accepts only local requests and those that include the token. A signed-in browser is not enough for actions
     /// that can expose the whole library.
-    pub(crate) fn expect_token(self) -> Result<(), Problem> {
+    pub(crate) fn expect_token(&self) -> Result<(), Problem> {
         match self {
-            Self::Local | Self::Token => Ok(()),
-            Self::Session | Self::Stranger => Err(Problem::new(
+            Self::Local | Self::Token(..) => Ok(()),
+            Self::Session(..) | Self::Stranger => Err(Problem::new(
                 StatusCode::FORBIDDEN,
                 "token_needed_again",
                 "this can expose the whole library, so being signed in is not enough: send the request again with \
@@ -80,19 +104,28 @@ impl Caller {
 }
 
 /// Passes a request on, or returns an error.
-pub(crate) async fn guard(
-    State(app): State<Arc<App>>,
-    mut request: Request,
-    next: Next,
-) -> Response {
-    let caller = match &app.access {
-        Access::Local => check_local(request.headers()).map(|()| Caller::Local),
-        Access::Token(token) => check_network(token, &request),
+pub(crate) async fn guard(State(app): State<Arc<App>>, request: Request, next: Next) -> Response {
+    let (mut request, body) = request.into_parts();
+    let (client, caller) = match &app.access {
+        Access::Local => (
+            Client::LOCAL,
+            check_local(&request.headers).map(|()| Caller::Local),
+        ),
+        Access::Network { trusted_proxies } => {
+            let client = Client::of(request.extensions.get(), &request.headers, trusted_proxies);
+            tracing::Span::current().record("client.ip", tracing::field::display(client.address));
+            let route = request.extensions.get().map(MatchedPath::as_str);
+            let needed = policy::needed(&request.method, route, request.uri.path());
+            let caller =
+                check_network(&app, &client, (&request.method, &request.headers), needed).await;
+            (client, caller)
+        }
     };
     match caller {
         Ok(caller) => {
-            request.extensions_mut().insert(caller);
-            next.run(request).await
+            request.extensions.insert(caller);
+            request.extensions.insert(client);
+            next.run(Request::from_parts(request, body)).await
         }
         Err(problem) => problem.into_response(),
     }
@@ -106,62 +139,84 @@ fn check_local(headers: &HeaderMap) -> Result<(), Problem> {
     }
 }
 
-fn check_network(token: &Token, request: &Request) -> Result<Caller, Problem> {
-    let headers = request.headers();
-    let reads = matches!(
-        *request.method(),
-        Method::GET | Method::HEAD | Method::OPTIONS
-    );
+async fn check_network(
+    app: &App,
+    client: &Client,
+    (method, headers): (&Method, &HeaderMap),
+    needed: Option<Scope>,
+) -> Result<Caller, Problem> {
+    let reads = matches!(*method, Method::GET | Method::HEAD | Method::OPTIONS);
     if !reads
         && let Some(origin) = text(headers, header::ORIGIN)
-        && !same_host(origin, headers)
+        && !client.is_own_origin(origin)
     {
         return Err(foreign(origin));
     }
-    if is_open(request.method(), request.uri()) {
+    let Some(needed) = needed else {
         return Ok(Caller::Stranger);
-    }
-    let bearer = text(headers, header::AUTHORIZATION)
-        .and_then(|value| value.split_once(' '))
-        .filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"));
-    match bearer {
-        Some((_, given)) if token.accepts(given.trim()) => Ok(Caller::Token),
-        Some(_) => Err(unauthorized(
-            "this token is not valid for this library: use the one in the library's file \
-            api-token",
-        )),
-        None if session(headers).is_some_and(|cookie| session_is_good(token, cookie)) => {
-            Ok(Caller::Session)
+    };
+    let (caller, grant) = if let Some(token) = bearer(headers) {
+        let grant = check_token(app, client, token).await?;
+        (Caller::Token(token.into(), grant), grant)
+    } else if let Some(session) = cookie::read(&app.library, client, headers) {
+        let grant = sessions::check(&app.library, session)?;
+        if grant.credential != Credential::AdminToken {
+            client.expect_secure()?;
         }
-        None => Err(unauthorized(
+        (Caller::Session(session.into(), grant), grant)
+    } else {
+        return Err(unauthorized(
             "this needs a token: send `Authorization: Bearer TOKEN` with the token in the library's file api-token, \
             or sign in",
-        )),
+        ));
+    };
+    if grant.scope < needed {
+        let (needed, given) = (ScopeBody::from(needed), ScopeBody::from(grant.scope));
+        let detail = format!(
+            "this needs the scope {needed}, and you have the scope {given}: use a token with the scope {needed}"
+        );
+        return Err(Problem::new(
+            StatusCode::FORBIDDEN,
+            "insufficient_scope",
+            detail,
+        ));
+    }
+    Ok(caller)
+}
+
+/// What a token allows. Wrong ones are logged and answered late.
+pub(crate) async fn check_token(app: &App, client: &Client, token: &str) -> Result<Grant, Problem> {
+    match access::check_token(&app.library, token) {
+        Ok(grant) => {
+            // Scripts of the first release send the admin token without TLS.
+            if grant.credential != Credential::AdminToken {
+                client.expect_secure()?;
+            }
+            app.throttle.token_accepted(client.address);
+            Ok(grant)
+        }
+        Err(AccessError::Library(error)) => Err(error.into()),
+        Err(error) => {
+            let what = if tokens::is_named(token) {
+                "named token"
+            } else {
+                "token"
+            };
+            tokio::time::sleep(app.throttle.token_refused(client.address, what)).await;
+            Err(error.into())
+        }
     }
 }
 
-/// Whether a route needs no token: health, sign-in, and the static UI.
-fn is_open(method: &Method, uri: &Uri) -> bool {
-    let path = uri.path();
-    let guarded = ["/api", "/docs", "/metrics", "/openapi.json"]
-        .iter()
-        .any(|prefix| path.strip_prefix(prefix).is_some_and(is_segment_end));
-    !guarded || (path == "/api/v1/session" && method == Method::POST)
-}
-
-fn is_segment_end(rest: &str) -> bool {
-    rest.is_empty() || rest.starts_with('/')
+fn bearer(headers: &HeaderMap) -> Option<&str> {
+    let (scheme, token) = text(headers, header::AUTHORIZATION)?.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
 }
 
 fn text(headers: &HeaderMap, name: header::HeaderName) -> Option<&str> {
     headers
         .get(name)
         .map(|value| value.to_str().unwrap_or("(unreadable)"))
-}
-
-fn same_host(origin: &str, headers: &HeaderMap) -> bool {
-    let authority = origin.split_once("://").map(|(_, authority)| authority);
-    authority.is_some() && authority == text(headers, header::HOST)
 }
 
 fn foreign(origin: &str) -> Problem {
@@ -175,103 +230,9 @@ pub(crate) fn unauthorized(detail: &str) -> Problem {
     Problem::new(StatusCode::UNAUTHORIZED, "unauthorized", detail)
 }
 
-fn session(headers: &HeaderMap) -> Option<&str> {
-    headers
-        .get_all(header::COOKIE)
-        .iter()
-        .filter_map(|value| value.to_str().ok())
-        .flat_map(|value| value.split(';'))
-        .filter_map(|pair| pair.trim().split_once('='))
-        .find(|(name, _)| *name == COOKIE)
-        .map(|(_, value)| value)
-}
-
-/// The `Set-Cookie` value of a new session. It contains the expiry time, signed with the token, so that the session
-/// stays valid after a restart and ends when the token changes.
-pub(crate) fn new_session(token: &Token) -> String {
-    let end = Timestamp::now().as_second() + SESSION_SECONDS;
-    let value = session_value(token, end);
-    format!("{COOKIE}={value}; HttpOnly; SameSite=Strict; Path=/; Max-Age={SESSION_SECONDS}")
-}
-
-fn session_value(token: &Token, end: i64) -> String {
-    let signature = session_mac(token, end).finalize().into_bytes();
-    format!("{end}.{}", hex::encode(signature))
-}
-
-fn session_is_good(token: &Token, cookie: &str) -> bool {
-    let (end, signature) = cookie.split_once('.').unwrap_or_default();
-    let (Ok(end), Ok(signature)) = (end.parse(), hex::decode(signature)) else {
-        return false;
-    };
-    Timestamp::now().as_second() < end && session_mac(token, end).verify_slice(&signature).is_ok()
-}
-
-fn session_mac(token: &Token, end: i64) -> Hmac<Sha256> {
-    Hmac::<Sha256>::new_from_slice(token.secret().as_bytes())
-        .expect("HMAC takes keys of any length")
-        .chain_update("kinfolio session v2\0")
-        .chain_update(end.to_be_bytes())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn token(secret: &str) -> Token {
-        let dir = tempfile::tempdir().unwrap();
-        let path = dir.path().join("token");
-        std::fs::write(&path, secret).unwrap();
-        Token::read(&path).unwrap()
-    }
-
-    #[test]
-    fn a_session_is_good_until_its_end_and_for_its_token_only() {
-        let mine = token("0123456789abcdef0123");
-        let other = token("0123456789abcdef0124");
-        let cookie = new_session(&mine);
-        let value = cookie
-            .split_once('=')
-            .unwrap()
-            .1
-            .split_once(';')
-            .unwrap()
-            .0
-            .to_owned();
-        assert!(cookie.contains("HttpOnly") && cookie.contains("SameSite=Strict"));
-        assert!(session_is_good(&mine, &value));
-        assert!(!session_is_good(&other, &value));
-        let (end, key) = value.split_once('.').unwrap();
-        let later = end.parse::<i64>().unwrap() + 1;
-        assert!(!session_is_good(&mine, &format!("{later}.{key}")));
-        let past = Timestamp::now().as_second() - 1;
-        assert!(!session_is_good(&mine, &session_value(&mine, past)));
-        for value in ["", ".", "x.y", "99999999999."] {
-            assert!(!session_is_good(&mine, value), "{value}");
-        }
-    }
-
-    #[test]
-    fn only_health_the_ui_and_signing_in_are_open() {
-        let check = |method: Method, path: &'static str, open: bool| {
-            assert_eq!(
-                is_open(&method, &Uri::from_static(path)),
-                open,
-                "{method} {path}"
-            );
-        };
-        check(Method::GET, "/", true);
-        check(Method::GET, "/assets/index.js", true);
-        check(Method::GET, "/healthz", true);
-        check(Method::POST, "/api/v1/session", true);
-        check(Method::GET, "/api/v1/session", false);
-        check(Method::GET, "/api/v1/ledger", false);
-        check(Method::GET, "/api", false);
-        check(Method::GET, "/apiary", true);
-        check(Method::GET, "/docs/", false);
-        check(Method::GET, "/metrics", false);
-        check(Method::GET, "/openapi.json", false);
-    }
 
     #[test]
     fn local_ways_in_are_closed_to_foreign_pages() {

@@ -1,5 +1,6 @@
 //! JSON types of the API. Domain types are converted only here.
 
+pub mod access;
 pub mod alike;
 pub mod change;
 pub mod export;

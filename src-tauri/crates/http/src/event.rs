@@ -1,6 +1,7 @@
 //! Events as JSON, in the same form for SSE and the desktop window.
 
 use kinfolio_library::Event;
+use kinfolio_library::changes::Changes;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -23,6 +24,30 @@ pub struct PhotosEvent {
     pub height: u64,
     /// Ids of these photos; `null` if there are too many to list.
     pub ids: Option<Vec<String>>,
+}
+
+/// The photos that have changed after a height.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct ChangesBody {
+    /// Their ids, each once, in the order of their last change.
+    pub ids: Vec<String>,
+    /// The height up to which the list is complete. Continue with it as `since`.
+    pub height: u64,
+    /// Whether there are blocks after that height.
+    pub more: bool,
+    /// Whether the list begins at the start, because this device's ledger is shorter than `since`.
+    pub restarted: bool,
+}
+
+impl From<&Changes> for ChangesBody {
+    fn from(changes: &Changes) -> Self {
+        Self {
+            ids: changes.ids.iter().map(ToString::to_string).collect(),
+            height: changes.height,
+            more: changes.more,
+            restarted: changes.restarted,
+        }
+    }
 }
 
 /// `devices`: a device connected or disconnected, or the household's members changed.

@@ -3,17 +3,28 @@
 use std::fmt;
 use std::marker::PhantomData;
 use std::str::FromStr;
+use std::time::Duration;
 
+use axum::body::HttpBody;
 use axum::extract::rejection::JsonRejection;
-use axum::extract::{FromRequest, FromRequestParts, Request};
+use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use kinfolio_library::catalog::PhotoId;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{DeserializeOwned, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
+use tokio::sync::Semaphore;
+use tokio::time::timeout;
 
+use crate::access::Caller;
 use crate::problem::Problem;
+
+/// Clients without credentials can send no larger JSON body. Larger ones of others are read a few at a time, so that
+/// many connections do not take much memory.
+const SMALL_BYTES: usize = 64 << 10;
+static LARGE_BODIES: Semaphore = Semaphore::const_new(4);
+const BODY_TIME: Duration = Duration::from_secs(60);
 
 /// A JSON body; needs `Content-Type: application/json`.
 pub(crate) struct Json<T>(pub(crate) T);
@@ -21,8 +32,36 @@ pub(crate) struct Json<T>(pub(crate) T);
 impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        match axum::Json::<Object<T>>::from_request(request, state).await {
+    async fn from_request(mut request: Request, state: &S) -> Result<Self, Problem> {
+        let is_small = request
+            .body()
+            .size_hint()
+            .upper()
+            .is_some_and(|size| size <= SMALL_BYTES as u64);
+        let mut _turn = None;
+        if matches!(request.extensions().get(), Some(Caller::Stranger)) {
+            DefaultBodyLimit::max(SMALL_BYTES).apply(&mut request);
+        } else if !is_small {
+            _turn = LARGE_BODIES.acquire().await.ok();
+        }
+        let read = timeout(
+            BODY_TIME,
+            axum::Json::<Object<T>>::from_request(request, state),
+        )
+        .await;
+        let read = read.map_err(|_| {
+            let detail = "the request's body did not arrive within a minute: send it again";
+            Problem::new(StatusCode::BAD_REQUEST, "bad_body", detail)
+        })?;
+        match read {
+            Err(rejection) if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE => {
+                let detail = "the request's body is too large: send it in several smaller requests";
+                Err(Problem::new(
+                    StatusCode::PAYLOAD_TOO_LARGE,
+                    "bad_body",
+                    detail,
+                ))
+            }
             Ok(axum::Json(Object(value))) => Ok(Self(value)),
             Err(rejection) => {
                 let code = match &rejection {
@@ -152,4 +191,14 @@ impl Named for kinfolio_library::catalog::ImportId {
 impl Named for kinfolio_library::export::ExportId {
     const UNKNOWN: &'static str = "export_unknown";
     const WHAT: &'static str = "export id (16 lower-case hex digits)";
+}
+
+impl Named for kinfolio_library::upload::resumable::UploadId {
+    const UNKNOWN: &'static str = "upload_unknown";
+    const WHAT: &'static str = "upload id (32 lower-case hex digits)";
+}
+
+impl Named for String {
+    const UNKNOWN: &'static str = "not_found";
+    const WHAT: &'static str = "name";
 }

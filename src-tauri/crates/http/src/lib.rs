@@ -6,23 +6,29 @@
 
 mod access;
 mod consistent;
+mod description;
 pub mod dto;
 pub mod event;
 mod extract;
 pub mod log;
 pub mod media;
+mod metrics;
+mod observe;
+mod outgoing;
 pub mod problem;
 mod range;
 mod routes;
 pub mod serve;
 mod site;
 pub mod socket;
+pub mod telemetry;
+pub mod tls;
+pub mod webhooks;
 
 use std::any::Any;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
-use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::extract::{DefaultBodyLimit, Request};
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
@@ -33,6 +39,7 @@ use utoipa::OpenApi;
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
 pub use access::Access;
+pub use access::client::TrustedProxy;
 pub use problem::Problem;
 
 /// Maximum size of a JSON body. Uploads have their own limit.
@@ -42,7 +49,7 @@ const JSON_BYTES_MAX: usize = 16 << 20;
 pub(crate) struct App {
     pub(crate) library: Library,
     pub(crate) access: Access,
-    pub(crate) requests: AtomicU64,
+    pub(crate) throttle: access::throttle::Throttle,
 }
 
 #[derive(OpenApi)]
@@ -60,8 +67,8 @@ pub(crate) struct App {
 struct Description;
 
 /// The OpenAPI description of every route.
-pub fn openapi() -> utoipa::openapi::OpenApi {
-    routes::all().split_for_parts().1
+pub fn openapi() -> serde_json::Value {
+    description::complete(&routes::all().split_for_parts().1)
 }
 
 /// The API and the web UI of `library`, with access control by `access`.
@@ -69,14 +76,14 @@ pub fn router(library: Library, access: Access) -> Router {
     let app = Arc::new(App {
         library,
         access,
-        requests: AtomicU64::new(0),
+        throttle: access::throttle::Throttle::default(),
     });
-    let (api, description) = routes::all().split_for_parts();
+    let (api, declared) = routes::all().split_for_parts();
     let docs = SwaggerUi::new("/docs").config(Config::from("/openapi.json"));
     api.merge(docs)
         .route(
             "/openapi.json",
-            axum::routing::get(async move || Json(description)),
+            axum::routing::get(async move || Json(description::complete(&declared))),
         )
         .fallback(site::serve)
         .method_not_allowed_fallback(wrong_method)
@@ -89,7 +96,7 @@ pub fn router(library: Library, access: Access) -> Router {
         .layer(CatchPanicLayer::custom(|cause: Box<dyn Any + Send>| {
             panicked(cause.as_ref())
         }))
-        .layer(middleware::from_fn_with_state(app.clone(), count))
+        .layer(middleware::from_fn(observe::request))
         .layer(middleware::from_fn(add_headers))
         .with_state(app)
 }
@@ -121,18 +128,10 @@ fn panicked(cause: &(dyn Any + Send)) -> Response {
     Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail).into_response()
 }
 
-/// Counts requests.
-async fn count(State(app): State<Arc<App>>, request: Request, next: Next) -> Response {
-    app.requests.fetch_add(1, Ordering::Relaxed);
-    next.run(request).await
-}
-
-/// Logs a request and adds the headers that every response has.
+/// Adds the headers that every response has.
 async fn add_headers(request: Request, next: Next) -> Response {
-    let method = request.method().clone();
     let path = request.uri().path().to_owned();
     let mut response = next.run(request).await;
-    tracing::debug!(%method, path, status = response.status().as_u16(), "request");
     let headers = response.headers_mut();
     let mut default = |name: HeaderName, value: &'static str| {
         headers
@@ -145,6 +144,9 @@ async fn add_headers(request: Request, next: Next) -> Response {
     default(header::X_FRAME_OPTIONS, "DENY");
     if path.starts_with("/api/") {
         default(header::CACHE_CONTROL, "no-store");
+    }
+    if path.starts_with(routes::uploads::PATH) {
+        default(routes::uploads::RESUMABLE, routes::uploads::VERSION);
     }
     response
 }

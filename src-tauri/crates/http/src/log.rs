@@ -1,32 +1,158 @@
-//! Logging for a node, headless or in a window.
+//! Logging for a node, headless or in a window: JSON lines with the field names of the Elastic Common Schema.
 
+use std::fmt;
 use std::path::Path;
 
+use jiff::Timestamp;
+use serde_json::{Map, Value};
+use tracing::field::{Field, Visit};
+use tracing::{Event, Subscriber};
+use tracing_appender::non_blocking::WorkerGuard;
 use tracing_appender::rolling::{RollingFileAppender, Rotation};
-use tracing_subscriber::EnvFilter;
+use tracing_subscriber::fmt::format::Writer;
+use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
+use tracing_subscriber::layer::SubscriberExt;
+use tracing_subscriber::registry::LookupSpan;
+use tracing_subscriber::util::SubscriberInitExt;
+use tracing_subscriber::{EnvFilter, Layer};
 
-pub use tracing_appender::non_blocking::WorkerGuard;
+use crate::telemetry::{SpanIds, Telemetry};
 
 /// Number of daily log files to keep.
 const LOGS_MAX: usize = 14;
 
-/// Writes JSON lines to the library's folder `logs/`, one file a day. Entries are dropped if they cannot be written
-/// at once. Logging ends when the guard is dropped; `None` if the folder is not writable.
-pub fn to(folder: &Path) -> Option<WorkerGuard> {
-    std::fs::create_dir_all(folder).ok()?;
-    let appender = RollingFileAppender::builder()
-        .rotation(Rotation::DAILY)
-        .filename_prefix("kinfolio")
-        .filename_suffix("jsonl")
-        .max_log_files(LOGS_MAX)
-        .build(folder)
-        .ok()?;
-    let (writer, guard) = tracing_appender::non_blocking(appender);
+const ECS_VERSION: &str = "8.11.0";
+
+/// Where entries go, besides the files.
+#[derive(Clone, Default)]
+pub struct Also {
+    /// To stdout.
+    pub stdout: bool,
+    /// To an OpenTelemetry collector, with the spans.
+    pub telemetry: Option<Telemetry>,
+}
+
+/// Logging ends when this is dropped.
+pub struct Logging {
+    _writers: Vec<WorkerGuard>,
+}
+
+/// Writes to the library's folder `logs/`, one file a day. Entries are dropped if they cannot be written at once, or if
+/// the folder is not writable. `None` if this process logs already.
+pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
+    let files = std::fs::create_dir_all(folder).ok().and_then(|()| {
+        let builder = RollingFileAppender::builder()
+            .rotation(Rotation::DAILY)
+            .max_log_files(LOGS_MAX);
+        builder
+            .filename_prefix("kinfolio")
+            .filename_suffix("jsonl")
+            .build(folder)
+            .ok()
+    });
+    let stdout = also
+        .stdout
+        .then(|| tracing_appender::non_blocking(std::io::stdout()));
+    let writers = files
+        .map(tracing_appender::non_blocking)
+        .into_iter()
+        .chain(stdout);
+    let (writers, _writers): (Vec<_>, _) = writers.unzip();
+    let lines = |writer| {
+        tracing_subscriber::fmt::layer()
+            .event_format(Ecs)
+            .with_writer(writer)
+            .boxed()
+    };
+    let layers = writers.into_iter().map(lines);
+    let layers: Vec<_> = also
+        .telemetry
+        .clone()
+        .map(Layer::boxed)
+        .into_iter()
+        .chain(layers)
+        .collect();
     let filter = EnvFilter::try_from_env("KINFOLIO_LOG").unwrap_or_else(|_| EnvFilter::new("info"));
-    let installed = tracing_subscriber::fmt()
-        .json()
-        .with_env_filter(filter)
-        .with_writer(writer)
+    let installed = tracing_subscriber::registry()
+        .with(layers)
+        .with(filter)
         .try_init();
-    installed.ok().map(|()| guard)
+    installed.ok().map(|()| Logging { _writers })
+}
+
+struct Ecs;
+
+impl<S, N> FormatEvent<S, N> for Ecs
+where
+    S: Subscriber + for<'a> LookupSpan<'a>,
+    N: for<'a> FormatFields<'a> + 'static,
+{
+    fn format_event(
+        &self,
+        context: &FmtContext<'_, S, N>,
+        mut out: Writer<'_>,
+        event: &Event<'_>,
+    ) -> fmt::Result {
+        let mut fields = Fields::default();
+        event.record(&mut fields);
+        let mut line: Map<_, _> = fields
+            .0
+            .into_iter()
+            .map(|(name, value)| (ecs_name(name), value))
+            .collect();
+        let mut set = |name: &str, value: String| line.insert(name.to_owned(), value.into());
+        set("@timestamp", format!("{:.3}", Timestamp::now()));
+        set(
+            "log.level",
+            event.metadata().level().as_str().to_lowercase(),
+        );
+        set("log.logger", event.metadata().target().to_owned());
+        set("service.name", "kinfolio".to_owned());
+        set("service.version", env!("CARGO_PKG_VERSION").to_owned());
+        set("ecs.version", ECS_VERSION.to_owned());
+        if let Some(ids) = context
+            .parent_span()
+            .and_then(|span| span.extensions().get::<SpanIds>().copied())
+        {
+            set("trace.id", hex::encode(ids.trace));
+            set("span.id", hex::encode(ids.span));
+        }
+        writeln!(out, "{}", Value::Object(line))
+    }
+}
+
+/// A name with a dot is one of ECS. Other fields are Kinfolio's own, and must not collide with those of ECS.
+fn ecs_name(name: &str) -> String {
+    match name {
+        "message" => name.to_owned(),
+        "error" | "source" => "error.message".to_owned(),
+        _ if name.contains('.') => name.to_owned(),
+        _ => format!("kinfolio.{name}"),
+    }
+}
+
+/// The fields of an event or span.
+#[derive(Default)]
+pub(crate) struct Fields(pub(crate) Vec<(&'static str, Value)>);
+
+impl Visit for Fields {
+    fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
+        self.0.push((field.name(), format!("{value:?}").into()));
+    }
+
+    fn record_str(&mut self, field: &Field, value: &str) {
+        self.0.push((field.name(), value.into()));
+    }
+
+    fn record_i64(&mut self, field: &Field, value: i64) {
+        self.0.push((field.name(), value.into()));
+    }
+
+    fn record_u64(&mut self, field: &Field, value: u64) {
+        self.0.push((field.name(), value.into()));
+    }
+
+    fn record_bool(&mut self, field: &Field, value: bool) {
+        self.0.push((field.name(), value.into()));
+    }
 }

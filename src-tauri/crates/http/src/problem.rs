@@ -1,11 +1,16 @@
 //! API errors: RFC 9457 `application/problem+json` with a stable `code`.
 
+use std::error::Error;
+
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_library::access::AccessError;
+use kinfolio_library::upload::resumable::ResumeError;
 use kinfolio_library::{Code, LibraryError};
 use serde::{Deserialize, Serialize};
 use utoipa::{ToResponse, ToSchema};
 
+use crate::access::unauthorized;
 use crate::dto::said::SaidBody;
 
 /// An API error.
@@ -32,6 +37,9 @@ pub struct Problem {
     /// The message for translation, if it has a known text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub said: Option<Box<SaidBody>>,
+    /// For `too_many_attempts`: how long to wait, in seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retry_after: Option<u32>,
 }
 
 impl Problem {
@@ -46,14 +54,12 @@ impl Problem {
             code: code.to_owned(),
             at: None,
             said: None,
+            retry_after: None,
         }
     }
-}
 
-impl From<LibraryError> for Problem {
-    fn from(error: LibraryError) -> Self {
-        let code = error.code().name();
-        let status = match error.code() {
+    fn of(code: Code, error: &dyn Error) -> Self {
+        let status = match code {
             Code::NotFound(_) => StatusCode::NOT_FOUND,
             Code::Conflict(_) => StatusCode::CONFLICT,
             Code::TooLarge(_) => StatusCode::PAYLOAD_TOO_LARGE,
@@ -65,10 +71,31 @@ impl From<LibraryError> for Problem {
             Code::Unreachable(_) | Code::Unavailable => StatusCode::SERVICE_UNAVAILABLE,
             Code::Internal => StatusCode::INTERNAL_SERVER_ERROR,
         };
-        if status.is_server_error() && !matches!(error.code(), Code::Unreachable(_)) {
-            tracing::error!(code, %error, "a request failed");
+        if status.is_server_error() && !matches!(code, Code::Unreachable(_)) {
+            tracing::error!(code = code.name(), %error, "a request failed");
         }
-        let mut problem = Self::new(status, code, error.to_string());
+        Self::new(status, code.name(), error.to_string())
+    }
+}
+
+impl From<AccessError> for Problem {
+    fn from(error: AccessError) -> Self {
+        match error.code() {
+            Some(code) => Self::of(code, &error),
+            None => unauthorized(&error.to_string()),
+        }
+    }
+}
+
+impl From<ResumeError> for Problem {
+    fn from(error: ResumeError) -> Self {
+        Self::of(error.code(), &error)
+    }
+}
+
+impl From<LibraryError> for Problem {
+    fn from(error: LibraryError) -> Self {
+        let mut problem = Self::of(error.code(), &error);
         if let LibraryError::BadQuery(query) = &error {
             problem.at = u32::try_from(query.at).ok();
             problem.said = Some(Box::new((&query.said).into()));
@@ -88,6 +115,11 @@ impl IntoResponse for Problem {
             response
                 .headers_mut()
                 .insert(header::WWW_AUTHENTICATE, challenge);
+        }
+        if let Some(seconds) = self.retry_after {
+            response
+                .headers_mut()
+                .insert(header::RETRY_AFTER, seconds.into());
         }
         response
     }

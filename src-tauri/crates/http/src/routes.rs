@@ -1,6 +1,8 @@
 //! The list of routes, from which both the router and the OpenAPI document are built.
 
 mod alike;
+mod changes;
+mod conditions;
 mod edits;
 mod events;
 mod exports;
@@ -18,9 +20,12 @@ mod search;
 mod session;
 mod tasks;
 mod timeline;
+mod tokens;
 mod undo;
 mod upload_plan;
+pub(crate) mod uploads;
 mod videos;
+mod webhooks;
 
 use std::sync::Arc;
 
@@ -34,6 +39,12 @@ use crate::{App, Description};
 pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::with_openapi(Description::openapi())
         .routes(routes!(files::upload))
+        .routes(routes!(uploads::create_upload, uploads::upload_options))
+        .routes(routes!(
+            uploads::upload_progress,
+            uploads::continue_upload,
+            uploads::cancel_upload
+        ))
         .routes(routes!(upload_plan::plan_uploads))
         .routes(routes!(photos::record, photos::change))
         .routes(routes!(photos::original))
@@ -91,7 +102,19 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(exports::export_job, exports::cancel_export))
         .routes(routes!(exports::photo_list))
         .routes(routes!(events::stream))
-        .routes(routes!(session::begin))
+        .routes(routes!(changes::changes))
+        .routes(routes!(webhooks::list_webhooks, webhooks::create_webhook))
+        .routes(routes!(webhooks::remove_webhook))
+        .routes(routes!(session::begin, session::session, session::sign_out))
+        .routes(routes!(session::sign_out_all))
+        .routes(routes!(session::new_code))
+        .routes(routes!(tokens::list_tokens, tokens::create_token))
+        .routes(routes!(tokens::revoke_token))
+        .routes(routes!(tokens::renew_admin_token))
+        .routes(routes!(tokens::set_password, tokens::remove_password))
+        .routes(routes!(tokens::root_certificate))
+        .routes(routes!(tokens::replace_root_certificate))
+        .routes(routes!(health::readyz))
         .routes(routes!(health::healthz))
         .routes(routes!(health::metrics))
 }

@@ -3,6 +3,8 @@
 mod connections;
 
 use std::convert::Infallible;
+use std::io;
+use std::net::SocketAddr;
 use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::task::{Context, Poll};
@@ -17,11 +19,14 @@ use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tower::ServiceExt;
 
+use crate::access::client::Peer;
+use crate::tls::Tls;
 use connections::{Answering, Connection, Connections};
 
 /// Time limit for requests in progress to finish.
@@ -32,11 +37,47 @@ const HEADERS_WITHIN: Duration = Duration::from_secs(30);
 
 /// Serves `router` to the clients of `listener`, until `stop` is cancelled.
 pub async fn on(listener: impl Listener, router: Router, stop: CancellationToken) {
-    serve(listener, router, stop, HEADERS_WITHIN).await;
+    serve(listener, plain, router, stop, HEADERS_WITHIN).await;
 }
 
-async fn serve(
-    mut listener: impl Listener,
+/// As [`on`], with HTTP and HTTPS on the same port.
+pub async fn on_network(listener: TcpListener, tls: Tls, router: Router, stop: CancellationToken) {
+    let tls = Arc::new(tls);
+    let open = move |stream, address| plain_or_tls(Arc::clone(&tls), stream, address);
+    serve(listener, open, router, stop, HEADERS_WITHIN).await;
+}
+
+trait Duplex: AsyncRead + AsyncWrite + Unpin + Send {}
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> Duplex for T {}
+
+/// A connection that is ready for HTTP, with its other end if that is in a network.
+type Ready = (Box<dyn Duplex>, Option<Peer>);
+
+async fn plain<A>(stream: impl Duplex + 'static, _: A) -> io::Result<Ready> {
+    Ok((Box::new(stream), None))
+}
+
+async fn plain_or_tls(tls: Arc<Tls>, stream: TcpStream, address: SocketAddr) -> io::Result<Ready> {
+    /// The first byte of TLS. No method of HTTP begins with it.
+    const HANDSHAKE: u8 = 0x16;
+    stream.set_nodelay(true)?;
+    let mut first = [0];
+    stream.peek(&mut first).await?;
+    let (local, address, is_tls) = (
+        stream.local_addr()?.ip(),
+        address.ip(),
+        first == [HANDSHAKE],
+    );
+    let stream: Box<dyn Duplex> = match is_tls {
+        true => Box::new(tls.accept(stream, local).await?),
+        false => Box::new(stream),
+    };
+    Ok((stream, Some(Peer { address, is_tls })))
+}
+
+async fn serve<L: Listener, F: Future<Output = io::Result<Ready>> + Send + 'static>(
+    mut listener: L,
+    open: impl Fn(L::Io, L::Addr) -> F,
     router: Router,
     stop: CancellationToken,
     headers_within: Duration,
@@ -45,15 +86,15 @@ async fn serve(
     let mut connections = Connections::default();
     loop {
         let accepting = async {
-            let (stream, _) = listener.accept().await;
-            (stream, connections.admit().await)
+            let accepted = listener.accept().await;
+            (accepted, connections.admit().await)
         };
-        let (stream, connection) = tokio::select! {
+        let ((stream, address), connection) = tokio::select! {
             accepted = accepting => accepted,
             () = stop.cancelled() => break,
         };
         let conversation = serve_connection(
-            stream,
+            open(stream, address),
             connection,
             router.clone(),
             stop.clone(),
@@ -70,14 +111,26 @@ async fn serve(
 
 /// Serves the requests of one connection.
 async fn serve_connection(
-    stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
+    opening: impl Future<Output = io::Result<Ready>>,
     connection: Arc<Connection>,
     router: Router,
     stop: CancellationToken,
     headers_within: Duration,
 ) {
+    let opened = tokio::select! {
+        opened = timeout(headers_within, opening) => opened.map_err(io::Error::from).flatten(),
+        () = connection.closed.cancelled() => return,
+        () = stop.cancelled() => return,
+    };
+    let (stream, peer) = match opened {
+        Ok(opened) => opened,
+        Err(error) => return tracing::debug!(%error, "a connection ended before its first request"),
+    };
     let stream = connection.watch(stream);
-    let service = service_fn(|request: Request<Incoming>| {
+    let service = service_fn(|mut request: Request<Incoming>| {
+        if let Some(peer) = peer {
+            request.extensions_mut().insert(peer);
+        }
         let answering = connection.answering();
         let answer = router.clone().oneshot(request.map(Body::new));
         async move {

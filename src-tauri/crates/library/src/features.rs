@@ -73,6 +73,9 @@ pub(crate) async fn need(library: &Library, level: FeatureLevel) -> Result<(), L
     }
     // This device may not have announced its own yet.
     announce(library).await?;
+    library
+        .wait_until_shown(library.node().tip().height)
+        .await?;
     match features(library).await?.level >= level {
         true => Ok(()),
         false => Err(LibraryError::OutdatedDevices),

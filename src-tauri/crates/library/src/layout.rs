@@ -54,6 +54,26 @@ impl Layout {
         self.root.join("api-token")
     }
 
+    /// When tokens were last used on this device, and which sessions have ended.
+    pub(crate) fn access(&self) -> PathBuf {
+        self.root.join("access.json")
+    }
+
+    /// The household's secrets.
+    pub(crate) fn secrets(&self) -> PathBuf {
+        self.root.join("secrets.json")
+    }
+
+    /// How far this device has delivered each webhook.
+    pub fn webhooks(&self) -> PathBuf {
+        self.root.join("webhooks.json")
+    }
+
+    /// Uploads that can be continued.
+    pub(crate) fn uploads(&self) -> PathBuf {
+        self.root.join("uploads")
+    }
+
     /// The socket on which a running node serves the API to the current user of this machine, mode
     /// 0600.
     pub fn socket(&self) -> PathBuf {

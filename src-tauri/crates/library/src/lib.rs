@@ -12,11 +12,13 @@
 //!   rebuilt.
 //! * A durably pending edit is shown exactly once, from its acknowledgement on.
 
+pub mod access;
 pub mod alike;
 mod arrival;
 mod background;
 pub mod browse;
 pub mod bucket;
+pub mod changes;
 pub mod checkpoint;
 mod clock;
 mod copy_counts;
@@ -52,6 +54,7 @@ mod renewal;
 mod reread;
 pub mod restore;
 pub mod scrub;
+pub mod secrets;
 mod shown;
 pub mod suggest;
 mod takeout_parts;

@@ -16,6 +16,7 @@ use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use crate::access::AccessState;
 use crate::arrival::AddsInProgress;
 use crate::bucket::Link;
 use crate::checkpoint::CheckpointVerification;
@@ -31,7 +32,9 @@ use crate::import::Imports;
 use crate::layout::Layout;
 use crate::restore::SourceBucket;
 use crate::scrub;
+use crate::secrets::Secrets;
 use crate::shown::Shown;
+use crate::upload::resumable;
 use crate::videos::Conversions;
 
 mod errors;
@@ -72,6 +75,9 @@ struct Inner {
     indexed: watch::Receiver<Followed>,
     /// What the catalogue showed when the library was opened.
     opened_at: OnceLock<Revision>,
+    access: AccessState,
+    secrets: Arc<Secrets>,
+    uploads: resumable::Active,
     imports: Imports,
     exports: Exports,
     claims: AddsInProgress,
@@ -230,6 +236,18 @@ impl Library {
 
     pub(crate) fn conversions(&self) -> &Conversions {
         &self.inner.conversions
+    }
+
+    pub(crate) fn access(&self) -> &AccessState {
+        &self.inner.access
+    }
+
+    pub(crate) fn secrets(&self) -> &Secrets {
+        &self.inner.secrets
+    }
+
+    pub(crate) fn uploads(&self) -> &resumable::Active {
+        &self.inner.uploads
     }
 
     pub(crate) fn imports(&self) -> &Imports {

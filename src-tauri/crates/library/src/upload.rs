@@ -1,5 +1,7 @@
 //! Adds one file from a stream: stores it, reads its metadata, and records it in the ledger.
 
+pub mod resumable;
+
 use std::time::SystemTime;
 
 use bytes::Bytes;
@@ -103,16 +105,7 @@ where
         beside,
         import,
     } = upload;
-    let last = name.rsplit(['/', '\\']).next().unwrap_or_default();
-    if last.len() > NAME_BYTES_MAX || name.len() > PATH_BYTES_MAX {
-        let reason = "the limit is 1000 bytes, or 8192 including its folders";
-        let given = name.chars().take(50).collect();
-        return Err(LibraryError::BadName {
-            what: "an upload",
-            given,
-            reason,
-        });
-    }
+    check_name(&name)?;
     let max = library.settings().limits.upload_bytes_max;
     let bytes = bounded(bytes, max);
     let stored = match library.originals().put_stream(bytes).await {
@@ -185,6 +178,20 @@ where
         settled: sent.settled,
         height: sent.height,
     })
+}
+
+fn check_name(name: &str) -> Result<(), LibraryError> {
+    let last = name.rsplit(['/', '\\']).next().unwrap_or_default();
+    if last.len() > NAME_BYTES_MAX || name.len() > PATH_BYTES_MAX {
+        let reason = "the limit is 1000 bytes, or 8192 including its folders";
+        let given = name.chars().take(50).collect();
+        return Err(LibraryError::BadName {
+            what: "an upload",
+            given,
+            reason,
+        });
+    }
+    Ok(())
 }
 
 /// Merges the metadata of sidecars into an existing photo.

@@ -59,6 +59,7 @@ pub struct Node {
     invitations: Arc<Invitations>,
     /// `None` if no other device may be contacted.
     file_links: Option<Arc<FileLinks>>,
+    entry_token: Option<crate::EntryToken>,
 }
 
 impl Node {
@@ -136,6 +137,7 @@ impl Node {
             published: Arc::clone(&published),
             invitations: Arc::default(),
             file_links,
+            entry_token: options.as_ref().and_then(|options| options.token.clone()),
         };
         let disk = Disk::start(root)?;
         let root = root.to_path_buf();

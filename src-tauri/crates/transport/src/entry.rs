@@ -7,7 +7,7 @@ pub(crate) mod client;
 pub(crate) mod service;
 
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError, RwLock};
 
 use bytes::Bytes;
 use kinfolio_chain::{BlockHash, Height};
@@ -32,20 +32,26 @@ pub struct EntryOptions {
     pub token: Token,
 }
 
-/// A secret that programs must send.
+/// A secret that programs must send. Clones share it.
 #[derive(Clone)]
-pub struct Token(Arc<str>);
+pub struct Token(Arc<RwLock<String>>);
 
 impl Token {
     /// Creates a token from this text.
     #[must_use]
     pub fn new(text: &str) -> Self {
-        Self(text.into())
+        Self(Arc::new(RwLock::new(text.to_owned())))
+    }
+
+    /// Replaces the secret for streams that begin from now on.
+    pub fn replace(&self, text: &str) {
+        text.clone_into(&mut self.0.write().unwrap_or_else(PoisonError::into_inner));
     }
 
     /// Whether `given` is the token. Takes the same time for every wrong one of its length.
     pub(crate) fn accepts(&self, given: &str) -> bool {
-        self.0.as_bytes().ct_eq(given.as_bytes()).into()
+        let secret = self.0.read().unwrap_or_else(PoisonError::into_inner);
+        secret.as_bytes().ct_eq(given.as_bytes()).into()
     }
 }
 

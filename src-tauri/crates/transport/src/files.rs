@@ -34,6 +34,8 @@ pub enum FileKind {
     Preview1080,
     /// A version of a video that every browser plays.
     Video,
+    /// The household's secrets, which belong to no photo.
+    Secrets,
 }
 
 /// An open file at some offset.

@@ -4,12 +4,14 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'In diesem Ordner liegt schon eine Bibliothek. Öffnen Sie diese, oder wählen Sie einen anderen Ordner.',
   backup_disk:
     'Im Backup-Ordner liegt nicht das Backup dieses Haushalts. Schließen Sie die Backup-Festplatte an.',
+  bad_address: 'Diese Adresse ist nicht möglich. Sie sieht so aus: https://192.168.1.5:8787.',
   bad_change:
     'Eine dieser Angaben ist nicht möglich. Sie ist zu lang oder passt nicht zu ihrem Feld. Korrigieren Sie sie.',
   bad_label:
     'Dieser Name ist nicht möglich. Verwenden Sie höchstens 200 Zeichen, und geben Sie zwischen den Schrägstrichen eines Tags einen Namen ein.',
   bad_name:
     'Dieser Name ist nicht möglich. Geben Sie mindestens einen Buchstaben, höchstens 100 Zeichen und keine unsichtbaren Zeichen ein.',
+  bad_password: 'Ein Passwort braucht 8 bis 200 Zeichen. Wählen Sie ein anderes.',
   bad_path: 'Das ist kein vollständiger Pfad. Geben Sie den ganzen Pfad ein, zum Beispiel /home/anna/fotos.',
   bad_setting:
     'Diese Angabe ist nicht möglich. Der Name eines Feldes besteht aus 1 bis 40 Buchstaben, Ziffern, - und _. Ein Zeitraum sieht so aus: 30d. Die Adresse eines Backups sieht so aus: s3://bucket/prefix, az://container/prefix oder file:///ordner.',
@@ -17,6 +19,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Die Datei library.toml im Ordner der Bibliothek enthält einen Fehler. Korrigieren Sie ihn, und starten Sie Kinfolio neu.',
   bad_template:
     'Diese Vorlage für die Dateinamen ist nicht gültig. Möglich sind {yyyy}, {mm}, {dd}, {name}, {stem}, {ext}, {id}, {album} und {folder}, zum Beispiel {yyyy}/{name}.',
+  bad_token_name: 'Ein Token braucht einen Namen aus 1 bis 60 Zeichen. Wählen Sie einen anderen.',
   bucket:
     'Das Backup funktioniert gerade nicht. Kinfolio versucht es weiter. Änderungen bestätigen kann nur ein Backup bei Azure oder S3.',
   bucket_address:
@@ -50,6 +53,15 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieser Videotyp wird erst nach einer Umwandlung abgespielt, und dafür fehlt ffmpeg. Installieren Sie ffmpeg auf diesem Gerät, und spielen Sie das Video noch einmal ab.',
   ffmpeg_stalled:
     'ffmpeg kam nicht voran und wurde beendet. Installieren Sie eine aktuelle Version von ffmpeg, und spielen Sie das Video noch einmal ab.',
+  insufficient_scope:
+    'Dafür fehlt Ihnen die Berechtigung. Melden Sie sich mit dem Zugangscode an, oder nutzen Sie die App.',
+  tls_required:
+    'Passwörter und Tokens brauchen eine verschlüsselte Verbindung. Öffnen Sie dieselbe Adresse mit https://.',
+  token_name_taken:
+    'Es gibt schon ein Token mit diesem Namen. Widerrufen Sie es, oder wählen Sie einen anderen Namen.',
+  token_unknown: 'Dieses Token gibt es nicht mehr. Laden Sie die Seite neu.',
+  too_many_attempts:
+    'Es wurden zu viele falsche Passwörter eingegeben. Warten Sie etwas, und versuchen Sie es dann noch einmal.',
   video_damaged:
     'Dieses Video ist unvollständig oder beschädigt und lässt sich nicht abspielen. Kopieren Sie es noch einmal von der Kamera oder vom Telefon, und importieren Sie die neue Kopie.',
   field_alike: 'Es gibt schon ein Feld mit einem fast gleichen Namen. Wählen Sie einen anderen.',

@@ -62,10 +62,13 @@ export const start: In<typeof english> = {
   'checkwords.label': 'Wörter zum Vergleichen',
   'signin.title': 'Anmelden',
   'signin.lead':
-    'Geben Sie den Zugangscode des Haushalts ein. Sie finden ihn auf dem Computer, auf dem Kinfolio läuft, in der Datei „api-token“ im Ordner der Bibliothek.',
+    'Geben Sie das Passwort des Haushalts ein. Gibt es keines, geben Sie den Zugangscode ein. Sie finden ihn auf dem Computer, auf dem Kinfolio läuft, in der Datei „api-token“ im Ordner der Bibliothek.',
+  'signin.secret': 'Passwort oder Zugangscode',
   'signin.token': 'Zugangscode',
   'signin.go': 'Anmelden',
-  'signin.wrong': 'Dieser Zugangscode ist falsch. Kopieren Sie ihn vollständig aus der Datei „api-token“.',
+  'signin.wrong': 'Dieses Passwort oder dieser Zugangscode ist falsch. Versuchen Sie es noch einmal.',
+  'signin.secure': 'Verschlüsselte Adresse öffnen',
+  'token.wrong': 'Dieser Zugangscode ist falsch. Kopieren Sie ihn vollständig aus der Datei „api-token“.',
   'signin.failed': 'Die Anmeldung ist fehlgeschlagen: {reason}',
   'token.title': 'Zugangscode noch einmal eingeben',
   'token.lead':

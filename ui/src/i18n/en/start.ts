@@ -53,10 +53,13 @@ export const start = {
   'checkwords.label': 'Words to compare',
   'signin.title': 'Sign in',
   'signin.lead':
-    'Enter the household’s access code. You’ll find it on the computer that runs Kinfolio, in the file “api-token” in the library’s folder.',
+    'Enter the household’s password. If there is none, enter the access code. You’ll find it on the computer that runs Kinfolio, in the file “api-token” in the library’s folder.',
+  'signin.secret': 'Password or access code',
   'signin.token': 'Access code',
   'signin.go': 'Sign in',
-  'signin.wrong': 'This access code is wrong. Copy all of it from the file “api-token”.',
+  'signin.wrong': 'This password or access code is wrong. Try again.',
+  'signin.secure': 'Open the encrypted address',
+  'token.wrong': 'This access code is wrong. Copy all of it from the file “api-token”.',
   'signin.failed': 'Signing in failed: {reason}',
   'token.title': 'Enter the access code again',
   'token.lead':

@@ -25,7 +25,7 @@ use crate::merge::{Author, PENDING, Stamp};
 use crate::payload::{ActionName, EditContext};
 use crate::photo::Undone;
 use crate::photo_id::PhotoId;
-use crate::settings::SettingsChange;
+use crate::settings::{SettingsChange, TokenChanges};
 pub(super) use items::Layered;
 use items::PendingItems;
 
@@ -46,6 +46,7 @@ pub(super) struct Layer {
     pub(super) made: BTreeMap<(LabelKind, String), bool>,
     relabels: BTreeMap<EditPosition, Option<Relabel>>,
     pub(super) items: PendingItems,
+    pub(super) tokens: TokenChanges,
     /// Number of replayed edits.
     edits: u32,
 }
@@ -346,8 +347,9 @@ impl ReplayState for PendingState<'_> {
         Ok(())
     }
 
-    /// Household settings take effect only once they are in the chain.
-    fn put_settings(&mut self, _: &Author, _: SettingsChange) -> Result<(), CatalogError> {
+    /// Household settings take effect only once they are in the chain, except for tokens.
+    fn put_settings(&mut self, _: &Author, change: SettingsChange) -> Result<(), CatalogError> {
+        self.layer.tokens.extend(change.tokens);
         Ok(())
     }
 

@@ -23,6 +23,7 @@ use crate::photo::{
     Action, ActionKind, HistoryEntry, LabelCount, MonthCount, Photo, TimelineRow, Undone,
 };
 use crate::photo_id::{ImportId, PhotoId};
+use crate::settings::{NamedToken, TokenHash};
 use kinfolio_metadata::YearMonth;
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
@@ -277,6 +278,21 @@ impl View {
             Some(undone) => Ok(Some(*undone)),
             None => self.snapshot.undone_by(undo),
         }
+    }
+
+    /// The named tokens, each with whether it is pending. One whose revocation is pending is left out.
+    pub fn tokens(&self) -> Result<BTreeMap<TokenHash, (NamedToken, bool)>, CatalogError> {
+        let recorded = self.snapshot.settings()?.tokens.into_iter();
+        let mut tokens: BTreeMap<_, _> = recorded
+            .map(|(hash, token)| (hash, (token, false)))
+            .collect();
+        for (hash, token) in &self.layer.tokens {
+            match token {
+                Some(token) => tokens.insert(*hash, (token.clone(), true)),
+                None => tokens.remove(hash),
+            };
+        }
+        Ok(tokens)
     }
 
     /// The devices named in the chain, by id, with their names.

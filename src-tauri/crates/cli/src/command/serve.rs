@@ -28,7 +28,7 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failu
     let prepared = api::prepare(root, &args.api)?;
     let options = NetworkOptions {
         listener: Some(listener),
-        token: Some(prepared.token.secret().to_owned()),
+        token: Some(prepared.entry_token()),
         ..NetworkOptions::default()
     };
     let library = Library::open_with(root, options).await?;

@@ -22,7 +22,7 @@ const LIMIT_DEFAULT: u32 = 50;
     path = "/api/v1/alike",
     tag = "organise",
     params(AlikeParams),
-    responses((status = 200, body = AlikeBody), (status = "default", response = Problem))
+    responses((status = 200, body = AlikeBody))
 )]
 pub(crate) async fn groups(
     State(app): State<Arc<App>>,
@@ -46,7 +46,7 @@ pub(crate) async fn groups(
     path = "/api/v1/alike/keep",
     tag = "organise",
     request_body = KeepBody,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn keep_best(
     State(app): State<Arc<App>>,

@@ -32,7 +32,7 @@ impl From<CommitState> for dto::State {
     path = "/api/v1/edits",
     tag = "photos",
     request_body = EditsBody,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn apply(
     State(app): State<Arc<App>>,
@@ -57,7 +57,7 @@ pub(crate) async fn apply(
     path = "/api/v1/purge",
     tag = "photos",
     request_body = PurgeBody,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn purge(
     State(app): State<Arc<App>>,
@@ -80,7 +80,7 @@ pub(crate) async fn purge(
     path = "/api/v1/purge/preview",
     tag = "photos",
     request_body = PurgeBody,
-    responses((status = 200, body = PurgeForeseen), (status = "default", response = Problem))
+    responses((status = 200, body = PurgeForeseen))
 )]
 pub(crate) async fn foresee_purge(
     State(app): State<Arc<App>>,
@@ -100,7 +100,7 @@ pub(crate) async fn foresee_purge(
     path = "/api/v1/names",
     tag = "photos",
     request_body = NamesBody,
-    responses((status = 200, body = NamesFound), (status = "default", response = Problem))
+    responses((status = 200, body = NamesFound))
 )]
 pub(crate) async fn names(
     State(app): State<Arc<App>>,

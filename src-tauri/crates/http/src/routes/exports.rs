@@ -28,13 +28,13 @@ use crate::problem::Problem;
     get,
     path = "/api/v1/exports",
     tag = "export",
-    responses((status = 200, body = Exports), (status = "default", response = Problem))
+    responses((status = 200, body = Exports))
 )]
 pub(crate) async fn exports(
     State(app): State<Arc<App>>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Exports>, Problem> {
-    local_only(caller)?;
+    local_only(&caller)?;
     let exports = export::list(&app.library);
     let exports = exports.iter().map(ExportJob::from).collect();
     Ok(Json(Exports { exports }))
@@ -50,7 +50,6 @@ pub(crate) async fn exports(
     request_body = ExportBody,
     responses(
         (status = 202, description = "Begun", body = ExportJob),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn start_export(
@@ -58,7 +57,7 @@ pub(crate) async fn start_export(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<ExportBody>,
 ) -> Result<(StatusCode, Json<ExportJob>), Problem> {
-    local_only(caller)?;
+    local_only(&caller)?;
     let template: Result<Template, _> = body.template.as_deref().unwrap_or(TEMPLATE).parse();
     let request = Request {
         photos: selected(body.ids, body.query, body.except, body.group)?,
@@ -78,14 +77,14 @@ pub(crate) async fn start_export(
     path = "/api/v1/exports/{id}",
     tag = "export",
     params(("id" = String, Path, description = "The export's id")),
-    responses((status = 200, body = ExportJob), (status = "default", response = Problem))
+    responses((status = 200, body = ExportJob))
 )]
 pub(crate) async fn export_job(
     State(app): State<Arc<App>>,
     Extension(caller): Extension<Caller>,
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
-    local_only(caller)?;
+    local_only(&caller)?;
     Ok(Json(ExportJob::from(&export::get(&app.library, id)?)))
 }
 
@@ -95,14 +94,14 @@ pub(crate) async fn export_job(
     path = "/api/v1/exports/{id}",
     tag = "export",
     params(("id" = String, Path, description = "The export's id")),
-    responses((status = 200, body = ExportJob), (status = "default", response = Problem))
+    responses((status = 200, body = ExportJob))
 )]
 pub(crate) async fn cancel_export(
     State(app): State<Arc<App>>,
     Extension(caller): Extension<Caller>,
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
-    local_only(caller)?;
+    local_only(&caller)?;
     let job = export::cancel(&app.library, id).await?;
     Ok(Json(ExportJob::from(&job)))
 }
@@ -119,7 +118,6 @@ pub(crate) async fn cancel_export(
     responses(
         (status = 200, body = String, content_type = "text/csv"),
         (status = 204, description = "Written to the file"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn photo_list(
@@ -136,7 +134,7 @@ pub(crate) async fn photo_list(
         },
     };
     if let Some(to) = body.to {
-        local_only(caller)?;
+        local_only(&caller)?;
         export::write_photo_list(&app.library, request, &absolute(&to)?).await?;
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
@@ -151,7 +149,7 @@ pub(crate) async fn photo_list(
     Ok((headers, Body::from_stream(list)).into_response())
 }
 
-fn local_only(caller: Caller) -> Result<(), Problem> {
+fn local_only(caller: &Caller) -> Result<(), Problem> {
     let detail = "exports work only on the machine that holds the library: run `kinfolio export QUERY --to FOLDER` \
         there, or download originals from /api/v1/photos/ID/original";
     caller.expect_local(detail)

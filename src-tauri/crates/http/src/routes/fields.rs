@@ -18,7 +18,7 @@ use crate::problem::Problem;
     get,
     path = "/api/v1/fields",
     tag = "organise",
-    responses((status = 200, body = Fields), (status = "default", response = Problem))
+    responses((status = 200, body = Fields))
 )]
 pub(crate) async fn fields(State(app): State<Arc<App>>) -> Result<Json<Fields>, Problem> {
     let known = fields::list(&app.library).await?;
@@ -35,7 +35,7 @@ pub(crate) async fn fields(State(app): State<Arc<App>>) -> Result<Json<Fields>, 
     path = "/api/v1/fields",
     tag = "organise",
     request_body = FieldBody,
-    responses((status = 200, body = Defined), (status = "default", response = Problem))
+    responses((status = 200, body = Defined))
 )]
 pub(crate) async fn define_field(
     State(app): State<Arc<App>>,
@@ -52,7 +52,7 @@ pub(crate) async fn define_field(
     tag = "organise",
     params(("name" = String, Path, description = "the field's name")),
     request_body = FieldChange,
-    responses((status = 200, body = Defined), (status = "default", response = Problem))
+    responses((status = 200, body = Defined))
 )]
 pub(crate) async fn change_field(
     State(app): State<Arc<App>>,
@@ -69,7 +69,7 @@ pub(crate) async fn change_field(
     path = "/api/v1/fields/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "the field's name")),
-    responses((status = 200, body = Defined), (status = "default", response = Problem))
+    responses((status = 200, body = Defined))
 )]
 pub(crate) async fn remove_field(
     State(app): State<Arc<App>>,
@@ -83,7 +83,7 @@ pub(crate) async fn remove_field(
     get,
     path = "/api/v1/searches",
     tag = "organise",
-    responses((status = 200, body = Searches), (status = "default", response = Problem))
+    responses((status = 200, body = Searches))
 )]
 pub(crate) async fn searches(State(app): State<Arc<App>>) -> Json<Searches> {
     let searches = fields::searches(&app.library).into_iter();
@@ -99,7 +99,7 @@ pub(crate) async fn searches(State(app): State<Arc<App>>) -> Json<Searches> {
     path = "/api/v1/searches",
     tag = "organise",
     request_body = SavedSearch,
-    responses((status = 200, body = Defined), (status = "default", response = Problem))
+    responses((status = 200, body = Defined))
 )]
 pub(crate) async fn save_search(
     State(app): State<Arc<App>>,
@@ -114,7 +114,7 @@ pub(crate) async fn save_search(
     path = "/api/v1/searches/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "the search's name, percent-encoded")),
-    responses((status = 200, body = Defined), (status = "default", response = Problem))
+    responses((status = 200, body = Defined))
 )]
 pub(crate) async fn forget_search(
     State(app): State<Arc<App>>,

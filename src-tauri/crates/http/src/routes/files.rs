@@ -1,12 +1,14 @@
 //! Streamed uploads of any kind of file.
 
+mod form;
+
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Json;
 use axum::body::{Body, Bytes};
 use axum::extract::State;
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode};
 use bytes::BytesMut;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
@@ -36,8 +38,10 @@ const BESIDE_BYTES_MAX: usize = 16 << 20;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct UploadParams {
-    /// The file's name. It is stored only as text and never used as a path. Folders before it are shown.
-    name: String,
+    /// The file's name. It is stored only as text and never used as a path. Folders before it are shown. Needed unless
+    /// the body is a form.
+    #[param(example = "2019/IMG_0001.JPG")]
+    name: Option<String>,
     /// When the file was last modified. Used as the capture time if the file has no better one.
     #[param(value_type = Option<String>, format = DateTime)]
     #[serde(default, deserialize_with = "moment")]
@@ -97,64 +101,105 @@ pub(crate) struct Uploaded {
     state: CommitState,
     /// The chain height that includes it.
     height: u64,
+    /// If the body is a form with several files: the results of those after the first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(no_recursion)]
+    others: Vec<Uploaded>,
+}
+
+impl From<upload::Uploaded> for Uploaded {
+    fn from(done: upload::Uploaded) -> Self {
+        Self {
+            id: done.id.to_string(),
+            status: if done.new {
+                UploadStatus::Added
+            } else {
+                UploadStatus::Duplicate
+            },
+            trashed: done.trashed,
+            returned: done.returned,
+            mended: done.repaired,
+            completed: done.completed,
+            differing: united(&done.differing),
+            differing_said: done.differing.iter().map(Into::into).collect(),
+            warning: united(&done.warnings),
+            warning_said: done.warnings.iter().map(Into::into).collect(),
+            state: done.settled.into(),
+            height: done.height,
+            others: Vec::new(),
+        }
+    }
 }
 
 /// Stores a file
 ///
-/// Responds once the bytes are durable and the record is committed or durably pending.
+/// The body is the file, or a form with files. Responds once the bytes are durable and
+/// the record is committed or durably pending.
 #[utoipa::path(
     post,
     path = "/api/v1/files",
     tag = "import",
     params(UploadParams),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    request_body(content((Vec<u8> = "application/octet-stream"), (form::UploadForm = "multipart/form-data"))),
     responses(
         (status = 201, description = "Stored", body = Uploaded),
         (status = 200, description = "The file is already in the library", body = Uploaded),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn upload(
     State(app): State<Arc<App>>,
     Query(params): Query<UploadParams>,
+    headers: HeaderMap,
     body: Body,
 ) -> Result<(StatusCode, Json<Uploaded>), Problem> {
+    let boundary = form::boundary(&headers);
+    if params.name.is_none() && boundary.is_none() {
+        let detail = "the file has no name: give one in the parameter `name`";
+        return Err(Problem::new(
+            StatusCode::BAD_REQUEST,
+            "bad_parameter",
+            detail,
+        ));
+    }
     let lengths = lengths(params.beside.as_deref().unwrap_or_default())?;
-    let mut body = body.into_data_stream().map_err(std::io::Error::other);
-    let (beside, begun) = beside(&mut body, &lengths).await?;
-    let mut bytes = stream::iter(begun.map(Ok)).chain(body);
     let about = Upload {
-        name: params.name,
+        name: params.name.unwrap_or_default(),
         modified: params.modified.map(Into::into),
         zone: params.zone,
-        beside,
+        beside: Vec::new(),
         import: params.import,
     };
-    let stored = upload::store(&app.library, about, &mut bytes).await;
+    let stored = match boundary {
+        Some(boundary) => form::store(&app.library, about, body, boundary).await?,
+        None => vec![store(&app, about, &lengths, body).await?],
+    };
+    let status = match stored.iter().any(|done| done.new) {
+        true => StatusCode::CREATED,
+        false => StatusCode::OK,
+    };
+    let mut results = stored.into_iter().map(Uploaded::from);
+    let first = results
+        .next()
+        .ok_or_else(|| form::broken("no field has a file name", 0))?;
+    let others = results.collect();
+    Ok((status, Json(Uploaded { others, ..first })))
+}
+
+/// Stores a body that has sidecars of these lengths, and then the file.
+async fn store(
+    app: &App,
+    about: Upload,
+    lengths: &[usize],
+    body: Body,
+) -> Result<upload::Uploaded, Problem> {
+    let mut body = body.into_data_stream().map_err(std::io::Error::other);
+    let (beside, begun) = beside(&mut body, lengths).await?;
+    let mut bytes = stream::iter(begun.map(Ok)).chain(body);
+    let stored = upload::store(&app.library, Upload { beside, ..about }, &mut bytes).await;
     if stored.is_err() {
         read_on(bytes).await;
     }
-    let done = stored?;
-    let (status, word) = if done.new {
-        (StatusCode::CREATED, UploadStatus::Added)
-    } else {
-        (StatusCode::OK, UploadStatus::Duplicate)
-    };
-    let body = Uploaded {
-        id: done.id.to_string(),
-        status: word,
-        trashed: done.trashed,
-        returned: done.returned,
-        mended: done.repaired,
-        completed: done.completed,
-        differing: united(&done.differing),
-        differing_said: done.differing.iter().map(Into::into).collect(),
-        warning: united(&done.warnings),
-        warning_said: done.warnings.iter().map(Into::into).collect(),
-        state: done.settled.into(),
-        height: done.height,
-    };
-    Ok((status, Json(body)))
+    Ok(stored?)
 }
 
 fn moment<'de, D: Deserializer<'de>>(value: D) -> Result<Option<Timestamp>, D::Error> {

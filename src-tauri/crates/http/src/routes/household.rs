@@ -35,7 +35,7 @@ const MINUTES_MAX: u32 = 7 * 24 * 60;
     get,
     path = "/api/v1/devices",
     tag = "household",
-    responses((status = 200, body = Vec<MemberBody>), (status = "default", response = Problem))
+    responses((status = 200, body = Vec<MemberBody>))
 )]
 pub(crate) async fn devices(State(app): State<Arc<App>>) -> Result<Json<Vec<MemberBody>>, Problem> {
     let devices = household::devices(&app.library)?;
@@ -47,7 +47,7 @@ pub(crate) async fn devices(State(app): State<Arc<App>>) -> Result<Json<Vec<Memb
     get,
     path = "/api/v1/household",
     tag = "household",
-    responses((status = 200, body = HouseholdBody), (status = "default", response = Problem))
+    responses((status = 200, body = HouseholdBody))
 )]
 pub(crate) async fn settings(State(app): State<Arc<App>>) -> Result<Json<HouseholdBody>, Problem> {
     let devices = household::devices(&app.library)?;
@@ -69,7 +69,7 @@ pub(crate) async fn settings(State(app): State<Arc<App>>) -> Result<Json<Househo
     path = "/api/v1/household/conflicts",
     tag = "household",
     request_body = SettingChoice,
-    responses((status = 200, body = HouseholdChanged), (status = "default", response = Problem))
+    responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn choose_setting(
     State(app): State<Arc<App>>,
@@ -105,7 +105,7 @@ pub(crate) async fn choose_setting(
     path = "/api/v1/household",
     tag = "household",
     request_body = HouseholdChange,
-    responses((status = 200, body = HouseholdChanged), (status = "default", response = Problem))
+    responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn change_settings(
     State(app): State<Arc<App>>,
@@ -145,7 +145,7 @@ pub(crate) async fn change_settings(
     tag = "household",
     params(("id" = String, Path, description = "The device's id, hex")),
     request_body = DeviceChange,
-    responses((status = 200, body = HouseholdChanged), (status = "default", response = Problem))
+    responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn change_device(
     State(app): State<Arc<App>>,
@@ -186,7 +186,7 @@ pub(crate) async fn change_device(
     path = "/api/v1/devices/{id}",
     tag = "household",
     params(("id" = String, Path, description = "The device's id, hex")),
-    responses((status = 200, body = HouseholdChanged), (status = "default", response = Problem))
+    responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn remove_device(
     State(app): State<Arc<App>>,
@@ -206,7 +206,7 @@ pub(crate) async fn remove_device(
     path = "/api/v1/devices/recover",
     tag = "household",
     request_body = RecoverBody,
-    responses((status = 200, body = RecoveredBody), (status = "default", response = Problem))
+    responses((status = 200, body = RecoveredBody))
 )]
 pub(crate) async fn recover(
     State(app): State<Arc<App>>,
@@ -228,7 +228,7 @@ pub(crate) async fn recover(
     path = "/api/v1/devices/{id}/follow",
     tag = "household",
     params(("id" = String, Path, description = "The device's id, hex")),
-    responses((status = 204), (status = "default", response = Problem))
+    responses((status = 204))
 )]
 pub(crate) async fn follow(
     State(app): State<Arc<App>>,
@@ -247,7 +247,7 @@ pub(crate) async fn follow(
     path = "/api/v1/invitations",
     tag = "household",
     request_body = InvitationBody,
-    responses((status = 201, body = InvitationMade), (status = "default", response = Problem))
+    responses((status = 201, body = InvitationMade))
 )]
 pub(crate) async fn invite(
     State(app): State<Arc<App>>,
@@ -273,7 +273,10 @@ pub(crate) async fn invite(
         false => Admission::AtOnce,
     };
     let invitation = household::invite(&app.library, role, admission, time).await?;
-    let made = InvitationMade::new(&invitation, qr(&invitation.to_string())?);
+    let made = InvitationMade::new(
+        &invitation,
+        qr(&invitation.to_string().to_ascii_uppercase())?,
+    );
     Ok((StatusCode::CREATED, Json(made)))
 }
 
@@ -287,7 +290,7 @@ pub(crate) async fn invite(
     tag = "household",
     params(("id" = String, Path, description = "The invitation's id, hex")),
     request_body = LetIn,
-    responses((status = 204), (status = "default", response = Problem))
+    responses((status = 204))
 )]
 pub(crate) async fn let_in(
     State(app): State<Arc<App>>,
@@ -308,7 +311,7 @@ pub(crate) async fn let_in(
     path = "/api/v1/invitations/{id}",
     tag = "household",
     params(("id" = String, Path, description = "The invitation's id, hex")),
-    responses((status = 204), (status = "default", response = Problem))
+    responses((status = 204))
 )]
 pub(crate) async fn withdraw(
     State(app): State<Arc<App>>,
@@ -323,7 +326,7 @@ pub(crate) async fn withdraw(
     get,
     path = "/api/v1/invitations",
     tag = "household",
-    responses((status = 200, body = Vec<InvitationListed>), (status = "default", response = Problem))
+    responses((status = 200, body = Vec<InvitationListed>))
 )]
 pub(crate) async fn invitations(State(app): State<Arc<App>>) -> Json<Vec<InvitationListed>> {
     let given = household::invitations(&app.library);
@@ -332,7 +335,7 @@ pub(crate) async fn invitations(State(app): State<Arc<App>>) -> Json<Vec<Invitat
 
 /// `text` as a QR code. Upper case needs half as many modules.
 pub(super) fn qr(text: &str) -> Result<String, Problem> {
-    let code = QrCode::with_error_correction_level(text.to_ascii_uppercase(), EcLevel::L);
+    let code = QrCode::with_error_correction_level(text, EcLevel::L);
     let code = code.map_err(|error| {
         let detail = format!("cannot create a QR code: {error}");
         Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)

@@ -20,7 +20,7 @@ use crate::problem::Problem;
     get,
     path = "/api/v1/imports",
     tag = "import",
-    responses((status = 200, body = Imports), (status = "default", response = Problem))
+    responses((status = 200, body = Imports))
 )]
 pub(crate) async fn list(State(app): State<Arc<App>>) -> Result<Json<Imports>, Problem> {
     let mut jobs = import::unfinished(&app.library).await?;
@@ -39,7 +39,6 @@ pub(crate) async fn list(State(app): State<Arc<App>>) -> Result<Json<Imports>, P
     request_body = ImportBody,
     responses(
         (status = 202, description = "Begun", body = ImportJob),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn start(
@@ -70,7 +69,7 @@ pub(crate) async fn start(
     path = "/api/v1/imports/{id}",
     tag = "import",
     params(("id" = String, Path, description = "The import's id")),
-    responses((status = 200, body = ImportJob), (status = "default", response = Problem))
+    responses((status = 200, body = ImportJob))
 )]
 pub(crate) async fn get(
     State(app): State<Arc<App>>,
@@ -85,7 +84,7 @@ pub(crate) async fn get(
     path = "/api/v1/imports/{id}",
     tag = "import",
     params(("id" = String, Path, description = "The import's id")),
-    responses((status = 200, body = ImportJob), (status = "default", response = Problem))
+    responses((status = 200, body = ImportJob))
 )]
 pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
@@ -104,7 +103,7 @@ pub(crate) async fn cancel(
     delete,
     path = "/api/v1/imports",
     tag = "import",
-    responses((status = 200, body = Imports), (status = "default", response = Problem))
+    responses((status = 200, body = Imports))
 )]
 pub(crate) async fn give_up(State(app): State<Arc<App>>) -> Result<Json<Imports>, Problem> {
     local_only(&app)?;
@@ -117,7 +116,7 @@ pub(crate) async fn give_up(State(app): State<Arc<App>>) -> Result<Json<Imports>
 fn local_only(app: &App) -> Result<(), Problem> {
     match app.access {
         Access::Local => Ok(()),
-        Access::Token(_) => Err(Problem::new(
+        Access::Network { .. } => Err(Problem::new(
             StatusCode::FORBIDDEN,
             "local_only",
             "imports by path work only on the machine that holds the library: send the files to POST /api/v1/files \

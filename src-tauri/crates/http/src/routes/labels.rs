@@ -22,7 +22,7 @@ use crate::problem::Problem;
     path = "/api/v1/tags",
     tag = "organise",
     params(GroupParams),
-    responses((status = 200, body = Tags), (status = "default", response = Problem))
+    responses((status = 200, body = Tags))
 )]
 pub(crate) async fn tags(
     State(app): State<Arc<App>>,
@@ -38,7 +38,7 @@ pub(crate) async fn tags(
     path = "/api/v1/tags",
     tag = "organise",
     request_body = NewLabel,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_tags(
     State(app): State<Arc<App>>,
@@ -54,7 +54,7 @@ pub(crate) async fn make_tags(
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     request_body = LabelChange,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_tags(
     State(app): State<Arc<App>>,
@@ -70,7 +70,7 @@ pub(crate) async fn rename_tags(
     path = "/api/v1/tags/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_tags(
     State(app): State<Arc<App>>,
@@ -85,7 +85,7 @@ pub(crate) async fn remove_tags(
     path = "/api/v1/albums",
     tag = "organise",
     params(GroupParams),
-    responses((status = 200, body = Albums), (status = "default", response = Problem))
+    responses((status = 200, body = Albums))
 )]
 pub(crate) async fn albums(
     State(app): State<Arc<App>>,
@@ -101,7 +101,7 @@ pub(crate) async fn albums(
     path = "/api/v1/albums",
     tag = "organise",
     request_body = NewLabel,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_albums(
     State(app): State<Arc<App>>,
@@ -117,7 +117,7 @@ pub(crate) async fn make_albums(
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     request_body = LabelChange,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_albums(
     State(app): State<Arc<App>>,
@@ -133,7 +133,7 @@ pub(crate) async fn rename_albums(
     path = "/api/v1/albums/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_albums(
     State(app): State<Arc<App>>,
@@ -148,7 +148,7 @@ pub(crate) async fn remove_albums(
     path = "/api/v1/people",
     tag = "organise",
     params(GroupParams),
-    responses((status = 200, body = People), (status = "default", response = Problem))
+    responses((status = 200, body = People))
 )]
 pub(crate) async fn people(
     State(app): State<Arc<App>>,
@@ -164,7 +164,7 @@ pub(crate) async fn people(
     path = "/api/v1/people",
     tag = "organise",
     request_body = NewLabel,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_people(
     State(app): State<Arc<App>>,
@@ -180,7 +180,7 @@ pub(crate) async fn make_people(
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     request_body = LabelChange,
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_people(
     State(app): State<Arc<App>>,
@@ -196,7 +196,7 @@ pub(crate) async fn rename_people(
     path = "/api/v1/people/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    responses((status = 200, body = EditsDone), (status = "default", response = Problem))
+    responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_people(
     State(app): State<Arc<App>>,

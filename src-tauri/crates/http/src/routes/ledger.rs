@@ -28,7 +28,7 @@ const LIMIT_MAX: u32 = 100_000;
     get,
     path = "/api/v1/ledger",
     tag = "ledger",
-    responses((status = 200, body = LedgerStatus), (status = "default", response = Problem))
+    responses((status = 200, body = LedgerStatus))
 )]
 pub(crate) async fn status(State(app): State<Arc<App>>) -> Result<Json<LedgerStatus>, Problem> {
     Ok(Json(LedgerStatus::new(
@@ -42,7 +42,7 @@ pub(crate) async fn status(State(app): State<Arc<App>>) -> Result<Json<LedgerSta
     path = "/api/v1/ledger/blocks",
     tag = "ledger",
     params(BlocksParams),
-    responses((status = 200, body = Vec<BlockBody>), (status = "default", response = Problem))
+    responses((status = 200, body = Vec<BlockBody>))
 )]
 pub(crate) async fn blocks(
     State(app): State<Arc<App>>,
@@ -65,7 +65,7 @@ pub(crate) async fn blocks(
     tag = "ledger",
     params(EntryParams),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
-    responses((status = 200, body = EntryBody), (status = "default", response = Problem))
+    responses((status = 200, body = EntryBody))
 )]
 pub(crate) async fn append(
     State(app): State<Arc<App>>,
@@ -86,7 +86,7 @@ pub(crate) async fn append(
     path = "/api/v1/ledger/proof",
     tag = "ledger",
     params(ProofParams),
-    responses((status = 200, body = Value), (status = "default", response = Problem))
+    responses((status = 200, body = Value))
 )]
 pub(crate) async fn proof(
     State(app): State<Arc<App>>,
@@ -129,7 +129,7 @@ fn bad(detail: &str) -> Problem {
     path = "/api/v1/ledger/blocks/{height}",
     tag = "ledger",
     params(("height" = u64, Path, description = "The block's height")),
-    responses((status = 200, body = BlockDetail), (status = "default", response = Problem))
+    responses((status = 200, body = BlockDetail))
 )]
 pub(crate) async fn block(
     State(app): State<Arc<App>>,

@@ -19,7 +19,7 @@ use crate::problem::Problem;
     path = "/api/v1/map",
     tag = "photos",
     params(MapParams),
-    responses((status = 200, body = MapBody), (status = "default", response = Problem))
+    responses((status = 200, body = MapBody))
 )]
 pub(crate) async fn map(
     State(app): State<Arc<App>>,
@@ -44,7 +44,7 @@ pub(crate) async fn map(
     get,
     path = "/api/v1/places",
     tag = "organise",
-    responses((status = 200, body = Places), (status = "default", response = Problem))
+    responses((status = 200, body = Places))
 )]
 pub(crate) async fn places(State(app): State<Arc<App>>) -> Result<Json<Places>, Problem> {
     let places = counted(query::places(&app.library).await?);
@@ -56,7 +56,7 @@ pub(crate) async fn places(State(app): State<Arc<App>>) -> Result<Json<Places>, 
     get,
     path = "/api/v1/cameras",
     tag = "organise",
-    responses((status = 200, body = Cameras), (status = "default", response = Problem))
+    responses((status = 200, body = Cameras))
 )]
 pub(crate) async fn cameras(State(app): State<Arc<App>>) -> Result<Json<Cameras>, Problem> {
     let cameras = counted(query::cameras(&app.library).await?);

@@ -16,6 +16,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
+use super::conditions::{expect_match, not_modified, record_tag};
 use crate::App;
 use crate::dto::change::{ChangeBody, PhotoEdited};
 use crate::dto::history::{History, HistoryItem, Names};
@@ -26,19 +27,26 @@ use crate::media::DURATION;
 use crate::problem::Problem;
 use crate::range::{self, Asked, asked, unsatisfiable};
 
+/// How long browsers keep a picture.
+const FOR_GOOD: &str = "private, max-age=31536000, immutable";
+const ASK_AGAIN: &str = "private, no-cache";
+
 /// Returns a photo's record
+///
+/// Its `ETag` is for `If-Match` of a change.
 #[utoipa::path(
     get,
     path = "/api/v1/photos/{id}",
     tag = "photos",
     params(("id" = String, Path, description = "SHA-256 of the original, hex")),
-    responses((status = 200, body = PhotoRecord), (status = "default", response = Problem))
+    responses((status = 200, body = PhotoRecord))
 )]
 pub(crate) async fn record(
     State(app): State<Arc<App>>,
     Segment(id): Segment<PhotoId>,
-) -> Result<Json<PhotoRecord>, Problem> {
-    Ok(Json(current(&app, id).await?))
+) -> Result<Response, Problem> {
+    let record = current(&app, id).await?;
+    Ok(([(header::ETAG, record_tag(&record))], Json(record)).into_response())
 }
 
 async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
@@ -49,31 +57,48 @@ async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
 }
 
 /// Changes a photo
+///
+/// `If-Match` is compared with the record as this device shows it. Changes on other devices that it does not know yet
+/// become conflicts, as without it.
 #[utoipa::path(
     patch,
     path = "/api/v1/photos/{id}",
     tag = "photos",
-    params(("id" = String, Path, description = "SHA-256 of the original, hex"), GroupParams),
+    params(
+        ("id" = String, Path, description = "SHA-256 of the original, hex"),
+        GroupParams,
+        ("If-Match" = Option<String>, Header, description = "The `ETag` that the record must still have"),
+    ),
     request_body = ChangeBody,
-    responses((status = 200, body = PhotoEdited), (status = "default", response = Problem))
+    responses((status = 200, body = PhotoEdited), (status = 412, response = Problem))
 )]
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Segment(id): Segment<PhotoId>,
     Query(params): Query<GroupParams>,
+    headers: HeaderMap,
     extract::Json(body): extract::Json<ChangeBody>,
-) -> Result<Json<PhotoEdited>, Problem> {
+) -> Result<Response, Problem> {
+    /// Of two changes with the same `If-Match`, only one may pass.
+    static CONDITIONAL: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+    let mut _turn = None;
+    if headers.contains_key(header::IF_MATCH) {
+        _turn = Some(CONDITIONAL.lock().await);
+        expect_match(&headers, &current(&app, id).await?)?;
+    }
     let selection = match params.group {
         true => Selection::Items(vec![id]),
         false => Selection::Ids(vec![id]),
     };
     let done = edit::apply(&app.library, selection, body.try_into()?).await?;
     let photo = current(&app, id).await?;
-    Ok(Json(PhotoEdited {
+    let tag = [(header::ETAG, record_tag(&photo))];
+    let edited = PhotoEdited {
         state: done.settled.into(),
         height: done.height,
         photo,
-    }))
+    };
+    Ok((tag, Json(edited)).into_response())
 }
 
 /// Lists every edit of a photo
@@ -82,7 +107,7 @@ pub(crate) async fn change(
     path = "/api/v1/photos/{id}/history",
     tag = "photos",
     params(("id" = String, Path, description = "SHA-256 of the original, hex")),
-    responses((status = 200, body = History), (status = "default", response = Problem))
+    responses((status = 200, body = History))
 )]
 pub(crate) async fn history(
     State(app): State<Arc<App>>,
@@ -111,7 +136,6 @@ pub(crate) async fn history(
     params(("id" = String, Path, description = "SHA-256 of the original, hex")),
     responses(
         (status = 200, body = String, content_type = "application/rdf+xml"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn sidecar(
@@ -138,7 +162,6 @@ pub(crate) async fn sidecar(
         (status = 200, description = "All of it", body = Vec<u8>, content_type = "*/*"),
         (status = 206, description = "The range asked for", body = Vec<u8>, content_type = "*/*"),
         (status = 304, description = "You have it"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn original(
@@ -178,7 +201,6 @@ pub(crate) async fn original(
         (status = 200, description = "All of it", body = Vec<u8>, content_type = "video/mp4"),
         (status = 206, description = "The range asked for", body = Vec<u8>, content_type = "video/mp4"),
         (status = 304, description = "You have it"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn motion(
@@ -221,8 +243,8 @@ async fn file_part(
         name,
     } = part;
     let size = within.end - within.start;
-    if is_known(headers, tag) {
-        return Ok((StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response());
+    if let Some(response) = not_modified(headers, tag, FOR_GOOD) {
+        return Ok(response);
     }
     let text = |name| {
         headers
@@ -256,10 +278,7 @@ async fn file_part(
     };
     set(header::CONTENT_TYPE, mime);
     set(header::ETAG, tag);
-    set(
-        header::CACHE_CONTROL,
-        "private, max-age=31536000, immutable",
-    );
+    set(header::CACHE_CONTROL, FOR_GOOD);
     set(header::CONTENT_DISPOSITION, &disposition(mime, name));
     // An imported file must never run as a page of this origin.
     set(
@@ -295,7 +314,6 @@ pub(crate) struct ThumbnailParams {
     responses(
         (status = 200, body = Vec<u8>, content_type = "image/jpeg"),
         (status = 304, description = "You have it"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn thumbnail(
@@ -312,14 +330,11 @@ pub(crate) async fn thumbnail(
     // While previews are renewed, browsers have to ask again.
     let is_final = params.revision.is_none() || browse::previews_are_current(&app.library);
     let (tag, caching) = match is_final {
-        true => (
-            format!("\"{id}-{px}\""),
-            "private, max-age=31536000, immutable",
-        ),
-        false => (format!("\"{id}-{px}-earlier\""), "private, no-cache"),
+        true => (format!("\"{id}-{px}\""), FOR_GOOD),
+        false => (format!("\"{id}-{px}-earlier\""), ASK_AGAIN),
     };
-    if is_known(&headers, &tag) {
-        return Ok((StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response());
+    if let Some(response) = not_modified(&headers, &tag, caching) {
+        return Ok(response);
     }
     let bytes = browse::preview(&app.library, id, size).await?;
     let headers = [
@@ -341,7 +356,6 @@ pub(crate) async fn thumbnail(
     responses(
         (status = 200, body = Vec<u8>, content_type = "image/jpeg"),
         (status = 304, description = "You have it"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn picture(
@@ -350,25 +364,16 @@ pub(crate) async fn picture(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let tag = format!("\"{id}-picture-{}\"", browse::PREVIEW_REVISION);
-    if is_known(&headers, &tag) {
-        return Ok((StatusCode::NOT_MODIFIED, [(header::ETAG, tag)]).into_response());
+    if let Some(response) = not_modified(&headers, &tag, ASK_AGAIN) {
+        return Ok(response);
     }
     let bytes = browse::whole_picture(&app.library, id).await?;
     let headers = [
         (header::CONTENT_TYPE, "image/jpeg".to_owned()),
         (header::ETAG, tag),
-        (header::CACHE_CONTROL, "private, no-cache".to_owned()),
+        (header::CACHE_CONTROL, ASK_AGAIN.to_owned()),
     ];
     Ok((headers, bytes).into_response())
-}
-
-fn is_known(headers: &HeaderMap, tag: &str) -> bool {
-    headers
-        .get_all(header::IF_NONE_MATCH)
-        .iter()
-        .filter_map(|value| value.to_str().ok())
-        .flat_map(|value| value.split(','))
-        .any(|known| known.trim() == "*" || known.trim().trim_start_matches("W/") == tag)
 }
 
 /// Characters of a file name that a header may not contain as they are.
@@ -443,7 +448,11 @@ mod tests {
         let check = |value: &'static str, expect: bool| {
             let mut headers = HeaderMap::new();
             headers.insert(header::IF_NONE_MATCH, HeaderValue::from_static(value));
-            assert_eq!(is_known(&headers, "\"a\""), expect, "{value}");
+            assert_eq!(
+                not_modified(&headers, "\"a\"", FOR_GOOD).is_some(),
+                expect,
+                "{value}"
+            );
         };
         check("\"a\"", true);
         check("\"b\", W/\"a\"", true);

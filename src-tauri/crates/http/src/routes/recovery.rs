@@ -27,7 +27,7 @@ const ELSEWHERE: &str = "the recovery key is not available over the network: ope
     get,
     path = "/api/v1/household/recovery-key",
     tag = "household",
-    responses((status = 200, body = RecoveryKeyBody), (status = "default", response = Problem))
+    responses((status = 200, body = RecoveryKeyBody))
 )]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
@@ -36,7 +36,7 @@ pub(crate) async fn show(
     caller.expect_local(ELSEWHERE)?;
     let key = restore::recovery_key(app.library.layout().root())?.to_text();
     Ok(Json(RecoveryKeyBody {
-        qr: qr(&key)?,
+        qr: qr(&key.to_ascii_uppercase())?,
         recovery_key: key,
     }))
 }
@@ -49,7 +49,7 @@ pub(crate) async fn show(
     path = "/api/v1/household/recovery-key/file",
     tag = "household",
     request_body = RecoveryKeyFile,
-    responses((status = 204), (status = "default", response = Problem))
+    responses((status = 204))
 )]
 pub(crate) async fn save(
     State(app): State<Arc<App>>,

@@ -25,7 +25,7 @@ const LIMIT_DEFAULT: u32 = 100;
     path = "/api/v1/search",
     tag = "photos",
     params(SearchParams),
-    responses((status = 200, body = SearchResults), (status = "default", response = Problem))
+    responses((status = 200, body = SearchResults))
 )]
 pub(crate) async fn search(
     State(app): State<Arc<App>>,
@@ -65,7 +65,7 @@ pub(crate) async fn search(
     path = "/api/v1/suggestions",
     tag = "photos",
     params(SuggestParams),
-    responses((status = 200, body = Suggestions), (status = "default", response = Problem))
+    responses((status = 200, body = Suggestions))
 )]
 pub(crate) async fn suggestions(
     State(app): State<Arc<App>>,

@@ -1,29 +1,30 @@
-//! Sign-in: exchanges the token for a cookie.
+//! Signing in and out.
 
 use std::sync::Arc;
+use std::time::Instant;
 
+use axum::Extension;
 use axum::extract::State;
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use kinfolio_library::access::{self, AccessError, Grant, password, sessions};
+use url::Url;
 
+use super::household::qr;
 use crate::App;
-use crate::access::{Access, new_session, unauthorized};
+use crate::access::client::Client;
+use crate::access::{Caller, check_token, cookie, unauthorized};
+use crate::dto::access::{NewSignInCode, SessionBody, SessionState, SignInCode};
+use crate::dto::moment;
 use crate::extract::Json;
 use crate::problem::Problem;
 
-/// The credentials for signing in.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct SessionBody {
-    /// The token in the library's file `api-token`.
-    token: String,
-}
+/// Longest address in a sign-in code, in bytes.
+const ADDRESS_BYTES_MAX: usize = 300;
 
 /// Signs in
 ///
-/// Sets a cookie for the web UI that is valid for 30 days.
+/// Sets a cookie for the web UI that is valid for 30 days, or until its token or password is no longer valid.
 #[utoipa::path(
     post,
     path = "/api/v1/session",
@@ -31,22 +32,162 @@ pub(crate) struct SessionBody {
     request_body = SessionBody,
     responses(
         (status = 204, description = "Signed in"),
-        (status = "default", response = Problem),
+        (status = 401, response = Problem),
+        (status = 429, response = Problem),
     )
 )]
 pub(crate) async fn begin(
     State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
     Json(body): Json<SessionBody>,
 ) -> Result<Response, Problem> {
-    match &app.access {
-        Access::Local => Ok(StatusCode::NO_CONTENT.into_response()),
-        Access::Token(token) if token.accepts(body.token.trim()) => {
-            let cookie = [(header::SET_COOKIE, new_session(token))];
-            Ok((StatusCode::NO_CONTENT, cookie).into_response())
-        }
-        Access::Token(_) => Err(unauthorized(
-            "this token is not valid for this library: use the one in the \
-            library's file api-token",
-        )),
+    if caller.is_local() {
+        return Ok(StatusCode::NO_CONTENT.into_response());
     }
+    let library = &app.library;
+    let token = body.token.as_deref().map(str::trim);
+    let is_wrong = |token| {
+        matches!(
+            access::check_token(library, token),
+            Err(AccessError::WrongToken)
+        )
+    };
+    let grant = match (token, &body.password, &body.code) {
+        (_, _, Some(code)) => {
+            client.expect_secure()?;
+            sessions::take_code(library, code)?
+        }
+        (Some(token), Some(given), None)
+            if is_wrong(token) && password::version(library).is_some() =>
+        {
+            check_password(&app, &client, given).await?
+        }
+        (Some(token), ..) => check_token(&app, &client, token).await?,
+        (None, Some(given), None) => check_password(&app, &client, given).await?,
+        (None, None, None) => {
+            let detail = "nothing was given to sign in with: send `token`, `password` or `code`";
+            return Err(Problem::new(
+                StatusCode::UNPROCESSABLE_ENTITY,
+                "bad_body",
+                detail,
+            ));
+        }
+    };
+    let cookie = cookie::write(library, &client, Some(&sessions::begin(library, grant)?));
+    Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
+}
+
+async fn check_password(app: &App, client: &Client, given: &str) -> Result<Grant, Problem> {
+    client.expect_secure()?;
+    let attempt = app.throttle.try_password(client.address, Instant::now());
+    let attempt = attempt.map_err(|wait| {
+        let seconds = wait.as_secs() as u32 + 1;
+        let detail = format!("too many wrong passwords were tried: try again in {seconds} seconds");
+        let problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too_many_attempts", detail);
+        Problem {
+            retry_after: Some(seconds),
+            ..problem
+        }
+    })?;
+    let checked = password::check(&app.library, given).await;
+    app.throttle
+        .password_checked(client.address, attempt, checked.is_ok());
+    Ok(checked?)
+}
+
+/// Returns what the caller may do
+#[utoipa::path(
+    get,
+    path = "/api/v1/session",
+    tag = "session",
+    responses((status = 200, body = SessionState))
+)]
+pub(crate) async fn session(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+) -> Result<axum::Json<SessionState>, Problem> {
+    Ok(axum::Json(SessionState {
+        scope: grant(&caller)?.scope.into(),
+        signed_in: matches!(caller, Caller::Session(..)),
+        has_password: password::version(&app.library).is_some(),
+    }))
+}
+
+/// Signs out
+///
+/// Ends the session in the request's cookie, if there is one. A copy of the cookie no longer works either.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/session",
+    tag = "session",
+    responses((status = 204, description = "Signed out"))
+)]
+pub(crate) async fn sign_out(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    if let Some(session) = cookie::read(&app.library, &client, &headers) {
+        sessions::end(&app.library, session).await?;
+    }
+    let cookie = cookie::write(&app.library, &client, None);
+    Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
+}
+
+/// Signs out all browsers that use this device
+#[utoipa::path(
+    delete,
+    path = "/api/v1/sessions",
+    tag = "session",
+    responses((status = 204, description = "All are signed out"))
+)]
+pub(crate) async fn sign_out_all(State(app): State<Arc<App>>) -> Result<StatusCode, Problem> {
+    sessions::end_all(&app.library).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Creates a code that signs in another browser
+///
+/// It works once, for five minutes, on this device. The other browser gets the caller's scope, but at most `edit`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/session/codes",
+    tag = "session",
+    request_body = NewSignInCode,
+    responses((status = 201, body = SignInCode))
+)]
+pub(crate) async fn new_code(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
+    Json(body): Json<NewSignInCode>,
+) -> Result<(StatusCode, axum::Json<SignInCode>), Problem> {
+    client.expect_secure()?;
+    let address = body.address.or_else(|| client.origin());
+    let address = address.and_then(|address| Url::parse(address.trim()).ok());
+    let address = address.filter(|address| matches!(address.scheme(), "http" | "https"));
+    let origin = address.map(|address| address.origin().ascii_serialization());
+    let Some(origin) = origin.filter(|origin| origin.len() <= ADDRESS_BYTES_MAX) else {
+        let detail = "a sign-in code needs the address at which browsers reach this device: give one such as \
+            https://192.168.1.5:8787";
+        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_address", detail));
+    };
+    let code = sessions::new_code(&app.library, grant(&caller)?);
+    // Browsers do not send the part after `#`, so it is in no proxy's log.
+    let url = format!("{origin}/#sign-in={code}");
+    let lifetime_ms = sessions::CODE_LIFETIME.as_secs() * 1000;
+    let made = SignInCode {
+        qr: qr(&url)?,
+        url,
+        code,
+        expires_at: moment(kinfolio_common::now_ms().saturating_add_unsigned(lifetime_ms)),
+    };
+    Ok((StatusCode::CREATED, axum::Json(made)))
+}
+
+fn grant(caller: &Caller) -> Result<Grant, Problem> {
+    caller
+        .grant()
+        .ok_or_else(|| unauthorized("this needs a token: send one, or sign in"))
 }

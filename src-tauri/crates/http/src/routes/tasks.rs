@@ -17,7 +17,7 @@ use crate::problem::Problem;
     get,
     path = "/api/v1/tasks",
     tag = "tasks",
-    responses((status = 200, body = Tasks), (status = "default", response = Problem))
+    responses((status = 200, body = Tasks))
 )]
 pub(crate) async fn claimed(State(app): State<Arc<App>>) -> Result<Json<Tasks>, Problem> {
     let held = household_tasks::list(&app.library).await?;

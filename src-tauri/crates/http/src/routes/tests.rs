@@ -42,7 +42,12 @@ impl Served {
             folder,
             window: crate::router(library.clone(), Access::Local),
             token: token.secret().to_owned(),
-            network: crate::router(library.clone(), Access::Token(token)),
+            network: crate::router(
+                library.clone(),
+                Access::Network {
+                    trusted_proxies: Vec::new(),
+                },
+            ),
             library,
         }
     }

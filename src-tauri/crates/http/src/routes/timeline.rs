@@ -20,7 +20,7 @@ use crate::routes::search::bounded;
     path = "/api/v1/timeline",
     tag = "photos",
     params(GroupParams),
-    responses((status = 200, body = Timeline), (status = "default", response = Problem))
+    responses((status = 200, body = Timeline))
 )]
 pub(crate) async fn months(
     State(app): State<Arc<App>>,
@@ -60,7 +60,7 @@ fn part(month: YearMonth, params: &MonthParams) -> Result<MonthPart, Problem> {
     path = "/api/v1/timeline/{month}",
     tag = "photos",
     params(("month" = String, Path, description = "yyyy-mm"), MonthParams),
-    responses((status = 200, body = Month), (status = "default", response = Problem))
+    responses((status = 200, body = Month))
 )]
 pub(crate) async fn month(
     State(app): State<Arc<App>>,
@@ -83,7 +83,7 @@ pub(crate) async fn month(
     path = "/api/v1/timeline/{month}/days",
     tag = "photos",
     params(("month" = String, Path, description = "yyyy-mm"), MonthParams),
-    responses((status = 200, body = MonthDays), (status = "default", response = Problem))
+    responses((status = 200, body = MonthDays))
 )]
 pub(crate) async fn days(
     State(app): State<Arc<App>>,

@@ -22,7 +22,6 @@ use crate::problem::Problem;
     tag = "photos",
     responses(
         (status = 200, body = UndoDone),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn undo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, Problem> {
@@ -40,7 +39,6 @@ pub(crate) async fn undo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, 
     tag = "photos",
     responses(
         (status = 200, body = UndoForeseen),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn preview_changes(

@@ -48,7 +48,7 @@ pub(crate) struct PlannedUpload {
     path = "/api/v1/upload-plan",
     tag = "import",
     request_body = UploadPaths,
-    responses((status = 200, body = UploadPlan), (status = "default", response = Problem))
+    responses((status = 200, body = UploadPlan))
 )]
 pub(crate) async fn plan_uploads(
     State(app): State<Arc<App>>,

@@ -53,7 +53,7 @@ pub(crate) struct Prepared {
     path = "/api/v1/photos/{id}/video",
     tag = "photos",
     params(("id" = String, Path, description = "SHA-256 of the original, hex")),
-    responses((status = 200, body = Prepared), (status = "default", response = Problem))
+    responses((status = 200, body = Prepared))
 )]
 pub(crate) async fn prepare(
     State(app): State<Arc<App>>,
@@ -81,7 +81,6 @@ pub(crate) async fn prepare(
     responses(
         (status = 200, description = "All of it", body = Vec<u8>, content_type = "video/mp4"),
         (status = 206, description = "The range asked for", body = Vec<u8>, content_type = "video/mp4"),
-        (status = "default", response = Problem),
     )
 )]
 pub(crate) async fn video(

@@ -48,6 +48,7 @@ async fn connected() -> DuplexStream {
     let (open, opened) = mpsc::channel(1);
     tokio::spawn(serve(
         Opened(opened),
+        plain,
         router,
         CancellationToken::new(),
         WITHIN,

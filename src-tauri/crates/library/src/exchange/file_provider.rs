@@ -22,6 +22,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::io::ReaderStream;
 
 use super::SuspectCopies;
+use crate::secrets::Secrets;
 
 /// Checkpoints served at the same time. Each reads the whole catalogue.
 const CHECKPOINTS_AT_ONCE: usize = 2;
@@ -45,6 +46,7 @@ pub(crate) struct FileProvider {
     suspect_copies: Arc<SuspectCopies>,
     /// Only one original at a time is hashed for other devices.
     hashing: Arc<Semaphore>,
+    secrets: Arc<Secrets>,
 }
 
 impl fmt::Debug for FileProvider {
@@ -65,6 +67,12 @@ impl Files for FileProvider {
             FileKind::Preview256 => provider.preview(id, PreviewSize::Small, offset).boxed(),
             FileKind::Preview1080 => provider.preview(id, PreviewSize::Large, offset).boxed(),
             FileKind::Video => provider.video(id, offset).boxed(),
+            FileKind::Secrets => {
+                let bytes = self.secrets.to_bytes();
+                let size = bytes.len() as u64;
+                let pieces = stream::iter([Ok(bytes)]).boxed();
+                std::future::ready(Ok(OpenedFile { size, pieces })).boxed()
+            }
         }
     }
 
@@ -90,6 +98,7 @@ impl FileProvider {
         converted_videos: ConvertedVideos,
         catalog: Arc<OnceLock<Catalog>>,
         suspect_copies: Arc<SuspectCopies>,
+        secrets: Arc<Secrets>,
     ) -> Self {
         Self {
             originals,
@@ -98,6 +107,7 @@ impl FileProvider {
             catalog,
             checkpoints: Arc::new(Semaphore::new(CHECKPOINTS_AT_ONCE)),
             suspect_copies,
+            secrets,
             hashing: Arc::new(Semaphore::new(1)),
         }
     }

@@ -17,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::{Inner, Library, node_error, original_error, preview_error};
+use crate::access::AccessState;
 use crate::arrival::AddsInProgress;
 use crate::background;
 use crate::bucket::{KnownHousehold, Link};
@@ -39,7 +40,9 @@ use crate::renewal;
 use crate::reread;
 use crate::restore::{ContinuationCheck, SourceBucket};
 use crate::scrub;
+use crate::secrets::{self, Secrets};
 use crate::shown::Shown;
+use crate::upload::resumable;
 use crate::videos::{self, Conversions};
 
 /// Events that a slow listener may fall behind before it misses some.
@@ -57,6 +60,7 @@ pub(super) struct Parts {
     converted_videos: ConvertedVideos,
     proving: Option<CheckpointVerification>,
     suspect_copies: Arc<SuspectCopies>,
+    secrets: Arc<Secrets>,
     /// Whether this process connects to other devices.
     is_node: bool,
     lock: File,
@@ -77,6 +81,7 @@ impl Parts {
             .map_err(|source| LibraryError::io("open the videos in", root, source))?;
         let given = Arc::new(OnceLock::new());
         let suspect_copies = Arc::new(SuspectCopies::default());
+        let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let is_node = options.is_some();
         let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
@@ -90,6 +95,7 @@ impl Parts {
                     converted_videos.clone(),
                     catalog,
                     suspect_copies,
+                    Arc::clone(&secrets),
                 );
                 options.files = Some(FileOptions {
                     files: Arc::new(provider),
@@ -116,6 +122,7 @@ impl Parts {
             converted_videos,
             proving,
             suspect_copies,
+            secrets,
             is_node,
             lock,
         })
@@ -134,6 +141,9 @@ impl Parts {
             node: self.node.clone(),
         };
         let inner = Inner {
+            access: AccessState::read(&self.layout),
+            secrets: self.secrets,
+            uploads: resumable::Active::default(),
             layout: self.layout,
             settings: self.settings,
             node: self.node,
@@ -191,6 +201,8 @@ impl Parts {
         background::start(&library, exchange::Repairing::default());
         if self.is_node {
             background::start(&library, features::Announcing);
+            background::start(&library, secrets::Fetching::default());
+            background::start(&library, resumable::Expiring);
         }
         scrub::start(&library);
         background::start(&library, videos::Converting::default());

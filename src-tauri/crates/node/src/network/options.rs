@@ -32,7 +32,7 @@ pub struct NetworkOptions {
     /// restored or copied. `None`: nothing is checked or saved.
     pub folder_marks: Option<PathBuf>,
     /// The token that programs need to add entries over the network. `None`: no program may.
-    pub token: Option<String>,
+    pub token: Option<Token>,
 }
 
 /// Passes the entries of programs to the event loop.
@@ -52,7 +52,7 @@ pub(super) struct ListenerContext {
     pub(super) news: mpsc::Sender<LinkEvent>,
     pub(super) entries: Arc<EntryQueue>,
     pub(super) files: Option<FileOptions>,
-    pub(super) token: Option<String>,
+    pub(super) token: Option<Token>,
     pub(super) pairing_listener: Arc<PairingListener>,
 }
 
@@ -84,7 +84,7 @@ impl ListenerContext {
             events: self.news.clone(),
             entries: self.token.as_ref().map(|token| EntryOptions {
                 entries: Arc::<EntryQueue>::clone(&self.entries),
-                token: Token::new(token),
+                token: token.clone(),
             }),
             files: self.files.clone(),
             pairings: Some(Arc::<PairingListener>::clone(&self.pairing_listener)),

@@ -30,6 +30,13 @@ impl FileLinks {
 }
 
 impl Node {
+    /// Replaces the token that programs need to add entries over the network, if they may.
+    pub fn set_entry_token(&self, text: &str) {
+        if let Some(token) = &self.entry_token {
+            token.replace(text);
+        }
+    }
+
     /// Opens a file of another device at `offset`, in bytes. The content is not checked here.
     ///
     /// # Errors

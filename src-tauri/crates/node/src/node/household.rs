@@ -138,7 +138,7 @@ impl Node {
         let (requests, words) = (self.requests.downgrade(), self.words.clone());
         let (published, permission) = (Arc::clone(&self.published), Arc::clone(&self.permission));
         let invitations = Arc::downgrade(&self.invitations);
-        let file_links = self.file_links.clone();
+        let (file_links, entry_token) = (self.file_links.clone(), self.entry_token.clone());
         move || {
             Some(Self {
                 root: Arc::clone(&root),
@@ -149,6 +149,7 @@ impl Node {
                 published: Arc::clone(&published),
                 invitations: Weak::upgrade(&invitations)?,
                 file_links: file_links.clone(),
+                entry_token: entry_token.clone(),
             })
         }
     }

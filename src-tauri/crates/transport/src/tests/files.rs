@@ -55,7 +55,7 @@ impl Files for Shelf {
                         .chain(stream::iter([torn]))
                         .boxed()
                 }
-                FileKind::Preview1080 | FileKind::Video => {
+                FileKind::Preview1080 | FileKind::Video | FileKind::Secrets => {
                     return Err(FileRefused::Unreadable("a scratch".to_owned()));
                 }
             };

@@ -2,7 +2,9 @@
 
 use super::{DecodeError, device_id, proto};
 use crate::field::FieldType;
-use crate::settings::{Placement, SettingsChange, SettingsError, Span};
+use crate::settings::{
+    NamedToken, Placement, Scope, SettingsChange, SettingsError, Span, TokenHash,
+};
 
 pub(super) fn to_wire(change: &SettingsChange) -> proto::SettingsChanged {
     let placements = change.placements.iter().map(|(device, placement)| {
@@ -39,7 +41,55 @@ pub(super) fn to_wire(change: &SettingsChange) -> proto::SettingsChanged {
             .map(|name| name.clone().unwrap_or_default()),
         fields: change.fields.iter().map(field_to_wire).collect(),
         searches: searches.collect(),
+        tokens: change.tokens.iter().map(token_to_wire).collect(),
+        secrets_version: change.secrets_version,
     }
+}
+
+fn token_to_wire((hash, token): (&TokenHash, &Option<NamedToken>)) -> proto::TokenChanged {
+    let hash = hash.to_vec();
+    let Some(token) = token else {
+        return proto::TokenChanged {
+            hash,
+            ..proto::TokenChanged::default()
+        };
+    };
+    let scope = match token.scope {
+        Scope::Metrics => proto::TokenScope::Metrics,
+        Scope::Read => proto::TokenScope::Read,
+        Scope::Add => proto::TokenScope::Add,
+        Scope::Edit => proto::TokenScope::Edit,
+        Scope::Admin => proto::TokenScope::Admin,
+    };
+    proto::TokenChanged {
+        hash,
+        scope: scope.into(),
+        name: token.name.clone(),
+        created_ms: token.created_ms,
+        expires_ms: token.expires_ms,
+    }
+}
+
+fn token_from_wire(
+    token: proto::TokenChanged,
+) -> Result<(TokenHash, Option<NamedToken>), DecodeError> {
+    let hash = token.hash.try_into().map_err(|_| SettingsError::Token)?;
+    let scope = match proto::TokenScope::try_from(token.scope) {
+        Ok(proto::TokenScope::Revoked) => return Ok((hash, None)),
+        Ok(proto::TokenScope::Metrics) => Scope::Metrics,
+        Ok(proto::TokenScope::Read) => Scope::Read,
+        Ok(proto::TokenScope::Add) => Scope::Add,
+        Ok(proto::TokenScope::Edit) => Scope::Edit,
+        Ok(proto::TokenScope::Admin) => Scope::Admin,
+        Err(_) => return Err(DecodeError::Newer),
+    };
+    let token = NamedToken {
+        name: token.name,
+        scope,
+        created_ms: token.created_ms,
+        expires_ms: token.expires_ms,
+    };
+    Ok((hash, Some(token)))
 }
 
 fn field_to_wire((name, of): (&String, &Option<FieldType>)) -> proto::FieldDefined {
@@ -88,7 +138,10 @@ pub(super) fn from_wire(change: proto::SettingsChanged) -> Result<SettingsChange
     });
     let fields = change.fields.into_iter().map(field_from_wire);
     let searches = change.searches.into_iter();
+    let tokens = change.tokens.into_iter().map(token_from_wire);
     let change = SettingsChange {
+        tokens: tokens.collect::<Result<_, DecodeError>>()?,
+        secrets_version: change.secrets_version,
         placements: placements.collect::<Result<_, DecodeError>>()?,
         bucket: change.bucket.map(|b| Some(b).filter(|b| !b.is_empty())),
         bucket_encrypted: change.bucket_encrypted,

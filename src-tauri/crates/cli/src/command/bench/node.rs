@@ -41,7 +41,9 @@ pub(crate) async fn node(root: &Path, args: BenchNodeArgs) -> Result<ExitCode, F
     let options = NetworkOptions {
         listener: Some(listener),
         peers: peers?,
-        token,
+        token: token
+            .as_deref()
+            .map(kinfolio_library::node::EntryToken::new),
         ..NetworkOptions::default()
     };
     let node = Node::open_with(root, options)?;

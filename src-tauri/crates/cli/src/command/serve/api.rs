@@ -7,10 +7,14 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
+use clap::builder::BoolishValueParser;
 use kinfolio_http::dto::ledger::{MemberBody, standing};
-use kinfolio_http::{Access, log, router, serve, socket};
+use kinfolio_http::telemetry::Telemetry;
+use kinfolio_http::tls::{LocalName, Tls};
+use kinfolio_http::{Access, TrustedProxy, log, router, serve, socket, webhooks};
 use kinfolio_library::layout::Layout;
-use kinfolio_library::{Library, Token, bucket, household, import};
+use kinfolio_library::node::EntryToken;
+use kinfolio_library::{Library, Token, access, bucket, household, import};
 use tokio::net::TcpListener;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinSet;
@@ -23,25 +27,95 @@ use crate::output::{print_error, safe};
 #[derive(Debug, Args)]
 pub(super) struct ApiArgs {
     /// Address for the HTTP API and the web UI; port 0 picks a free one
-    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:8787")]
+    #[arg(
+        long,
+        env = "KINFOLIO_API",
+        value_name = "ADDR",
+        default_value = "127.0.0.1:8787"
+    )]
     api: SocketAddr,
     /// Accept the token in this file instead of the one in the library's api-token
-    #[arg(long, value_name = "F")]
+    #[arg(long, env = "KINFOLIO_WEB_TOKEN_FILE", value_name = "F")]
     web_token_file: Option<PathBuf>,
+    /// Use the certificate chain in this PEM file for HTTPS instead of the household's own
+    #[arg(
+        long,
+        env = "KINFOLIO_TLS_CERT",
+        value_name = "F",
+        requires = "tls_key"
+    )]
+    tls_cert: Option<PathBuf>,
+    /// The key of --tls-cert, in a PEM file
+    #[arg(
+        long,
+        env = "KINFOLIO_TLS_KEY",
+        value_name = "F",
+        requires = "tls_cert"
+    )]
+    tls_key: Option<PathBuf>,
+    /// Put this name or private address into the household's certificates, too; may be repeated
+    #[arg(
+        long,
+        env = "KINFOLIO_TLS_NAME",
+        value_name = "NAME",
+        value_delimiter = ',',
+        conflicts_with = "tls_cert"
+    )]
+    tls_name: Vec<LocalName>,
+    /// Believe the X-Forwarded headers of the proxy with this address or in this network; may be repeated
+    #[arg(
+        long,
+        env = "KINFOLIO_TRUSTED_PROXY",
+        value_name = "ADDR",
+        value_delimiter = ','
+    )]
+    trusted_proxy: Vec<TrustedProxy>,
+    /// Write the log to stdout, too
+    #[arg(long, env = "KINFOLIO_LOG_STDOUT", value_parser = BoolishValueParser::new())]
+    log_stdout: bool,
+    /// Send logs, metrics and traces to the OpenTelemetry collector at this address (OTLP over HTTP)
+    #[arg(
+        long,
+        env = "OTEL_EXPORTER_OTLP_ENDPOINT",
+        value_name = "URL",
+        hide_env_values = true
+    )]
+    otlp: Option<String>,
 }
 
 /// What is read and started before the library is opened.
 pub(super) struct Prepared {
-    pub(super) token: Token,
-    _log: Option<log::WorkerGuard>,
+    token: Token,
+    telemetry: Option<Telemetry>,
+    _log: Option<log::Logging>,
+}
+
+impl Prepared {
+    /// The token that programs need to add entries on the port for other devices.
+    pub(super) fn entry_token(&self) -> EntryToken {
+        EntryToken::new(self.token.secret())
+    }
 }
 
 /// Reads the token and starts logging, so that errors on opening the library are logged.
 pub(super) fn prepare(root: &Path, args: &ApiArgs) -> Result<Prepared, Failure> {
     let layout = Layout::new(root);
     let token = Token::read(args.web_token_file.as_ref().unwrap_or(&layout.token()))?;
-    let _log = log::to(&layout.logs());
-    Ok(Prepared { token, _log })
+    let headers = std::env::var("OTEL_EXPORTER_OTLP_HEADERS").unwrap_or_default();
+    let endpoint = args.otlp.as_deref().filter(|endpoint| !endpoint.is_empty());
+    let telemetry = endpoint
+        .map(|endpoint| Telemetry::new(endpoint, &headers))
+        .transpose()?;
+    let also = log::Also {
+        stdout: args.log_stdout,
+        telemetry: telemetry.clone(),
+    };
+    let _log = log::to(&layout.logs(), &also);
+    Ok(Prepared {
+        token,
+        telemetry,
+        _log,
+    })
 }
 
 /// Serves until SIGTERM or SIGINT.
@@ -53,6 +127,13 @@ pub(super) async fn until_told(
 ) -> Result<(), Failure> {
     let mut terminate = on_signal(SignalKind::terminate())?;
     let mut interrupt = on_signal(SignalKind::interrupt())?;
+    if let Some(path) = &args.web_token_file {
+        access::use_admin_token(library, path)?;
+    }
+    let tls = match (&args.tls_cert, &args.tls_key) {
+        (Some(certificate), Some(key)) => Tls::from_files(certificate.clone(), key.clone())?,
+        _ => Tls::of_household(library.clone(), args.tls_name.clone()),
+    };
     let (listener, address) = listen(args.api).await?;
     let path = library.layout().socket();
     let local = socket::bind(&path).map_err(|source| Failure::Io {
@@ -62,11 +143,17 @@ pub(super) async fn until_told(
     })?;
 
     let stop = CancellationToken::new();
-    let network = router(library.clone(), Access::Token(prepared.token.clone()));
+    let trusted_proxies = args.trusted_proxy.clone();
+    let network = router(library.clone(), Access::Network { trusted_proxies });
     let here = router(library.clone(), Access::Local);
     let mut listeners = JoinSet::new();
-    listeners.spawn(serve::on(listener, network, stop.clone()));
+    listeners.spawn(serve::on_network(listener, tls, network, stop.clone()));
     listeners.spawn(serve::on(local, here, stop.clone()));
+    let mut senders = JoinSet::new();
+    senders.spawn(webhooks::deliver(library.clone()));
+    if let Some(telemetry) = prepared.telemetry.clone() {
+        senders.spawn(telemetry.send_all(library.clone()));
+    }
     import::resume(library).await?;
     bucket::start(library);
     let mut warnings = Warnings::default();
@@ -88,6 +175,7 @@ pub(super) async fn until_told(
     // Event streams end when the library closes, not with their requests.
     library.closing().cancel();
     while listeners.join_next().await.is_some() {}
+    while senders.join_next().await.is_some() {}
     Ok(())
 }
 
@@ -140,7 +228,7 @@ fn on_signal(kind: SignalKind) -> Result<tokio::signal::unix::Signal, Failure> {
     signal(kind).map_err(|source| Failure::Runtime { source })
 }
 
-/// Prints the only line on stdout.
+/// Prints the only line on stdout that is not from the log.
 fn announce(line: &str) -> Result<(), Failure> {
     let mut out = std::io::stdout().lock();
     writeln!(out, "{line}")

@@ -1,0 +1,53 @@
+//! The household's named tokens, as the ledger records them. A token itself is never recorded, only its hash.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+/// Maximum number of tokens.
+pub const TOKENS_MAX: usize = 200;
+/// Maximum length of a token's name in characters.
+pub const TOKEN_NAME_CHARS_MAX: usize = 60;
+
+/// The SHA-256 of a token.
+pub type TokenHash = [u8; 32];
+
+/// Tokens to create, or to revoke (`None`). Two devices can create tokens with one name, so the hash is the key.
+pub type TokenChanges = BTreeMap<TokenHash, Option<NamedToken>>;
+
+/// What a token allows. Each scope includes the ones before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Scope {
+    /// Reading metrics.
+    Metrics,
+    /// Seeing photos.
+    Read,
+    /// Adding photos.
+    Add,
+    /// Changing photos, tags and albums.
+    Edit,
+    /// Everything.
+    Admin,
+}
+
+/// A token that every device of the household accepts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamedToken {
+    /// What people call it.
+    pub name: String,
+    /// What it allows.
+    pub scope: Scope,
+    /// When it was created, in Unix milliseconds.
+    pub created_ms: i64,
+    /// When it expires, in Unix milliseconds; `None`: never.
+    pub expires_ms: Option<i64>,
+}
+
+/// Whether a token can have this name.
+pub fn is_token_name(name: &str) -> bool {
+    (1..=TOKEN_NAME_CHARS_MAX).contains(&name.chars().count())
+        && name.trim() == name
+        && !name.chars().any(char::is_control)
+        // It is a segment of a URL's path.
+        && !matches!(name, "." | "..")
+}

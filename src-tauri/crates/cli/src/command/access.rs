@@ -1,0 +1,119 @@
+//! `kinfolio password`, `sign-in-code` and `sign-out`: how people sign in to the web UI.
+
+use std::io::{self, BufRead, IsTerminal, Read};
+use std::path::Path;
+use std::process::ExitCode;
+
+use clap::{Args, Subcommand};
+use hyper::Method;
+use kinfolio_http::dto::access::{NewPassword, NewSignInCode, SignInCode};
+use qrcode::QrCode;
+use qrcode::render::unicode::Dense1x2;
+use serde_json::json;
+
+use crate::api::Api;
+use crate::failure::Failure;
+use crate::output::Output;
+
+const PASSWORD: &str = "/api/v1/household/password";
+
+/// More than any password has.
+const LINE_BYTES_MAX: u64 = 4096;
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum PasswordCommand {
+    /// Ask for a new password, or read it from stdin
+    Set,
+    /// Remove it; browsers that signed in with it are signed out
+    Remove,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct SignInCodeArgs {
+    /// The address at which the browser reaches this device, such as https://192.168.1.5:8787
+    #[arg(value_name = "URL")]
+    address: String,
+}
+
+pub(crate) async fn password(
+    root: &Path,
+    command: &PasswordCommand,
+    output: &Output,
+) -> Result<ExitCode, Failure> {
+    let new = match command {
+        PasswordCommand::Set => Some(NewPassword {
+            password: read_password()?,
+        }),
+        PasswordCommand::Remove => None,
+    };
+    let api = Api::open(root).await?;
+    let done = match &new {
+        Some(new) => api.send::<_, ()>(Method::PUT, PASSWORD, new).await,
+        None => api.delete(PASSWORD).await,
+    };
+    api.close().await;
+    done?;
+    output.print(&json!({ "has_password": new.is_some() }), |_| {
+        "Done.\n".to_owned()
+    })?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// It is no argument, because other accounts can see those.
+fn read_password() -> Result<String, Failure> {
+    let unread =
+        |error| Failure::NoPassword(format!("cannot read the password ({error}): try again"));
+    if !io::stdin().is_terminal() {
+        let mut line = String::new();
+        io::stdin()
+            .lock()
+            .take(LINE_BYTES_MAX)
+            .read_line(&mut line)
+            .map_err(unread)?;
+        return Ok(line.trim_end_matches(['\r', '\n']).to_owned());
+    }
+    let password = rpassword::prompt_password("New password: ").map_err(unread)?;
+    match rpassword::prompt_password("Once more: ").map_err(unread)? == password {
+        true => Ok(password),
+        false => Err(Failure::NoPassword(
+            "the two passwords differ: try again".to_owned(),
+        )),
+    }
+}
+
+pub(crate) async fn sign_in_code(
+    root: &Path,
+    args: &SignInCodeArgs,
+    output: &Output,
+) -> Result<ExitCode, Failure> {
+    let api = Api::open(root).await?;
+    let body = NewSignInCode {
+        address: Some(args.address.clone()),
+    };
+    let made = match api.is_running_node() {
+        true => {
+            api.post::<_, SignInCode>("/api/v1/session/codes", &body)
+                .await
+        }
+        false => Err(Failure::NotServing),
+    };
+    api.close().await;
+    output.print(&made?, |made| {
+        let picture = QrCode::new(&made.url).map(|code| code.render::<Dense1x2>().build());
+        let advice =
+            "Scan the code or open the address. It signs in one browser within five minutes.";
+        format!("{}\n{}\n{advice}\n", picture.unwrap_or_default(), made.url)
+    })?;
+    Ok(ExitCode::SUCCESS)
+}
+
+pub(crate) async fn sign_out(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
+    let api = Api::open(root).await?;
+    let done = api.delete::<()>("/api/v1/sessions").await;
+    api.close().await;
+    done?;
+    output.print(&json!({ "signed_out": true }), |_| {
+        "All browsers are signed out.\n".to_owned()
+    })?;
+    Ok(ExitCode::SUCCESS)
+}

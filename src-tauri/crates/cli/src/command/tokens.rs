@@ -1,0 +1,140 @@
+//! `kinfolio tokens`: lists the household's named tokens, adds or revokes one, and renews the admin token.
+
+use std::fmt::Write;
+use std::path::Path;
+use std::process::ExitCode;
+
+use clap::{Args, Subcommand};
+use kinfolio_http::dto::State;
+use kinfolio_http::dto::access::{
+    AdminToken, NewToken, ScopeBody, TokenBody, TokenCreated, Tokens,
+};
+use kinfolio_http::dto::labels::Defined;
+use kinfolio_library::catalog::Span;
+
+use crate::api::{Api, encoded};
+use crate::failure::Failure;
+use crate::output::{Output, print_error, safe};
+
+const PATH: &str = "/api/v1/tokens";
+
+#[derive(Debug, Args)]
+pub(crate) struct TokensArgs {
+    #[command(subcommand)]
+    command: Option<TokensCommand>,
+}
+
+#[derive(Debug, Subcommand)]
+enum TokensCommand {
+    /// Create a token and print it; it is not shown again
+    Add {
+        /// What uses it
+        #[arg(value_name = "NAME")]
+        name: String,
+        /// What it allows; each scope includes the ones before it
+        #[arg(long, value_name = "metrics|read|add|edit|admin")]
+        scope: ScopeBody,
+        /// How long it works, such as 90d or 12h [default: forever]
+        #[arg(long, value_name = "TIME")]
+        expires: Option<Span>,
+    },
+    /// Revoke a token on all devices
+    Revoke {
+        /// Its name
+        #[arg(value_name = "NAME")]
+        name: String,
+    },
+    /// Replace this device's api-token and print the new one; signs out all browsers
+    RenewAdmin,
+}
+
+pub(crate) async fn run(
+    root: &Path,
+    args: &TokensArgs,
+    output: &Output,
+) -> Result<ExitCode, Failure> {
+    let api = Api::open(root).await?;
+    let done = act(&api, args.command.as_ref(), output).await;
+    api.close().await;
+    done.map(|()| ExitCode::SUCCESS)
+}
+
+async fn act(api: &Api, command: Option<&TokensCommand>, output: &Output) -> Result<(), Failure> {
+    match command {
+        None => output.print(&api.get(PATH).await?, describe),
+        Some(TokensCommand::Add {
+            name,
+            scope,
+            expires,
+        }) => {
+            let body = NewToken {
+                name: name.clone(),
+                scope: *scope,
+                expires: expires.map(|span| span.to_string()),
+            };
+            let created: TokenCreated = api.post(PATH, &body).await?;
+            if created.details.state == State::Pending {
+                print_error(
+                    "Only this PC accepts the token until a majority of the devices has recorded it.",
+                );
+            }
+            output.print(&created, |created| format!("{}\n", created.token))
+        }
+        Some(TokensCommand::Revoke { name }) => {
+            let done: Defined = api.delete(&format!("{PATH}/{}", encoded(name))).await?;
+            output.print(&done, |done| match done.state {
+                State::Committed => "Revoked.\n".to_owned(),
+                State::Pending => {
+                    "Revoked on this PC. The others accept it until a majority of the devices has recorded that.\n"
+                        .to_owned()
+                }
+            })
+        }
+        Some(TokensCommand::RenewAdmin) => {
+            let renewed: AdminToken = api.post("/api/v1/admin-token", &()).await?;
+            output.print(&renewed, |renewed| format!("{}\n", renewed.token))
+        }
+    }
+}
+
+fn describe(all: &Tokens) -> String {
+    if all.tokens.is_empty() {
+        return "There are no named tokens. Create one with `kinfolio tokens add NAME --scope read`.\n".to_owned();
+    }
+    let width = all
+        .tokens
+        .iter()
+        .map(|token| token.name.chars().count())
+        .max()
+        .unwrap_or(0);
+    let mut text = String::new();
+    for token in &all.tokens {
+        // Writing to a String cannot fail.
+        let _ = writeln!(
+            text,
+            "{:width$}  {:7}  {}",
+            safe(&token.name),
+            token.scope,
+            notes(token)
+        );
+    }
+    text
+}
+
+fn notes(token: &TokenBody) -> String {
+    let day = |moment: &String| moment.split('T').next().unwrap_or_default().to_owned();
+    let expiry = match token.expires_at.as_ref().map(day) {
+        None => "never expires".to_owned(),
+        Some(day) if token.expired => format!("expired {day}"),
+        Some(day) => format!("expires {day}"),
+    };
+    let used = token.last_used_at.as_ref().map(day);
+    let used = used.map_or_else(
+        || "never used here".to_owned(),
+        |day| format!("last used here {day}"),
+    );
+    match token.state {
+        State::Committed => format!("{expiry}, {used}"),
+        State::Pending => format!("{expiry}, {used}, only this PC accepts it so far"),
+    }
+}

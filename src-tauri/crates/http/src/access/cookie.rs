@@ -1,0 +1,42 @@
+//! The cookie that holds a browser's session.
+
+use axum::http::{HeaderMap, header};
+use kinfolio_library::Library;
+use kinfolio_library::access::sessions;
+
+use super::client::Client;
+
+/// Browsers send cookies to every port of a host, so the name tells libraries apart. With `__Host-`, no page without
+/// TLS can set it.
+fn name(library: &Library, client: &Client) -> String {
+    let prefix = if client.is_https { "__Host-" } else { "" };
+    format!(
+        "{prefix}kinfolio_session_{}",
+        hex::encode(&library.device().0[..4])
+    )
+}
+
+/// The session in a request.
+pub(crate) fn read<'a>(
+    library: &Library,
+    client: &Client,
+    headers: &'a HeaderMap,
+) -> Option<&'a str> {
+    let wanted = name(library, client);
+    headers
+        .get_all(header::COOKIE)
+        .iter()
+        .filter_map(|value| value.to_str().ok())
+        .flat_map(|value| value.split(';'))
+        .filter_map(|pair| pair.trim().split_once('='))
+        .find(|(name, _)| *name == wanted)
+        .map(|(_, value)| value)
+}
+
+/// The `Set-Cookie` value for a session, or for deleting the cookie.
+pub(crate) fn write(library: &Library, client: &Client, session: Option<&str>) -> String {
+    let seconds = session.map_or(0, |_| sessions::LIFETIME.as_secs());
+    let secure = if client.is_https { "; Secure" } else { "" };
+    let (name, value) = (name(library, client), session.unwrap_or_default());
+    format!("{name}={value}; HttpOnly; SameSite=Strict; Path=/; Max-Age={seconds}{secure}")
+}

@@ -1,0 +1,117 @@
+//! Which scope each route needs. The guard and the API's description both ask here.
+
+use axum::http::Method;
+use kinfolio_library::access::Scope;
+
+const PREFIX: &str = "/api/v1/";
+
+/// Routes that only an admin may even read, by their beginning.
+const ADMIN_ONLY: [&str; 5] = [
+    "tokens",
+    "webhooks",
+    "invitations",
+    "exports",
+    "household/recovery-key",
+];
+
+/// The scope of requests that do more than `GET`. A route that is not listed needs an admin.
+const WRITES: [(Scope, &[&str]); 3] = [
+    (
+        // These change nothing that people recorded.
+        Scope::Read,
+        &[
+            "names",
+            "photo-list",
+            "purge/preview",
+            "photos/{id}/video",
+            "session/codes",
+        ],
+    ),
+    (
+        Scope::Add,
+        &["files", "upload-plan", "uploads", "uploads/{id}"],
+    ),
+    (
+        Scope::Edit,
+        &[
+            "photos/{id}",
+            "edits",
+            "undo",
+            "alike/keep",
+            "tags",
+            "tags/{name}",
+            "albums",
+            "albums/{name}",
+            "people",
+            "people/{name}",
+            "fields",
+            "fields/{name}",
+            "searches",
+            "searches/{name}",
+            "ledger/entries",
+        ],
+    ),
+];
+
+/// The lowest scope for a request; `None` if it needs no credentials. `route` is the pattern that `path` has matched.
+pub(crate) fn needed(method: &Method, route: Option<&str>, path: &str) -> Option<Scope> {
+    let Some(route) = route.and_then(|route| route.strip_prefix(PREFIX)) else {
+        // Any credentials will do for these. Everything else is the UI and the probes.
+        let is_guarded = |start: &&str| {
+            let rest = path.strip_prefix(start);
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        let guarded = ["/api", "/docs", "/metrics", "/openapi.json"];
+        return guarded.iter().any(is_guarded).then_some(Scope::Metrics);
+    };
+    let reads = matches!(*method, Method::GET | Method::HEAD);
+    Some(match route {
+        "session" if matches!(*method, Method::POST | Method::DELETE) => return None,
+        "uploads" if method == Method::OPTIONS => return None,
+        "session" => Scope::Metrics,
+        "uploads/{id}" => Scope::Add,
+        _ if ADMIN_ONLY.iter().any(|start| route.starts_with(start)) => Scope::Admin,
+        _ if reads => Scope::Read,
+        _ => {
+            let listed = WRITES.iter().find(|(_, routes)| routes.contains(&route));
+            listed.map_or(Scope::Admin, |(scope, _)| *scope)
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn paths_without_a_route_are_open_unless_they_are_the_apis() {
+        for path in ["/", "/assets/index.js", "/apiary"] {
+            assert_eq!(needed(&Method::GET, None, path), None, "{path}");
+        }
+        for path in [
+            "/api",
+            "/api/v1/nothing",
+            "/docs/",
+            "/metrics",
+            "/openapi.json",
+        ] {
+            assert_eq!(
+                needed(&Method::GET, None, path),
+                Some(Scope::Metrics),
+                "{path}"
+            );
+        }
+    }
+
+    #[test]
+    fn every_listed_route_exists() {
+        let paths = &crate::openapi()["paths"];
+        for route in WRITES
+            .iter()
+            .flat_map(|(_, routes)| *routes)
+            .chain(&ADMIN_ONLY)
+        {
+            assert!(paths.get(format!("{PREFIX}{route}")).is_some(), "{route}");
+        }
+    }
+}

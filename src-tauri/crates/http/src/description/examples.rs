@@ -1,0 +1,92 @@
+//! An example for each request. A test sends them all.
+
+use serde_json::{Value, json};
+
+const PHOTO: &str = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
+const OTHER_PHOTO: &str = "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752";
+const DEVICE: &str = "5d41402abc4b2a76b9719d911017c592";
+
+/// Adds examples to the body and to the required parameters.
+pub(super) fn add(route: &str, operation: &mut Value) {
+    let parameters = operation
+        .get_mut("parameters")
+        .and_then(Value::as_array_mut);
+    let is_needed = |one: &&mut Value| one["required"] == true || route.ends_with("/proof");
+    for declared in parameters.into_iter().flatten().filter(is_needed) {
+        if let Some(example) = parameter(route, declared["name"].as_str().unwrap_or_default()) {
+            declared["example"] = example;
+        }
+    }
+    let content = operation
+        .pointer_mut("/requestBody/content")
+        .and_then(Value::as_object_mut);
+    for media in content.into_iter().flat_map(|content| content.values_mut()) {
+        let schema = media["schema"]["$ref"]
+            .as_str()
+            .and_then(|path| path.rsplit('/').next());
+        if let Some(example) = schema.map_or(Some(json!("the bytes of a file")), body) {
+            media["example"] = example;
+        }
+    }
+}
+
+fn parameter(route: &str, name: &str) -> Option<Value> {
+    let collection = route.split('/').nth(3).unwrap_or_default();
+    Some(match (name, collection) {
+        ("id", "photos") => PHOTO.into(),
+        ("id", "imports" | "exports") => DEVICE[..16].into(),
+        ("id", _) => DEVICE.into(),
+        ("name", "tokens") => "Photo frame".into(),
+        ("name", "webhooks") => "home-assistant".into(),
+        ("name", "fields") => "Box".into(),
+        ("name", _) => "Holidays".into(),
+        ("height", _) if route.ends_with("/proof") => return None,
+        ("height" | "from" | "Upload-Offset", _) => 0.into(),
+        ("month", _) => "2019-07".into(),
+        ("bbox", _) => "47,5,55,15".into(),
+        ("zoom", _) => 6.into(),
+        ("q", _) => "hol".into(),
+        ("Tus-Resumable", _) => "1.0.0".into(),
+        ("Upload-Length", _) => 2_400_000.into(),
+        _ => return None,
+    })
+}
+
+fn body(schema: &str) -> Option<Value> {
+    Some(match schema {
+        "NewLabel" => json!({ "name": "Holidays" }),
+        "LabelChange" => json!({ "name": "Summer holidays" }),
+        "KeepBody" => json!({ "keep": PHOTO, "others": [OTHER_PHOTO] }),
+        "RecoverBody" => json!({ "household": "The Millers" }),
+        "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
+        "EditsBody" => {
+            json!({ "query": "taken:2019-07", "change": { "add_albums": ["Holidays"] } })
+        }
+        "ChangeBody" => json!({ "add_tags": ["Beach"], "rating": 4 }),
+        "ExportBody" => {
+            json!({ "query": "album:Holidays", "to": "/media/usb/Holidays", "sidecars": true })
+        }
+        "FieldBody" => json!({ "name": "Box", "type": "number" }),
+        "FieldChange" => json!({ "type": "choice", "choices": ["Attic", "Cellar"] }),
+        "HouseholdChange" => json!({ "scrub_every": "14d" }),
+        "SettingChoice" => json!({ "edit": format!("{DEVICE}-1-7") }),
+        "RecoveryKeyFile" => json!({ "path": "/media/usb/recovery-key.txt" }),
+        "ImportBody" => json!({ "paths": ["/media/card/DCIM"], "albums": ["Holidays"] }),
+        "InvitationBody" => json!({ "for_minutes": 15 }),
+        "LetIn" => json!({ "check_words": "river-apple-stone" }),
+        "NamesBody" => json!({ "names": ["IMG_0001.JPG"] }),
+        "ListBody" => json!({ "query": "taken:2019" }),
+        "PurgeBody" => json!({ "ids": [PHOTO] }),
+        "SavedSearch" => json!({ "name": "Holidays", "query": "tag:Beach rating:>3" }),
+        "SessionBody" => json!({ "password": "four words are enough" }),
+        "UploadPaths" => json!({ "paths": ["2019/IMG_0001.JPG", "2019/IMG_0001.JPG.xmp"] }),
+        "UploadForm" => json!({ "file": "the bytes of a file" }),
+        "NewToken" => json!({ "name": "Photo frame", "scope": "read", "expires": "90d" }),
+        "NewPassword" => json!({ "password": "four words are enough" }),
+        "NewSignInCode" => json!({ "address": "https://192.168.1.5:8787" }),
+        "NewWebhook" => {
+            json!({ "name": "home-assistant", "url": "http://localhost:8123/api/webhook/photos" })
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,244 @@
+//! Tokens, sessions, the password and webhooks.
+
+use std::fmt;
+use std::str::FromStr;
+
+use kinfolio_library::access::Scope;
+use kinfolio_library::access::tokens::Listed;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{State, moment};
+
+/// What a token allows. Each scope includes the ones before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum ScopeBody {
+    /// Reading metrics. Shows no photos.
+    Metrics,
+    /// Seeing and searching photos.
+    Read,
+    /// Adding photos.
+    Add,
+    /// Changing photos, tags and albums, and moving photos to the trash.
+    Edit,
+    /// Devices, settings, tokens, and deleting photos for good.
+    Admin,
+}
+
+const SCOPES: [(ScopeBody, Scope, &str); 5] = [
+    (ScopeBody::Metrics, Scope::Metrics, "metrics"),
+    (ScopeBody::Read, Scope::Read, "read"),
+    (ScopeBody::Add, Scope::Add, "add"),
+    (ScopeBody::Edit, Scope::Edit, "edit"),
+    (ScopeBody::Admin, Scope::Admin, "admin"),
+];
+
+impl From<Scope> for ScopeBody {
+    fn from(scope: Scope) -> Self {
+        SCOPES[scope as usize].0
+    }
+}
+
+impl From<ScopeBody> for Scope {
+    fn from(scope: ScopeBody) -> Self {
+        SCOPES[scope as usize].1
+    }
+}
+
+impl fmt::Display for ScopeBody {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(SCOPES[*self as usize].2)
+    }
+}
+
+/// The text is not a scope.
+#[derive(Debug, thiserror::Error)]
+#[error("write metrics, read, add, edit or admin")]
+pub struct ParseScopeError;
+
+impl FromStr for ScopeBody {
+    type Err = ParseScopeError;
+
+    fn from_str(text: &str) -> Result<Self, ParseScopeError> {
+        let found = SCOPES.iter().find(|(.., name)| *name == text);
+        found.map(|(scope, ..)| *scope).ok_or(ParseScopeError)
+    }
+}
+
+/// A named token, without its secret.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct TokenBody {
+    /// Its name.
+    pub name: String,
+    /// What it allows.
+    pub scope: ScopeBody,
+    /// When it was created.
+    pub created_at: String,
+    /// When it expires; `null`: never.
+    pub expires_at: Option<String>,
+    /// Whether that time has passed.
+    pub expired: bool,
+    /// When it was last used on this device, to the minute; `null`: never.
+    pub last_used_at: Option<String>,
+    /// While it is pending, only this device accepts it.
+    pub state: State,
+}
+
+impl From<Listed> for TokenBody {
+    fn from(
+        Listed {
+            token,
+            state,
+            used_ms,
+        }: Listed,
+    ) -> Self {
+        Self {
+            name: token.name,
+            scope: token.scope.into(),
+            created_at: moment(token.created_ms),
+            expires_at: token.expires_ms.map(moment),
+            expired: token
+                .expires_ms
+                .is_some_and(|ms| ms <= kinfolio_common::now_ms()),
+            last_used_at: used_ms.map(moment),
+            state: state.into(),
+        }
+    }
+}
+
+/// The household's tokens.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct Tokens {
+    /// By name, including expired ones.
+    pub tokens: Vec<TokenBody>,
+}
+
+/// A token to create.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewToken {
+    /// What uses it, in up to 60 characters.
+    pub name: String,
+    /// What it allows.
+    pub scope: ScopeBody,
+    /// How long it works, such as `90d` or `12h`. Without this, it never expires.
+    #[serde(default)]
+    pub expires: Option<String>,
+}
+
+/// A new token.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct TokenCreated {
+    /// The secret. It is not shown again.
+    pub token: String,
+    /// Its details.
+    #[serde(flatten)]
+    pub details: TokenBody,
+}
+
+/// The new admin token of this device.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AdminToken {
+    /// The secret. It is also in the file `api-token`.
+    pub token: String,
+}
+
+/// A new password for the household.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewPassword {
+    /// 8 to 200 characters.
+    pub password: String,
+}
+
+/// The credentials for signing in. If a person typed one text, it can be given as both `token` and `password`.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SessionBody {
+    /// A named token, or the one in the library's file `api-token`.
+    #[serde(default)]
+    pub token: Option<String>,
+    /// The household's password.
+    #[serde(default)]
+    pub password: Option<String>,
+    /// A sign-in code.
+    #[serde(default)]
+    pub code: Option<String>,
+}
+
+/// Who is asking.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct SessionState {
+    /// What the caller may do.
+    pub scope: ScopeBody,
+    /// Whether the caller is a signed-in browser, which can sign out.
+    pub signed_in: bool,
+    /// Whether the household has a password.
+    pub has_password: bool,
+}
+
+/// What a sign-in code is for.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewSignInCode {
+    /// The address at which the other browser reaches this device, such as `https://192.168.1.5:8787`. By default, the
+    /// one of this request.
+    #[serde(default)]
+    pub address: Option<String>,
+}
+
+/// A code that signs in one browser.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SignInCode {
+    /// The code.
+    pub code: String,
+    /// A browser that opens this address is signed in.
+    pub url: String,
+    /// The address as a QR code in SVG.
+    pub qr: String,
+    /// When the code stops working.
+    pub expires_at: String,
+}
+
+/// A webhook to create.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewWebhook {
+    /// Its name: up to 60 letters, digits, `-` and `_`.
+    pub name: String,
+    /// The address that gets a `POST` when photos change.
+    pub url: String,
+}
+
+/// A webhook, without its secret.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct WebhookBody {
+    /// Its name.
+    pub name: String,
+    /// The scheme, host and port of its address. The rest can be a secret.
+    pub origin: String,
+    /// The id of the device that calls it.
+    pub device: String,
+    /// The height up to which changes were delivered; `null` on other devices.
+    pub height: Option<u64>,
+    /// Why the last call failed; `null` if it worked.
+    pub trouble: Option<String>,
+}
+
+/// The household's webhooks.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct Webhooks {
+    /// By name.
+    pub webhooks: Vec<WebhookBody>,
+}
+
+/// A new webhook.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct WebhookCreated {
+    /// The key of its signatures, in the form of Standard Webhooks. It is not shown again.
+    pub secret: String,
+    /// Its details.
+    #[serde(flatten)]
+    pub details: WebhookBody,
+}

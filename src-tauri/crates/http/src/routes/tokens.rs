@@ -1,0 +1,178 @@
+//! Named tokens, the admin token, the household's password and its certificate.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use kinfolio_library::access::{self, password, tokens};
+use kinfolio_library::catalog::Span;
+
+use crate::App;
+use crate::access::Caller;
+use crate::access::client::Client;
+use crate::dto::access::{AdminToken, NewPassword, NewToken, TokenCreated, Tokens};
+use crate::dto::labels::Defined;
+use crate::extract::{self, Segment};
+use crate::problem::Problem;
+use crate::tls;
+
+/// Lists the household's named tokens
+#[utoipa::path(
+    get,
+    path = "/api/v1/tokens",
+    tag = "access",
+    responses((status = 200, body = Tokens))
+)]
+pub(crate) async fn list_tokens(State(app): State<Arc<App>>) -> Result<Json<Tokens>, Problem> {
+    let tokens = tokens::list(&app.library)?
+        .into_iter()
+        .map(Into::into)
+        .collect();
+    Ok(Json(Tokens { tokens }))
+}
+
+/// Creates a named token
+///
+/// This device accepts it at once. The others do when a majority has recorded it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/tokens",
+    tag = "access",
+    request_body = NewToken,
+    responses((status = 201, body = TokenCreated))
+)]
+pub(crate) async fn create_token(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
+    extract::Json(body): extract::Json<NewToken>,
+) -> Result<(StatusCode, Json<TokenCreated>), Problem> {
+    client.expect_secure()?;
+    caller.expect_token()?;
+    let lifetime = body.expires.as_deref().map(str::parse::<Span>).transpose();
+    let lifetime = lifetime
+        .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_setting", error.to_string()))?;
+    let (token, listed) =
+        tokens::create(&app.library, &body.name, body.scope.into(), lifetime).await?;
+    tracing::info!(name = listed.token.name, scope = %body.scope, "a token was created");
+    let details = listed.into();
+    Ok((StatusCode::CREATED, Json(TokenCreated { token, details })))
+}
+
+/// Revokes a named token
+///
+/// This device refuses it at once. The others do when a majority has recorded that.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/tokens/{name}",
+    tag = "access",
+    params(("name" = String, Path, description = "The token's name, percent-encoded")),
+    responses((status = 200, body = Defined))
+)]
+pub(crate) async fn revoke_token(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+) -> Result<Json<Defined>, Problem> {
+    let state = tokens::revoke(&app.library, &name).await?.into();
+    tracing::info!(name, "a token was revoked");
+    Ok(Json(Defined { state }))
+}
+
+/// Replaces this device's admin token
+///
+/// The old one stops working at once, and all browsers that use this device are signed out.
+#[utoipa::path(
+    post,
+    path = "/api/v1/admin-token",
+    tag = "access",
+    responses((status = 200, body = AdminToken))
+)]
+pub(crate) async fn renew_admin_token(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
+) -> Result<Json<AdminToken>, Problem> {
+    client.expect_secure()?;
+    caller.expect_token()?;
+    let token = access::renew_admin_token(&app.library)
+        .await?
+        .secret()
+        .to_owned();
+    tracing::info!("the admin token was renewed");
+    Ok(Json(AdminToken { token }))
+}
+
+/// Sets the household's password
+///
+/// People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out.
+#[utoipa::path(
+    put,
+    path = "/api/v1/household/password",
+    tag = "access",
+    request_body = NewPassword,
+    responses((status = 204, description = "It is set"))
+)]
+pub(crate) async fn set_password(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
+    extract::Json(body): extract::Json<NewPassword>,
+) -> Result<StatusCode, Problem> {
+    client.expect_secure()?;
+    caller.expect_token()?;
+    password::set(&app.library, Some(&body.password)).await?;
+    tracing::info!("the household's password was set");
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Removes the household's password
+#[utoipa::path(
+    delete,
+    path = "/api/v1/household/password",
+    tag = "access",
+    responses((status = 204, description = "There is none now"))
+)]
+pub(crate) async fn remove_password(State(app): State<Arc<App>>) -> Result<StatusCode, Problem> {
+    password::set(&app.library, None).await?;
+    tracing::info!("the household's password was removed");
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Returns the household's root certificate
+///
+/// A browser or program that trusts it can use HTTPS with every device of the household.
+#[utoipa::path(
+    get,
+    path = "/kinfolio-ca.crt",
+    tag = "access",
+    responses((status = 200, body = String, content_type = "application/x-x509-ca-cert"))
+)]
+pub(crate) async fn root_certificate(State(app): State<Arc<App>>) -> Result<Response, Problem> {
+    let pem = tls::root_certificate(&app.library).await.map_err(|error| {
+        Problem::new(
+            StatusCode::INTERNAL_SERVER_ERROR,
+            "internal",
+            error.to_string(),
+        )
+    })?;
+    Ok(([(header::CONTENT_TYPE, "application/x-x509-ca-cert")], pem).into_response())
+}
+
+/// Replaces the household's root certificate
+///
+/// For when a device that knows its key is in other hands. Browsers have to install the new one and remove the old one.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/household/certificate",
+    tag = "access",
+    responses((status = 204, description = "`/kinfolio-ca.crt` has a new one"))
+)]
+pub(crate) async fn replace_root_certificate(
+    State(app): State<Arc<App>>,
+) -> Result<StatusCode, Problem> {
+    tls::forget_root(&app.library).await?;
+    tracing::info!("the household's root certificate was replaced");
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,264 @@
+//! Resumable uploads: tus 1.0 with the extensions `creation`, `termination` and `expiration`.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use futures_util::TryStreamExt;
+use jiff::Timestamp;
+use jiff::fmt::rfc2822::DateTimePrinter;
+use jiff::tz::TimeZone;
+use kinfolio_library::upload::Upload;
+use kinfolio_library::upload::resumable::{self, Progress, UploadId};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::App;
+use crate::extract::Segment;
+use crate::problem::Problem;
+
+/// The path of these routes. All their responses name the protocol's version.
+pub(crate) const PATH: &str = "/api/v1/uploads";
+pub(crate) const RESUMABLE: HeaderName = HeaderName::from_static("tus-resumable");
+pub(crate) const VERSION: &str = "1.0.0";
+const VERSIONS: HeaderName = HeaderName::from_static("tus-version");
+const OFFSET: &str = "upload-offset";
+const LENGTH: &str = "upload-length";
+const PIECE_TYPE: &str = "application/offset+octet-stream";
+
+/// How far an upload is.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct UploadProgress {
+    /// The size of the file in bytes.
+    length: u64,
+    /// How many bytes are stored.
+    offset: u64,
+    /// The id of the photo, once the upload is complete.
+    photo: Option<String>,
+}
+
+/// Says what the server supports of tus
+#[utoipa::path(
+    options,
+    path = "/api/v1/uploads",
+    tag = "import",
+    responses((status = 204, description = "See `Tus-Version`, `Tus-Extension` and `Tus-Max-Size`"))
+)]
+pub(crate) async fn upload_options(State(app): State<Arc<App>>) -> Response {
+    let max = app.library.settings().limits.upload_bytes_max.to_string();
+    let headers = [
+        ("tus-extension", "creation,termination,expiration"),
+        ("tus-max-size", &max),
+    ];
+    (StatusCode::NO_CONTENT, [(VERSIONS, VERSION)], headers).into_response()
+}
+
+/// Begins a resumable upload
+///
+/// Follows tus 1.0. An upload is deleted a day after its last change.
+#[utoipa::path(
+    post,
+    path = "/api/v1/uploads",
+    tag = "import",
+    params(
+        ("Tus-Resumable" = String, Header, description = "`1.0.0`"),
+        ("Upload-Length" = u64, Header, description = "The size of the file in bytes"),
+        (
+            "Upload-Metadata" = Option<String>,
+            Header,
+            description = "`filename` (or `name`), `modified`, `zone` and `import` as for `POST /files`, in base64"
+        ),
+    ),
+    responses(
+        (status = 201, description = "`Location` names the upload"),
+        (status = 412, response = Problem),
+        (status = 413, response = Problem),
+    )
+)]
+pub(crate) async fn create_upload(
+    State(app): State<Arc<App>>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    if let Some(refusal) = other_version(&headers) {
+        return Ok(refusal);
+    }
+    let id = resumable::create(&app.library, about(&headers)?, number(&headers, LENGTH)?).await?;
+    Ok((
+        StatusCode::CREATED,
+        [(header::LOCATION, format!("{PATH}/{id}"))],
+        expires(),
+    )
+        .into_response())
+}
+
+/// Returns how far an upload is
+///
+/// `HEAD` returns the same in `Upload-Offset` and `Upload-Length`. A request that still sends bytes is stopped.
+#[utoipa::path(
+    get,
+    path = "/api/v1/uploads/{id}",
+    tag = "import",
+    params(("id" = String, Path, description = "The upload's id")),
+    responses((status = 200, body = UploadProgress), (status = 507, response = Problem))
+)]
+pub(crate) async fn upload_progress(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<UploadId>,
+) -> Result<Response, Problem> {
+    let progress = resumable::progress(&app.library, id).await?;
+    let headers = progress_headers(&progress);
+    let Progress {
+        length,
+        offset,
+        photo,
+        ..
+    } = progress;
+    Ok((
+        headers,
+        Json(UploadProgress {
+            length,
+            offset,
+            photo,
+        }),
+    )
+        .into_response())
+}
+
+/// Adds bytes to an upload
+///
+/// With the last byte, the file is stored as by `POST /files`, and `Kinfolio-Photo` has the photo's id.
+#[utoipa::path(
+    patch,
+    path = "/api/v1/uploads/{id}",
+    tag = "import",
+    params(
+        ("id" = String, Path, description = "The upload's id"),
+        ("Tus-Resumable" = String, Header, description = "`1.0.0`"),
+        ("Upload-Offset" = u64, Header, description = "Where the bytes belong in the file"),
+    ),
+    request_body(content = Vec<u8>, content_type = "application/offset+octet-stream"),
+    responses(
+        (status = 204, description = "The bytes up to `Upload-Offset` are safe"),
+        (status = 412, response = Problem),
+    )
+)]
+pub(crate) async fn continue_upload(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<UploadId>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<Response, Problem> {
+    if let Some(refusal) = other_version(&headers) {
+        return Ok(refusal);
+    }
+    if headers
+        .get(header::CONTENT_TYPE)
+        .is_none_or(|kind| kind != PIECE_TYPE)
+    {
+        let detail =
+            format!("a part of an upload has another type: send `Content-Type: {PIECE_TYPE}`");
+        return Err(Problem::new(
+            StatusCode::UNSUPPORTED_MEDIA_TYPE,
+            "bad_header",
+            detail,
+        ));
+    }
+    let bytes = body.into_data_stream().map_err(std::io::Error::other);
+    let progress = resumable::append(&app.library, id, number(&headers, OFFSET)?, bytes).await?;
+    Ok((
+        StatusCode::NO_CONTENT,
+        progress_headers(&progress),
+        expires(),
+    )
+        .into_response())
+}
+
+/// Cancels an upload
+#[utoipa::path(
+    delete,
+    path = "/api/v1/uploads/{id}",
+    tag = "import",
+    params(("id" = String, Path, description = "The upload's id")),
+    responses((status = 204, description = "Its bytes are deleted"))
+)]
+pub(crate) async fn cancel_upload(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<UploadId>,
+) -> Result<StatusCode, Problem> {
+    resumable::cancel(&app.library, id).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+fn progress_headers(progress: &Progress) -> HeaderMap {
+    let mut headers = HeaderMap::new();
+    headers.insert(OFFSET, progress.offset.into());
+    headers.insert(LENGTH, progress.length.into());
+    if let Some(Ok(photo)) = progress.photo.as_deref().map(HeaderValue::from_str) {
+        headers.insert("kinfolio-photo", photo);
+    }
+    headers
+}
+
+fn expires() -> [(&'static str, String); 1] {
+    let end = Timestamp::now()
+        .saturating_add(resumable::KEPT)
+        .unwrap_or(Timestamp::MAX);
+    [(
+        "upload-expires",
+        DateTimePrinter::new()
+            .timestamp_to_rfc9110_string(&end)
+            .unwrap_or_default(),
+    )]
+}
+
+fn other_version(headers: &HeaderMap) -> Option<Response> {
+    headers
+        .get(RESUMABLE)
+        .is_none_or(|version| version != VERSION)
+        .then(|| {
+            let detail =
+                format!("resumable uploads follow tus {VERSION}: send `Tus-Resumable: {VERSION}`");
+            let problem = Problem::new(StatusCode::PRECONDITION_FAILED, "bad_header", detail);
+            ([(VERSIONS, VERSION)], problem).into_response()
+        })
+}
+
+fn number(headers: &HeaderMap, name: &str) -> Result<u64, Problem> {
+    let number = headers
+        .get(name)
+        .and_then(|value| value.to_str().ok()?.parse().ok());
+    number.ok_or_else(|| {
+        let detail =
+            format!("the header {name} is missing or not valid: send a number of bytes in it");
+        Problem::new(StatusCode::BAD_REQUEST, "bad_header", detail)
+    })
+}
+
+/// Keys that mean nothing here are ignored, because clients add their own.
+fn about(headers: &HeaderMap) -> Result<Upload, Problem> {
+    let pairs = headers.get("upload-metadata").map(HeaderValue::as_bytes);
+    let mut about = Upload::named("upload");
+    for pair in String::from_utf8_lossy(pairs.unwrap_or_default()).split(',') {
+        let (key, value) = pair.trim().split_once(' ').unwrap_or_default();
+        let mut read = || {
+            let text = || String::from_utf8(BASE64_STANDARD.decode(value).ok()?).ok();
+            match key {
+                "filename" | "name" => about.name = text()?,
+                "modified" => about.modified = Some(text()?.parse::<Timestamp>().ok()?.into()),
+                "zone" => about.zone = Some(TimeZone::get(&text()?).ok()?),
+                "import" => about.import = Some(text()?.parse().ok()?),
+                _ => {}
+            }
+            Some(())
+        };
+        read().ok_or_else(|| {
+            let detail = format!("{key} in Upload-Metadata is not valid: see /docs for its form, and encode it in base64");
+            Problem::new(StatusCode::BAD_REQUEST, "bad_header", detail)
+        })?;
+    }
+    Ok(about)
+}

@@ -1,0 +1,67 @@
+//! The household's webhooks.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::{Extension, Json};
+
+use crate::access::Caller;
+use crate::access::client::Client;
+use crate::dto::access::{NewWebhook, WebhookCreated, Webhooks};
+use crate::extract::{self, Segment};
+use crate::problem::Problem;
+use crate::{App, webhooks};
+
+/// Lists the household's webhooks
+#[utoipa::path(
+    get,
+    path = "/api/v1/webhooks",
+    tag = "events",
+    responses((status = 200, body = Webhooks))
+)]
+pub(crate) async fn list_webhooks(State(app): State<Arc<App>>) -> Json<Webhooks> {
+    let webhooks = webhooks::list(&app.library);
+    Json(Webhooks { webhooks })
+}
+
+/// Creates a webhook
+///
+/// This device calls it whenever photos change, with `{"type": "photos.changed", "timestamp": …, "data": ChangesBody}`
+/// and the signature of Standard Webhooks. It repeats a call until the answer is 2xx.
+#[utoipa::path(
+    post,
+    path = "/api/v1/webhooks",
+    tag = "events",
+    request_body = NewWebhook,
+    responses((status = 201, body = WebhookCreated))
+)]
+pub(crate) async fn create_webhook(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
+    extract::Json(body): extract::Json<NewWebhook>,
+) -> Result<(StatusCode, Json<WebhookCreated>), Problem> {
+    client.expect_secure()?;
+    caller.expect_token()?;
+    Ok((
+        StatusCode::CREATED,
+        Json(webhooks::create(&app.library, body).await?),
+    ))
+}
+
+/// Removes a webhook
+#[utoipa::path(
+    delete,
+    path = "/api/v1/webhooks/{name}",
+    tag = "events",
+    params(("name" = String, Path, description = "The webhook's name")),
+    responses((status = 204, description = "It is no longer called"))
+)]
+pub(crate) async fn remove_webhook(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+) -> Result<StatusCode, Problem> {
+    webhooks::remove(&app.library, &name).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,285 @@
+//! Certificates that the household issues itself.
+//!
+//! It has one root certificate, whose key is among its secrets. People install that in their browsers, so it is valid
+//! only for names and addresses of home networks: with its key, nobody can pose as a site on the internet.
+
+use std::collections::HashMap;
+use std::net::IpAddr;
+use std::str::FromStr;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use base64::prelude::{BASE64_STANDARD, Engine};
+use ipnet::IpNet;
+use jiff::tz::Offset;
+use jiff::{SignedDuration, Timestamp};
+use kinfolio_library::{Library, LibraryError, secrets};
+use parking_lot::Mutex;
+use rcgen::{
+    BasicConstraints, CertificateParams, CidrSubnet, DistinguishedName, DnType,
+    ExtendedKeyUsagePurpose, GeneralSubtree, IsCa, Issuer, KeyPair, KeyUsagePurpose,
+    NameConstraints,
+};
+use rustls::ServerConfig;
+use rustls::pki_types::PrivatePkcs8KeyDer;
+use serde::{Deserialize, Serialize};
+
+use super::TlsError;
+
+/// The names of the secrets begin with this. Devices that have not met can each make a root; the oldest counts.
+const SECRETS: &str = "root-certificate/";
+
+const DOMAINS: [&str; 7] = [
+    "localhost",
+    "local",
+    "lan",
+    "home",
+    "home.arpa",
+    "internal",
+    "fritz.box",
+];
+const NETWORKS: [&str; 7] = [
+    "127.0.0.0/8",
+    "10.0.0.0/8",
+    "172.16.0.0/12",
+    "192.168.0.0/16",
+    "100.64.0.0/10",
+    "::1/128",
+    "fc00::/7",
+];
+
+const ROOT_DAYS: i64 = 20 * 365;
+const DEVICE_DAYS: i64 = 90;
+/// A device's certificate is issued again after this time.
+const REISSUE_AFTER: Duration = Duration::from_secs(24 * 60 * 60);
+/// Certificates that are kept for further connections.
+const KEPT_MAX: usize = 64;
+
+/// Locked while a root is made, so that this process makes only one.
+static MAKING: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+
+/// A name or address for which the household can issue a certificate.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct LocalName(String);
+
+/// The name is not one of a home network.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "the household's certificates are only for private IP addresses and names that end in .{}: for others, use \
+    --tls-cert",
+    DOMAINS.join(", .")
+)]
+pub struct NotLocalError;
+
+impl FromStr for LocalName {
+    type Err = NotLocalError;
+
+    fn from_str(text: &str) -> Result<Self, NotLocalError> {
+        let name = text.trim().to_ascii_lowercase();
+        let is_local = match name.parse::<IpAddr>() {
+            Ok(address) => networks().any(|network| network.contains(&address)),
+            Err(_) => {
+                let is_in =
+                    |domain: &&str| name == *domain || name.ends_with(&format!(".{domain}"));
+                rustls::pki_types::DnsName::try_from(name.as_str()).is_ok()
+                    && DOMAINS.iter().any(is_in)
+            }
+        };
+        is_local.then_some(Self(name)).ok_or(NotLocalError)
+    }
+}
+
+fn networks() -> impl Iterator<Item = IpNet> {
+    NETWORKS.iter().filter_map(|network| network.parse().ok())
+}
+
+/// The root as the secrets have it; certificate and key are DER in base64.
+#[derive(Serialize, Deserialize)]
+struct Root {
+    name: String,
+    certificate: String,
+    key: String,
+}
+
+impl Root {
+    fn oldest(library: &Library) -> Option<Self> {
+        let all = secrets::all(library, SECRETS).into_values();
+        serde_json::from_str(&all.min_by_key(|secret| secret.written_ms)?.value).ok()
+    }
+
+    async fn get(library: &Library) -> Result<Self, TlsError> {
+        let _making = MAKING.lock().await;
+        if let Some(root) = Self::oldest(library) {
+            return Ok(root);
+        }
+        let id = hex::encode(kinfolio_common::random::<4>());
+        let (name, key) = (format!("Kinfolio household {id}"), KeyPair::generate()?);
+        let root = Self {
+            certificate: BASE64_STANDARD.encode(root_params(&name).self_signed(&key)?.der()),
+            key: BASE64_STANDARD.encode(key.serialize_der()),
+            name,
+        };
+        secrets::set(
+            library,
+            &format!("{SECRETS}{id}"),
+            serde_json::to_string(&root).ok(),
+        )
+        .await?;
+        Ok(root)
+    }
+
+    fn issue(&self, names: &[LocalName]) -> Result<Arc<ServerConfig>, TlsError> {
+        let root_key = KeyPair::try_from(BASE64_STANDARD.decode(&self.key).unwrap_or_default())?;
+        let names: Vec<String> = names.iter().map(|name| name.0.clone()).collect();
+        let mut params = named(
+            CertificateParams::new(names)?,
+            "Kinfolio device",
+            DEVICE_DAYS,
+        );
+        params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
+        params.use_authority_key_identifier_extension = true;
+        let key = KeyPair::generate()?;
+        let certificate =
+            params.signed_by(&key, &Issuer::new(root_params(&self.name), root_key))?;
+        super::config(
+            vec![certificate.into()],
+            PrivatePkcs8KeyDer::from(key.serialize_der()).into(),
+        )
+    }
+}
+
+fn root_params(name: &str) -> CertificateParams {
+    let domains = DOMAINS.map(|domain| GeneralSubtree::DnsName(domain.to_owned()));
+    let networks = networks()
+        .map(|network| CidrSubnet::from_addr_prefix(network.addr(), network.prefix_len()));
+    let mut params = named(CertificateParams::default(), name, ROOT_DAYS);
+    params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
+    params.name_constraints = Some(NameConstraints {
+        permitted_subtrees: domains
+            .into_iter()
+            .chain(networks.map(GeneralSubtree::IpAddress))
+            .collect(),
+        excluded_subtrees: Vec::new(),
+    });
+    params
+}
+
+/// Valid from yesterday, because clocks differ.
+fn named(mut params: CertificateParams, name: &str, days: i64) -> CertificateParams {
+    let after = |days: i64| {
+        let then = Timestamp::now().saturating_add(SignedDuration::from_hours(days * 24));
+        let day = Offset::UTC
+            .to_datetime(then.unwrap_or(Timestamp::MAX))
+            .date();
+        rcgen::date_time_ymd(
+            day.year().into(),
+            day.month().unsigned_abs(),
+            day.day().unsigned_abs(),
+        )
+    };
+    (params.not_before, params.not_after) = (after(-1), after(days));
+    params.distinguished_name = DistinguishedName::new();
+    params.distinguished_name.push(DnType::CommonName, name);
+    params
+}
+
+/// The household's root certificate in PEM. It is made if there is none yet.
+pub(crate) async fn root_certificate(library: &Library) -> Result<String, TlsError> {
+    let certificate = Root::get(library).await?.certificate;
+    let lines: Vec<_> = certificate
+        .as_bytes()
+        .chunks(64)
+        .map(String::from_utf8_lossy)
+        .collect();
+    Ok(format!(
+        "-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n",
+        lines.join("\n")
+    ))
+}
+
+/// Deletes the household's root certificate. The next client gets a new one.
+pub(crate) async fn forget_root(library: &Library) -> Result<(), LibraryError> {
+    let _making = MAKING.lock().await;
+    for id in secrets::all(library, SECRETS).keys() {
+        secrets::set(library, &format!("{SECRETS}{id}"), None).await?;
+    }
+    Ok(())
+}
+
+/// The name of a root, and the names in a certificate that it has issued.
+type Issued = (String, Vec<LocalName>);
+
+/// Issues this device's certificates when clients ask for them.
+pub(super) struct Issuing {
+    library: Library,
+    names: Vec<LocalName>,
+    kept: Mutex<HashMap<Issued, (Instant, Arc<ServerConfig>)>>,
+}
+
+impl Issuing {
+    pub(super) fn new(library: Library, names: Vec<LocalName>) -> Self {
+        let kept = Mutex::default();
+        Self {
+            library,
+            names,
+            kept,
+        }
+    }
+
+    /// Clients say which name they expect, but not which address.
+    pub(super) async fn config(
+        &self,
+        asked: Option<&str>,
+        local: IpAddr,
+    ) -> Result<Arc<ServerConfig>, TlsError> {
+        let root = Root::get(&self.library).await?;
+        let local = local.to_canonical().to_string();
+        let names = ["localhost", &local].into_iter().chain(asked);
+        let names = names
+            .filter_map(|name| name.parse().ok())
+            .chain(self.names.iter().cloned());
+        let key = (root.name.clone(), names.collect::<Vec<_>>());
+        let mut kept = self.kept.lock();
+        kept.retain(|_, (issued, _)| issued.elapsed() < REISSUE_AFTER);
+        if let Some((_, config)) = kept.get(&key) {
+            return Ok(Arc::clone(config));
+        }
+        if kept.len() >= KEPT_MAX {
+            kept.clear();
+        }
+        let config = root.issue(&key.1)?;
+        kept.insert(key, (Instant::now(), Arc::clone(&config)));
+        Ok(config)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn certificates_are_only_for_home_networks() {
+        for local in [
+            "localhost",
+            "NAS.local",
+            "pc.fritz.box",
+            "192.168.1.5",
+            "100.100.1.1",
+            "fd00::1",
+        ] {
+            assert!(local.parse::<LocalName>().is_ok(), "{local}");
+        }
+        for other in [
+            "example.org",
+            "milan",
+            "a b.lan",
+            "192.0.2.1",
+            "2001:db8::1",
+            "",
+        ] {
+            assert!(other.parse::<LocalName>().is_err(), "{other}");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! The household's password, with which people sign in. Only its Argon2id hash is kept, among the household's secrets.
+
+use argon2::password_hash::{PasswordHash, SaltString};
+use argon2::{Argon2, PasswordHasher, PasswordVerifier};
+use kinfolio_common::random;
+use tokio::sync::Semaphore;
+use unicode_normalization::UnicodeNormalization;
+
+use super::{AccessError, Credential, Grant, Scope};
+use crate::library::Library;
+use crate::secrets;
+
+pub(super) const CHARS_MIN: usize = 8;
+pub(super) const CHARS_MAX: usize = 200;
+
+const SECRET: &str = "password";
+
+/// Each hash takes 19 MiB and a processor, so they are computed one at a time.
+static HASHING: Semaphore = Semaphore::const_new(1);
+
+/// A number that changes with the password; `None` if the household has none.
+pub fn version(library: &Library) -> Option<i64> {
+    secrets::get(library, SECRET).map(|secret| secret.written_ms)
+}
+
+/// Sets or removes the password. Browsers that signed in with the earlier one are signed out.
+///
+/// # Errors
+/// It is too short or too long, or cannot be stored.
+pub async fn set(library: &Library, password: Option<&str>) -> Result<(), AccessError> {
+    let hash = match password {
+        None => None,
+        Some(password) => {
+            let password = normalised(password).ok_or(AccessError::BadPassword)?;
+            let _hashing = HASHING.acquire().await;
+            let hash = library.blocking(move || Ok(hash(&password))).await?;
+            Some(hash.ok_or(AccessError::BadPassword)?)
+        }
+    };
+    Ok(secrets::set(library, SECRET, hash).await?)
+}
+
+/// What this password allows.
+///
+/// # Errors
+/// It is not the household's.
+pub async fn check(library: &Library, given: &str) -> Result<Grant, AccessError> {
+    let (Some(secret), Some(given)) = (secrets::get(library, SECRET), normalised(given)) else {
+        return Err(AccessError::WrongPassword);
+    };
+    let hashing = HASHING.acquire().await;
+    let is_right = library.blocking(move || {
+        // The caller may be gone before this ends.
+        let _hashing = hashing;
+        let verify = |hash| Argon2::default().verify_password(given.as_bytes(), &hash);
+        Ok(PasswordHash::new(&secret.value).and_then(verify).is_ok())
+    });
+    let grant = Grant {
+        credential: Credential::Password(secret.written_ms),
+        scope: Scope::Edit,
+    };
+    is_right
+        .await?
+        .then_some(grant)
+        .ok_or(AccessError::WrongPassword)
+}
+
+/// Keyboards write an umlaut as one character or as two. `None` if no password has this length.
+fn normalised(password: &str) -> Option<String> {
+    let password: String = password.nfkc().take(CHARS_MAX + 1).collect();
+    (CHARS_MIN..=CHARS_MAX)
+        .contains(&password.chars().count())
+        .then_some(password)
+}
+
+fn hash(password: &str) -> Option<String> {
+    let salt = SaltString::encode_b64(&random::<16>()).ok()?;
+    let hash = Argon2::default().hash_password(password.as_bytes(), &salt);
+    Some(hash.ok()?.to_string())
+}

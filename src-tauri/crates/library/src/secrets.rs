@@ -1,0 +1,247 @@
+//! The household's secrets: the hash of its password, the key of its certificates, and webhooks.
+//!
+//! The ledger is copied to backups and never forgets, so they stay out of it. Each device keeps them in a file, and
+//! fetches the files of the other members over TLS. Of two values with one name, the later one stays. The ledger only
+//! records that something has changed.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::TryStreamExt;
+use kinfolio_catalog::{FeatureLevel, SettingsChange};
+use kinfolio_common::{now_ms, random};
+use kinfolio_node::{DeviceId, FileKind, FileRef, Role};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+
+use crate::background::{Change, Errors, Next, Worker};
+use crate::error::LibraryError;
+use crate::features;
+use crate::household::{change_settings, settings};
+use crate::library::{Library, write_durably};
+
+/// Maximum size of another device's secrets.
+const BYTES_MAX: usize = 4 << 20;
+
+/// Time limit for fetching them.
+const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How often they are fetched if nothing is known to have changed.
+const INTERVAL: Duration = Duration::from_secs(600);
+
+/// A secret. It has no `Debug`, so that it cannot be logged.
+#[derive(Clone)]
+pub struct Secret {
+    /// Its text.
+    pub value: String,
+    /// When it was written, in Unix milliseconds. Later than the value that it replaced, whatever the clock says.
+    pub written_ms: i64,
+}
+
+/// Ordered so that the greater one stays.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct Entry {
+    written_ms: i64,
+    /// `None` if it was removed.
+    value: Option<String>,
+}
+
+type Entries = BTreeMap<String, Entry>;
+
+/// This device's copy.
+pub(crate) struct Secrets {
+    path: PathBuf,
+    entries: Mutex<Entries>,
+    /// Locked while the file is written.
+    writing: Mutex<()>,
+}
+
+impl Secrets {
+    /// A damaged file counts as empty: the other devices have its content.
+    pub(crate) fn read(path: PathBuf) -> Result<Self, LibraryError> {
+        let entries = match std::fs::read(&path) {
+            Ok(bytes) => serde_json::from_slice(&bytes).unwrap_or_else(|_| {
+                tracing::warn!(path = %path.display(), "the household's secrets are damaged on this device");
+                Entries::new()
+            }),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Entries::new(),
+            Err(source) => return Err(LibraryError::io("read", &path, source)),
+        };
+        Ok(Self {
+            path,
+            entries: Mutex::new(entries),
+            writing: Mutex::new(()),
+        })
+    }
+
+    /// What other members fetch.
+    pub(crate) fn to_bytes(&self) -> Bytes {
+        encode(&self.entries.lock()).into()
+    }
+
+    /// Blocks until the change is on disk.
+    fn change(&self, change: impl FnOnce(&mut Entries)) -> Result<(), LibraryError> {
+        let _writing = self.writing.lock();
+        let mut entries = self.entries.lock().clone();
+        change(&mut entries);
+        if entries != *self.entries.lock() {
+            write_durably(&self.path, &encode(&entries))?;
+            *self.entries.lock() = entries;
+        }
+        Ok(())
+    }
+}
+
+fn encode(entries: &Entries) -> Vec<u8> {
+    serde_json::to_vec(entries).unwrap_or_default()
+}
+
+fn merge(entries: &mut Entries, others: Entries) {
+    for (name, other) in others {
+        if entries.get(&name).is_none_or(|own| *own < other) {
+            entries.insert(name, other);
+        }
+    }
+}
+
+/// The secret with this name.
+pub fn get(library: &Library, name: &str) -> Option<Secret> {
+    let Entry { written_ms, value } = library.secrets().entries.lock().get(name)?.clone();
+    value.map(|value| Secret { value, written_ms })
+}
+
+/// The secrets whose names begin with `prefix`, by the rest of their names.
+pub fn all(library: &Library, prefix: &str) -> BTreeMap<String, Secret> {
+    let entries = library.secrets().entries.lock();
+    let secret = |(name, entry): (&String, &Entry)| {
+        let name = name.strip_prefix(prefix)?.to_owned();
+        let (value, written_ms) = (entry.value.clone()?, entry.written_ms);
+        Some((name, Secret { value, written_ms }))
+    };
+    entries.iter().filter_map(secret).collect()
+}
+
+/// Writes or removes a secret, and tells the other devices to fetch it.
+///
+/// # Errors
+/// It cannot be stored on this device.
+pub async fn set(library: &Library, name: &str, value: Option<String>) -> Result<(), LibraryError> {
+    let (here, name) = (library.clone(), name.to_owned());
+    let write = move |entries: &mut Entries| {
+        let after = entries
+            .get(&name)
+            .map_or(0, |one| one.written_ms.saturating_add(1));
+        let written_ms = now_ms().max(after);
+        entries.insert(name, Entry { written_ms, value });
+    };
+    library
+        .blocking(move || here.secrets().change(write))
+        .await?;
+    if let Err(error) = announce(library).await {
+        tracing::info!(%error, "the other devices get a changed secret later");
+    }
+    Ok(())
+}
+
+async fn announce(library: &Library) -> Result<(), LibraryError> {
+    // Devices that join later fetch all secrets anyway.
+    if !library.belongs() || library.node().status().members.len() < 2 {
+        return Ok(());
+    }
+    features::need(library, FeatureLevel::TOKENS).await?;
+    let change = SettingsChange {
+        secrets_version: Some(u64::from_be_bytes(random())),
+        ..SettingsChange::default()
+    };
+    change_settings(library, change).await.map(drop)
+}
+
+/// Fetches the secrets of each member when it connects, and when the ledger says that they have changed.
+#[derive(Default)]
+pub(crate) struct Fetching {
+    /// The version for which each reachable member was asked, and when.
+    asked: BTreeMap<DeviceId, (u64, tokio::time::Instant)>,
+}
+
+impl Worker for Fetching {
+    const ERRORS: Errors = Errors::Log("the household's secrets cannot be stored on this device");
+    const CHANGES: &'static [Change] = &[Change::Household];
+
+    async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
+        let (version, status) = (settings(library).secrets_version, library.node().status());
+        let members = status.members.iter().filter(|member| {
+            let is_other_device = member.id != status.device.id && member.role != Role::Bucket;
+            is_other_device && member.reachable && !member.first_release
+        });
+        let members: Vec<DeviceId> = members.map(|member| member.id).collect();
+        self.asked.retain(|device, (known, when)| {
+            members.contains(device) && *known == version && when.elapsed() < INTERVAL
+        });
+        let mut next = Next::Within(INTERVAL);
+        for device in members {
+            if self.asked.contains_key(&device) {
+                continue;
+            }
+            let Ok(Some(others)) = tokio::time::timeout(TIMEOUT, fetch(library, device)).await
+            else {
+                next = Next::Retry;
+                continue;
+            };
+            let here = library.clone();
+            let store = move || here.secrets().change(|entries| merge(entries, others));
+            library.blocking(store).await?;
+            self.asked
+                .insert(device, (version, tokio::time::Instant::now()));
+        }
+        Ok(next)
+    }
+}
+
+async fn fetch(library: &Library, device: DeviceId) -> Option<Entries> {
+    let (kind, id) = (FileKind::Secrets, [0; 32]);
+    let opened = library.node().fetch(device, FileRef { kind, id }, 0).await;
+    let (mut pieces, mut bytes) = (opened.ok()?.pieces, Vec::new());
+    while let Some(piece) = pieces.try_next().await.ok()? {
+        bytes.extend(piece);
+        if bytes.len() > BYTES_MAX {
+            return None;
+        }
+    }
+    serde_json::from_slice(&bytes).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn devices_end_with_the_same_secrets_in_any_order() {
+        let entry = |written_ms, value: Option<&str>| {
+            let value = value.map(str::to_owned);
+            Entries::from([("password".to_owned(), Entry { written_ms, value })])
+        };
+        let written = [
+            entry(1, Some("z")),
+            entry(2, None),
+            entry(2, Some("a")),
+            entry(2, Some("b")),
+        ];
+        for first in 0..written.len() {
+            for is_reversed in [false, true] {
+                let mut order = written.to_vec();
+                order.rotate_left(first);
+                if is_reversed {
+                    order.reverse();
+                }
+                let mut entries = Entries::new();
+                order
+                    .into_iter()
+                    .for_each(|others| merge(&mut entries, others));
+                assert!(entries == written[3], "{first} {is_reversed}");
+            }
+        }
+    }
+}

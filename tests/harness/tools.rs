@@ -1,0 +1,75 @@
+//! Other people's programs that `scripts/install test` puts into the cache, and how a test runs them.
+
+use std::env;
+use std::net::{TcpListener, TcpStream};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use crate::library::eventually;
+
+/// A file of the project.
+#[must_use]
+pub fn project(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name(path)
+}
+
+/// A file among the installed tools.
+///
+/// # Panics
+/// It is not installed.
+#[must_use]
+pub fn tool(path: &str) -> PathBuf {
+    let usual = || env::home_dir().unwrap_or_default().join(".cache/kinfolio");
+    let cache = env::var_os("KINFOLIO_CACHE").map_or_else(usual, PathBuf::from);
+    let tool = cache.join("tools").join(path);
+    assert!(
+        tool.exists(),
+        "{} is missing: run scripts/install test",
+        tool.display()
+    );
+    tool
+}
+
+/// An address on loopback where nothing listened a moment ago.
+///
+/// # Panics
+/// There is none.
+#[must_use]
+pub fn free_address() -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
+    listener.local_addr().expect("an address").to_string()
+}
+
+/// A server that ends when this is dropped.
+pub struct Server(Child);
+
+impl Server {
+    /// Starts it, and waits until it listens at `address`.
+    ///
+    /// # Panics
+    /// It does not start.
+    pub fn start(command: &mut Command, address: &str) -> Self {
+        let mut server = Self(
+            command
+                .stdin(Stdio::null())
+                .spawn()
+                .expect("the server starts"),
+        );
+        eventually("the server listens", || {
+            assert!(
+                server.0.try_wait().expect("a child").is_none(),
+                "{command:?} has ended"
+            );
+            TcpStream::connect(address).ok()
+        });
+        server
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        // It may have ended already.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}

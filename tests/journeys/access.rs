@@ -1,0 +1,71 @@
+//! An admin sets a password and creates a token. Somebody signs in with the password, and with a QR code.
+
+use harness::desktop::{Failure, Page};
+use harness::http::Client;
+use harness::library::Household;
+use harness::session::{Kind, Preferences, UiSession};
+
+use crate::in_window_and_browser;
+use crate::steps::{click, named, open_page};
+
+const PASSWORD: &str = "four words are enough";
+
+in_window_and_browser!(password_and_tokens);
+
+fn enter(page: &Page, name: &str, text: &str) -> Result<(), Failure> {
+    page.type_into(&page.wait(&named(name))?, text)
+}
+
+/// Reads the secret in the open dialog, and closes that.
+fn secret(session: &UiSession, picture: &str) -> Result<String, Failure> {
+    let page = &session.page;
+    page.wait(&named("secret-text"))?;
+    let secret = page.eval("return document.querySelector('[data-testid=secret-text]').value")?;
+    session.picture(picture)?;
+    click(page, "secret-done")?;
+    Ok(secret.as_str().unwrap_or_default().to_owned())
+}
+
+fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
+    let session = UiSession::at(kind, Household::found(), Preferences::default())?;
+    let page = &session.page;
+    open_page(page, "settings")?;
+    click(page, "set-password")?;
+    enter(page, "password-new", PASSWORD)?;
+    enter(page, "password-repeated", PASSWORD)?;
+    click(page, "password-go")?;
+    session.give_token_again()?;
+    page.wait(&named("remove-password"))?;
+    click(page, "new-token")?;
+    enter(page, "token-name", "Photo frame")?;
+    click(page, "new-token-go")?;
+    session.give_token_again()?;
+    let token = secret(&session, "token-created")?;
+    page.wait(&named("revoke-token"))?;
+    session.picture("access")?;
+    assert_eq!(
+        session.household.json(["tokens"])["tokens"][0]["name"],
+        "Photo frame"
+    );
+    if kind == Kind::Window {
+        return Ok(());
+    }
+
+    let address = page.eval("return location.host")?;
+    let program = Client::new(address.as_str().unwrap_or_default(), Some(&token));
+    assert_eq!(program.get("/api/v1/session").json()["scope"], "read");
+    click(page, "sign-in-code")?;
+    let url = secret(&session, "sign-in-code")?;
+    click(page, "sign-out")?;
+    page.type_into(&page.wait("[data-testid=sign-in] input")?, PASSWORD)?;
+    page.click(&page.wait("[data-testid=sign-in] button[type=submit]")?)?;
+    click(page, "sign-out")?;
+    page.wait(&named("sign-in"))?;
+    page.go("about:blank")?;
+    page.go(&url)?;
+    page.wait("[data-testid=app][data-phase=ready]")?;
+    open_page(page, "settings")?;
+    page.wait(&named("sign-out"))?;
+    assert!(page.all(&named("new-token"))?.is_empty());
+    Ok(())
+}

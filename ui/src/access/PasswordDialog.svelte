@@ -1,0 +1,64 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import FormDialog from '../design/FormDialog.svelte';
+  import { t } from '../i18n/i18n';
+  import { reason } from './reason';
+
+  interface Props {
+    onchanged: () => void;
+    onclose: () => void;
+  }
+
+  const { onchanged, onclose }: Props = $props();
+  const app = getApp();
+
+  const CHARS_MIN = 8;
+
+  let password = $state('');
+  let repeated = $state('');
+
+  const differs = $derived(repeated.length >= password.length && repeated !== password);
+
+  async function save() {
+    await app.household.token.with((token) => app.backend.access.setPassword(password, token));
+    onchanged();
+  }
+</script>
+
+<FormDialog
+  name="password"
+  title={t('access.password')}
+  go={t('access.password.save')}
+  disabled={[...password].length < CHARS_MIN || repeated !== password}
+  act={save}
+  why={reason}
+  wrong={differs}
+  {onclose}
+>
+  <label class="field">
+    <span>{t('access.password.new')}</span>
+    <!-- svelte-ignore a11y_autofocus -->
+    <input
+      class="input"
+      type="password"
+      autocomplete="new-password"
+      aria-describedby="password-hint"
+      data-testid="password-new"
+      bind:value={password}
+      autofocus
+    />
+  </label>
+  <label class="field">
+    <span>{t('access.password.repeat')}</span>
+    <input
+      class="input"
+      type="password"
+      autocomplete="new-password"
+      data-testid="password-repeated"
+      bind:value={repeated}
+    />
+  </label>
+  {#snippet hint()}
+    {differs ? t('access.password.differs') : t('access.password.hint', { min: CHARS_MIN })}
+  {/snippet}
+</FormDialog>
