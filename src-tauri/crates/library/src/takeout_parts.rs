@@ -108,7 +108,7 @@ impl TakeoutParts {
         self.jsons.get_or_init(|| {
             let mut jsons = EarlierJsons::default();
             let listed = self.for_each("type:file", |file| {
-                jsons.add(&file.folder, &file.name, file.id)
+                jsons.add(&file.folder, &file.name, file.id);
             });
             if let Err(error) = listed {
                 tracing::warn!(%error, "JSON files of earlier imports are not used");

@@ -4,6 +4,7 @@
 pub(crate) mod chunks;
 pub(crate) mod isobmff;
 pub(crate) mod jpeg;
+pub(crate) mod length;
 pub(crate) mod motion;
 pub(crate) mod movie;
 pub(crate) mod old_raw;

@@ -21,9 +21,9 @@ kinfolio_messages::messages! {
     HEIC_WITHOUT_SIZE = "no preview: the HEIC file does not say how large it is";
     PRINTING_COLOURS = "no preview: it is a JPEG XL in printing colours (CMYK)";
     RAW_WITHOUT = "no preview: the raw file holds none";
-    PICTURE_CUT = "the end of the file is missing, so the preview is incomplete: copy the file from the camera or phone again";
+    FILE_CUT = "the end of the file is missing: copy the file from the camera or phone again";
     MOTION_CUT = "the end of the file is missing, so its motion does not play: copy the file from the phone again";
-    RAW_CUT = "no preview: the end of the raw file is missing. Copy it from the camera again";
+    RAW_CUT = "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again";
     NO_FFMPEG = "no preview: videos and AVIF pictures take ffmpeg, which is not installed";
     FFMPEG_FAILED = "no preview: ffmpeg could not be started ({error})";
     FFMPEG_SLOW = "no preview: ffmpeg took longer than {seconds} s";

@@ -17,7 +17,7 @@ use memchr::memmem;
 pub use reread::{Recorded, read_again};
 
 use crate::containers::movie::{self, Movie};
-use crate::containers::{chunks, motion, other_video};
+use crate::containers::{chunks, length, motion, other_video};
 use crate::described::sidecar_finder::SidecarDetails;
 use crate::described::{Account, Described, DetailSources, embedded, kept};
 use crate::exif;
@@ -61,6 +61,13 @@ pub(crate) fn inspect(
         movie.duration_ms,
     );
     warnings.extend(rendered.warning);
+    let is_cut = |mut file| length::is_cut(&mut file, source.size());
+    let says_length = !matches!(sniffed.format, Format::Jpeg | Format::Other);
+    // The messages about videos and RAW files say it already.
+    let is_told = !warnings.is_empty() && sniffed.kind != Kind::Photo;
+    if !is_told && says_length && File::open(source.path()).is_ok_and(is_cut) {
+        warnings.push(messages::FILE_CUT.into());
+    }
     let thumbhash = rendered
         .previews
         .as_ref()

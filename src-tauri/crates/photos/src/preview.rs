@@ -151,10 +151,7 @@ impl Renderer {
             Format::Heic | Format::Avif if isobmff::is_video(&bytes) => {
                 video::frame(self.ffmpeg.as_deref(), source.path(), Some(0), budget)?
             }
-            Format::Heic | Format::Avif => Pixels {
-                fault: isobmff::is_cut(&bytes).then(|| messages::PICTURE_CUT.into()),
-                ..heif::decode(&bytes, self.ffmpeg.as_deref(), budget)?
-            },
+            Format::Heic | Format::Avif => heif::decode(&bytes, self.ffmpeg.as_deref(), budget)?,
             Format::Jxl => jxl::decode(&bytes, budget)?,
             Format::Jpeg2000 => jpeg2000::decode(&bytes, budget)?,
             Format::TiffRaw | Format::Raf | Format::Cr3 | Format::OldRaw => {

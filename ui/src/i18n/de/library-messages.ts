@@ -108,12 +108,12 @@ export const libraryMessages: Record<MessageText, string> = {
   'no preview: it is a JPEG XL in printing colours (CMYK)':
     'keine Vorschau: JPEG XL mit Druckfarben (CMYK) wird nicht unterstützt',
   'no preview: the raw file holds none': 'keine Vorschau: die RAW-Datei enthält keine',
-  'the end of the file is missing, so the preview is incomplete: copy the file from the camera or phone again':
-    'das Ende der Datei fehlt, daher ist die Vorschau unvollständig; kopieren Sie die Datei erneut von Kamera oder Handy',
+  'the end of the file is missing: copy the file from the camera or phone again':
+    'das Ende der Datei fehlt; kopieren Sie die Datei erneut von Kamera oder Handy',
   'the end of the file is missing, so its motion does not play: copy the file from the phone again':
     'das Ende der Datei fehlt, daher wird die Bewegung nicht abgespielt; kopieren Sie die Datei erneut vom Handy',
-  'no preview: the end of the raw file is missing. Copy it from the camera again':
-    'keine Vorschau: das Ende der RAW-Datei fehlt. Kopieren Sie sie erneut von der Kamera',
+  'no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again':
+    'keine Vorschau: die RAW-Datei enthält keine, und ihr Ende scheint zu fehlen. Kopieren Sie sie erneut von der Kamera',
   'no preview: videos and AVIF pictures take ffmpeg, which is not installed':
     'keine Vorschau: für Videos und AVIF-Bilder wird ffmpeg benötigt; installieren Sie es auf diesem Gerät',
   'no preview: ffmpeg could not be started ({error})':

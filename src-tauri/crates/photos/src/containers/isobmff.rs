@@ -48,21 +48,6 @@ pub(crate) fn whole_boxes(bytes: &[u8]) -> Cow<'_, [u8]> {
     Cow::Borrowed(&bytes[..at])
 }
 
-/// Whether the file ends within the box that has the coded pictures.
-pub(crate) fn is_cut(bytes: &[u8]) -> bool {
-    let mut rest = bytes;
-    for _ in 0..MAX_BOXES {
-        let Some((_, size)) = header(rest) else {
-            break;
-        };
-        match rest.get(size..) {
-            Some(behind) => rest = behind,
-            None => return rest.get(4..8) == Some(b"mdat"),
-        }
-    }
-    false
-}
-
 /// Whether the file has only a video, and no picture for itself.
 pub(crate) fn is_video(bytes: &[u8]) -> bool {
     child(bytes, b"moov", 0).is_some() && child(bytes, b"meta", 0).is_none()

@@ -15,7 +15,7 @@ const MATROSKA_EPOCH_MS: i64 = 978_307_200_000;
 /// Milliseconds between 1601, where Windows starts to count, and 1970.
 const WINDOWS_EPOCH_MS: i64 = 11_644_473_600_000;
 /// The identifier of the object with a file's properties.
-const ASF_PROPERTIES: [u8; 16] =
+pub(super) const ASF_PROPERTIES: [u8; 16] =
     *b"\xa1\xdc\xab\x8c\x47\xa9\xcf\x11\x8e\xe4\x00\xc0\x0c\x20\x53\x65";
 
 /// The recording time at the start of a video; `None` if there is none.

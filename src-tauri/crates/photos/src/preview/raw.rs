@@ -3,7 +3,7 @@
 use super::pixels::Pixels;
 use super::{LARGE_PX, Reason, jpeg};
 use crate::budget::Budget;
-use crate::containers::{isobmff, old_raw, tiff};
+use crate::containers::{old_raw, tiff};
 use crate::messages;
 use crate::sniff::Format;
 
@@ -48,7 +48,6 @@ pub(super) fn decode<'a>(
     }
     let best = best.ok_or_else(|| match format {
         Format::OldRaw if old_raw::is_cut(bytes) => messages::RAW_CUT,
-        Format::Cr3 if isobmff::is_cut(bytes) => messages::RAW_CUT,
         _ => messages::RAW_WITHOUT,
     })?;
     let mut pixels = jpeg::decode(best, budget)?;

@@ -270,9 +270,6 @@ fn raw_files_of_older_cameras() {
     for cut in [&sigma[..400], &canon[..400], b"\0MRM\0\0\x10\0\0PRD"] {
         let warnings = House::new().import_one("cut", cut).metadata.warnings;
         let warning = united(&warnings).unwrap();
-        assert!(
-            warning.contains("the end of the raw file is missing"),
-            "{warning}"
-        );
+        assert!(warning.contains("its end seems to be missing"), "{warning}");
     }
 }
