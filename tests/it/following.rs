@@ -84,6 +84,7 @@ fn of_several_changes_to_one_version_only_one_is_written() {
     let node = home.serve();
     let path = format!("/api/v1/photos/{}", add(&node, "photo"));
     let tag = node.client().get(&path).is(200).header("etag").to_owned();
+    add(&node, "another photo changes the height, and not the tag");
     let change = |tag: &str, n: u8| {
         let headers = [("if-match", tag), ("content-type", "application/json")];
         node.client().ask(

@@ -98,7 +98,20 @@ fn an_upload_continues_after_a_lost_connection_and_a_crash() {
     let small = begin(&node, 3).is(201);
     let small = small.header("location");
     send(&node, small, 0, b"four").is_problem(413, "upload_too_large");
-    let _ = node.client().ask("DELETE", small, &[TUS], &[]).is(204);
+    let head = node.client().ask("HEAD", small, &[TUS], &[]);
+    assert_eq!(
+        head.header("upload-metadata"),
+        "filename Li4vLi4vYS50eHQ=,other"
+    );
+    let _ = node
+        .client()
+        .ask(
+            "POST",
+            small,
+            &[TUS, ("x-http-method-override", "DELETE")],
+            &[],
+        )
+        .is(204);
     send(&node, small, 0, b"one").is_problem(404, "upload_unknown");
     send(&node, "/api/v1/uploads/..%2Fapi-token", 0, b"one").is_problem(404, "upload_unknown");
     begin(&node, usize::MAX).is_problem(413, "upload_too_large");
@@ -193,11 +206,16 @@ fn a_form_is_unpacked() {
     for (body, code) in [
         ("no parts", "bad_body"),
         ("--b--\r\n", "bad_body"),
-        (cut, "bad_body"),
+        (cut, "upload_broken"),
     ] {
         node.client()
             .ask("POST", "/api/v1/files", &form, body.as_bytes())
             .is_problem(400, code);
     }
-    assert_eq!(home.json(["status"])["photos"], 2);
+    let small = format!("{cut}\r\n--b--\r\n");
+    let _ = node
+        .client()
+        .ask("POST", "/api/v1/files", &form, small.as_bytes())
+        .is(201);
+    assert_eq!(home.json(["status"])["photos"], 3);
 }

@@ -183,7 +183,7 @@ fn every_route_refuses_bad_credentials_also_behind_proxies() {
                         address.repeat(200_000).as_bytes(),
                     )
                     .is(201),
-            )
+            );
         };
         good[1].listen(upload, |name, _| name == "photos");
     }
@@ -253,14 +253,14 @@ fn nginx(home: &Household, node: &Node) -> Proxy {
     )
     .unwrap();
     let mut nginx = Command::new(tool("api-servers/usr/sbin/nginx"));
-    let _server = Server::start(
+    let server = Server::start(
         nginx.args(["-e", "stderr", "-c", "conf", "-p"]).arg(folder),
         &tls,
     );
     Proxy {
         plain,
         tls,
-        _server,
+        _server: server,
     }
 }
 
@@ -288,13 +288,13 @@ fn caddy(home: &Household, node: &Node) -> Proxy {
         .current_dir(&folder)
         .env("XDG_DATA_HOME", &folder)
         .env("XDG_CONFIG_HOME", &folder);
-    let _server = Server::start(&mut caddy, &tls);
+    let server = Server::start(&mut caddy, &tls);
     eventually("Caddy listens without TLS", || {
         std::net::TcpStream::connect(&plain).ok()
     });
     Proxy {
         plain,
         tls,
-        _server,
+        _server: server,
     }
 }

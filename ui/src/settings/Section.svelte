@@ -29,10 +29,15 @@
 <style>
   .head {
     display: flex;
+    flex-wrap: wrap;
     align-items: end;
     justify-content: space-between;
-    gap: var(--space-4);
+    gap: var(--space-2) var(--space-4);
     margin-bottom: var(--space-3);
+  }
+
+  .head > div {
+    flex: 1 1 200px;
   }
 
   h3 {

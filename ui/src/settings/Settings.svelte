@@ -72,7 +72,8 @@
 
   dl {
     display: grid;
-    grid-template-columns: minmax(110px, auto) 1fr;
+    grid-template-columns: minmax(110px, auto) minmax(0, 1fr);
+    overflow-wrap: anywhere;
     gap: 2px var(--space-5);
     color: var(--ink-soft);
   }

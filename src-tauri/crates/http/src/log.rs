@@ -57,7 +57,7 @@ pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
         .map(tracing_appender::non_blocking)
         .into_iter()
         .chain(stdout);
-    let (writers, _writers): (Vec<_>, _) = writers.unzip();
+    let (writers, guards): (Vec<_>, _) = writers.unzip();
     let lines = |writer| {
         tracing_subscriber::fmt::layer()
             .event_format(Ecs)
@@ -72,12 +72,13 @@ pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
         .into_iter()
         .chain(layers)
         .collect();
-    let filter = EnvFilter::try_from_env("KINFOLIO_LOG").unwrap_or_else(|_| EnvFilter::new("info"));
+    let wanted = std::env::var("KINFOLIO_LOG").unwrap_or_default();
+    let filter = EnvFilter::builder().parse_lossy(format!("info,{wanted}"));
     let installed = tracing_subscriber::registry()
         .with(layers)
         .with(filter)
         .try_init();
-    installed.ok().map(|()| Logging { _writers })
+    installed.ok().map(|()| Logging { _writers: guards })
 }
 
 struct Ecs;

@@ -84,6 +84,11 @@ pub(crate) async fn collect(library: &Library) -> Result<Vec<Metric>, LibraryErr
     device_metrics(&mut all, &status);
     photo_metrics(&mut all, &status, library);
     process_metrics(&mut all);
+    all.flag(
+        "bucket_configured",
+        "Whether the household has a backup.",
+        status.bucket.is_some(),
+    );
     if let Some(status) = &status.bucket {
         bucket_metrics(&mut all, status);
     }

@@ -41,7 +41,12 @@ pub(crate) async fn request(request: Request, next: Next) -> Response {
     span.record("http.response.status_code", status.as_u16());
     tracing::debug!(
         parent: &span,
-        { http.request.method = %method, url.path = path, http.response.status_code = status.as_u16() },
+        {
+            http.request.method = %method,
+            url.path = path,
+            event.duration = time.as_nanos() as u64,
+            http.response.status_code = status.as_u16(),
+        },
         "request"
     );
     response

@@ -39,7 +39,7 @@ pub struct Problem {
     pub said: Option<Box<SaidBody>>,
     /// For `too_many_attempts`: how long to wait, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub retry_after: Option<u32>,
+    pub retry_after: Option<u16>,
 }
 
 impl Problem {

@@ -43,7 +43,8 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(
             uploads::upload_progress,
             uploads::continue_upload,
-            uploads::cancel_upload
+            uploads::cancel_upload,
+            uploads::override_upload
         ))
         .routes(routes!(upload_plan::plan_uploads))
         .routes(routes!(photos::record, photos::change))

@@ -46,6 +46,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
         ("bbox", _) => "47,5,55,15".into(),
         ("zoom", _) => 6.into(),
         ("q", _) => "hol".into(),
+        ("X-HTTP-Method-Override", _) => "DELETE".into(),
         ("Tus-Resumable", _) => "1.0.0".into(),
         ("Upload-Length", _) => 2_400_000.into(),
         _ => return None,

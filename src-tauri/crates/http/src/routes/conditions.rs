@@ -13,7 +13,7 @@ const BOOKKEEPING: [&str; 6] = [
     "block",
     "added_at",
     "replicas",
-    "height",
+    "as_of",
     "conflicts",
 ];
 

@@ -178,9 +178,10 @@ pub(crate) async fn upload(
         false => StatusCode::OK,
     };
     let mut results = stored.into_iter().map(Uploaded::from);
-    let first = results
-        .next()
-        .ok_or_else(|| form::broken("no field has a file name", 0))?;
+    let first = results.next().ok_or_else(|| {
+        let detail = "the form has no file: add one, for example with `curl -F file=@photo.jpg`";
+        Problem::new(StatusCode::BAD_REQUEST, "bad_body", detail)
+    })?;
     let others = results.collect();
     Ok((status, Json(Uploaded { others, ..first })))
 }

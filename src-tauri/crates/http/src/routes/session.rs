@@ -56,7 +56,12 @@ pub(crate) async fn begin(
     let grant = match (token, &body.password, &body.code) {
         (_, _, Some(code)) => {
             client.expect_secure()?;
-            sessions::take_code(library, code)?
+            let taken = sessions::take_code(library, code);
+            if taken.is_err() {
+                tokio::time::sleep(app.throttle.token_refused(client.address, "sign-in code"))
+                    .await;
+            }
+            taken?
         }
         (Some(token), Some(given), None)
             if is_wrong(token) && password::version(library).is_some() =>
@@ -82,8 +87,8 @@ async fn check_password(app: &App, client: &Client, given: &str) -> Result<Grant
     client.expect_secure()?;
     let attempt = app.throttle.try_password(client.address, Instant::now());
     let attempt = attempt.map_err(|wait| {
-        let seconds = wait.as_secs() as u32 + 1;
-        let detail = format!("too many wrong passwords were tried: try again in {seconds} seconds");
+        let seconds = wait.as_secs() as u16 + 1;
+        let detail = format!("too many wrong passwords were tried: try again in {seconds} s");
         let problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too_many_attempts", detail);
         Problem {
             retry_after: Some(seconds),

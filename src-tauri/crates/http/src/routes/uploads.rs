@@ -28,6 +28,9 @@ pub(crate) const VERSION: &str = "1.0.0";
 const VERSIONS: HeaderName = HeaderName::from_static("tus-version");
 const OFFSET: &str = "upload-offset";
 const LENGTH: &str = "upload-length";
+const METADATA: &str = "upload-metadata";
+/// Longer metadata is used, but not returned.
+const METADATA_BYTES_MAX: usize = 16 << 10;
 const PIECE_TYPE: &str = "application/offset+octet-stream";
 
 /// How far an upload is.
@@ -86,7 +89,17 @@ pub(crate) async fn create_upload(
     if let Some(refusal) = other_version(&headers) {
         return Ok(refusal);
     }
-    let id = resumable::create(&app.library, about(&headers)?, number(&headers, LENGTH)?).await?;
+    let note = headers.get(METADATA).and_then(|pairs| pairs.to_str().ok());
+    let note = note
+        .filter(|pairs| pairs.len() <= METADATA_BYTES_MAX)
+        .map(str::to_owned);
+    let id = resumable::create(
+        &app.library,
+        about(&headers)?,
+        number(&headers, LENGTH)?,
+        note,
+    )
+    .await?;
     Ok((
         StatusCode::CREATED,
         [(header::LOCATION, format!("{PATH}/{id}"))],
@@ -193,12 +206,52 @@ pub(crate) async fn cancel_upload(
     Ok(StatusCode::NO_CONTENT)
 }
 
+/// Does what `X-HTTP-Method-Override` says
+///
+/// For clients that cannot send `PATCH` or `DELETE`. The other headers and the body are as for these.
+#[utoipa::path(
+    post,
+    path = "/api/v1/uploads/{id}",
+    tag = "import",
+    params(
+        ("id" = String, Path, description = "The upload's id"),
+        ("X-HTTP-Method-Override" = String, Header, description = "`PATCH` or `DELETE`"),
+    ),
+    responses(
+        (status = 204, description = "As for that method"),
+        (status = 412, response = Problem),
+        (status = 413, response = Problem),
+        (status = 415, response = Problem),
+    )
+)]
+pub(crate) async fn override_upload(
+    app: State<Arc<App>>,
+    id: Segment<UploadId>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<Response, Problem> {
+    match headers
+        .get("x-http-method-override")
+        .map(HeaderValue::as_bytes)
+    {
+        Some(b"PATCH") => continue_upload(app, id, headers, body).await,
+        Some(b"DELETE") => Ok(cancel_upload(app, id).await?.into_response()),
+        _ => {
+            let detail = "an upload is continued with PATCH: send that, or name it in X-HTTP-Method-Override";
+            Err(Problem::new(StatusCode::BAD_REQUEST, "bad_header", detail))
+        }
+    }
+}
+
 fn progress_headers(progress: &Progress) -> HeaderMap {
     let mut headers = HeaderMap::new();
     headers.insert(OFFSET, progress.offset.into());
     headers.insert(LENGTH, progress.length.into());
     if let Some(Ok(photo)) = progress.photo.as_deref().map(HeaderValue::from_str) {
         headers.insert("kinfolio-photo", photo);
+    }
+    if let Some(Ok(pairs)) = progress.note.as_deref().map(HeaderValue::from_str) {
+        headers.insert(METADATA, pairs);
     }
     headers
 }
@@ -240,7 +293,7 @@ fn number(headers: &HeaderMap, name: &str) -> Result<u64, Problem> {
 
 /// Keys that mean nothing here are ignored, because clients add their own.
 fn about(headers: &HeaderMap) -> Result<Upload, Problem> {
-    let pairs = headers.get("upload-metadata").map(HeaderValue::as_bytes);
+    let pairs = headers.get(METADATA).map(HeaderValue::as_bytes);
     let mut about = Upload::named("upload");
     for pair in String::from_utf8_lossy(pairs.unwrap_or_default()).split(',') {
         let (key, value) = pair.trim().split_once(' ').unwrap_or_default();

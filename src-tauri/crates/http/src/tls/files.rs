@@ -100,9 +100,10 @@ fn expired(path: &Path, end: Timestamp) -> TlsError {
 
 /// `notAfter` of a certificate (RFC 5280, 4.1).
 fn expiry(certificate: &[u8]) -> Option<Timestamp> {
-    let items = |der: &[u8]| {
-        yasna::parse_der(der, |list| list.collect_sequence_of(|item| item.read_der())).ok()
-    };
+    fn whole(item: yasna::BERReader<'_, '_>) -> yasna::ASN1Result<Vec<u8>> {
+        item.read_der()
+    }
+    let items = |der: &[u8]| yasna::parse_der(der, |list| list.collect_sequence_of(whole)).ok();
     let signed = items(items(certificate)?.first()?)?;
     // Serial number, algorithm and issuer come first, and before them the version unless it is the first.
     let has_version = signed.first()?.starts_with(&[0xA0]);

@@ -33,7 +33,7 @@ pub enum AccessError {
     SignedOut,
     /// A token cannot have this name.
     #[error(
-        "a token needs a name of 1 to {TOKEN_NAME_CHARS_MAX} characters on one line: choose another name"
+        "a token needs a name of 1 to {TOKEN_NAME_CHARS_MAX} characters on one line, not only dots: choose another"
     )]
     BadName,
     /// Another token has this name.

@@ -85,6 +85,8 @@ pub struct Progress {
     pub offset: u64,
     /// The id of the photo in hex, once it is in the library.
     pub photo: Option<String>,
+    /// What the client said about the upload, in its own words.
+    pub note: Option<String>,
     name: String,
     modified: Option<SystemTime>,
     zone: Option<String>,
@@ -119,6 +121,7 @@ pub async fn create(
     library: &Library,
     about: Upload,
     length: u64,
+    note: Option<String>,
 ) -> Result<UploadId, LibraryError> {
     check_name(&about.name)?;
     let max = library.settings().limits.upload_bytes_max;
@@ -136,6 +139,7 @@ pub async fn create(
         length,
         offset: 0,
         photo: None,
+        note,
         name: about.name,
         modified: about.modified,
         zone: about

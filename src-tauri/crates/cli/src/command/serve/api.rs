@@ -110,11 +110,11 @@ pub(super) fn prepare(root: &Path, args: &ApiArgs) -> Result<Prepared, Failure> 
         stdout: args.log_stdout,
         telemetry: telemetry.clone(),
     };
-    let _log = log::to(&layout.logs(), &also);
+    let log = log::to(&layout.logs(), &also);
     Ok(Prepared {
         token,
         telemetry,
-        _log,
+        _log: log,
     })
 }
 

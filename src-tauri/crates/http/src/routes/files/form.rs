@@ -4,9 +4,9 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use axum::body::Body;
+use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, StatusCode, header};
-use futures_util::{StreamExt, TryStreamExt};
+use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::upload::{self, Upload, Uploaded};
@@ -47,6 +47,8 @@ pub(super) async fn store(
     let pieces = body
         .into_data_stream()
         .map_err(io::Error::other)
+        // The parser takes a form for incomplete if its first part and its end arrive together.
+        .chain(stream::iter([Ok(Bytes::new())]))
         .then(move |piece| {
             let ahead = piece
                 .as_ref()
@@ -84,18 +86,26 @@ pub(super) async fn store(
         }
         let given = Some(std::mem::take(&mut about.name)).filter(|name| !name.is_empty());
         let about = Upload {
-            name: given.unwrap_or(name),
+            name: given.unwrap_or_else(|| name.clone()),
             ..about.clone()
         };
         let bytes = field
             .map_err(io::Error::other)
             .inspect_ok(|_| unparsed.store(0, Ordering::Relaxed));
-        stored.push(upload::store(library, about, bytes).await?);
+        let done = upload::store(library, about, bytes).await.map_err(|error| {
+            let mut problem = Problem::from(error);
+            let (before, detail) = (stored.len(), &problem.detail);
+            problem.detail = format!(
+                "{name:?} and the files after it were not stored, {before} before it were: {detail}"
+            );
+            problem
+        });
+        stored.push(done?);
     }
     Ok(stored)
 }
 
-pub(super) fn broken(reason: &str, stored: usize) -> Problem {
+fn broken(reason: &str, stored: usize) -> Problem {
     let detail = format!(
         "the form cannot be read ({reason}), and {stored} of its files were stored: send it again"
     );
