@@ -75,6 +75,12 @@ fn a_device_of_another_version_is_named_and_the_others_go_on() {
                             ..theirs
                         };
                         links[0].send(&PeerMessage::Hello(hello)).unwrap();
+                        // The words of the first release do not say which one.
+                        let refused = PeerMessage::Refused {
+                            code: RefusalCode::Version,
+                            detail: "update the older one".to_owned(),
+                        };
+                        links[0].send(&refused).unwrap();
                     }
                     LinkEvent::Received {
                         message:
@@ -90,19 +96,18 @@ fn a_device_of_another_version_is_named_and_the_others_go_on() {
         };
         tokio::time::timeout(TIMEOUT, told).await.unwrap()
     });
-    assert!(
-        told.contains("update Kinfolio on the one with the lower version"),
-        "{told}"
-    );
+    // Each of the two is told which one to update.
+    assert!(told.contains("runs an older version"), "{told}");
+    assert!(told.ends_with("update Kinfolio there"), "{told}");
     eventually("it is shown with the device", || {
         let trouble = member(&three.homes[0], "NAS")["trouble"].clone();
-        trouble
+        let is_told = trouble
             .as_str()?
-            .contains("update Kinfolio on the one with the lower version")
-            .then_some(())
+            .ends_with("update Kinfolio on this device");
+        is_told.then_some(())
     });
     let shown = three.homes[0].run(["devices"]).succeeded().stdout;
-    let version = format!("({} and {later})", Protocol::OWN);
+    let version = format!("(protocol {later} there, {} here)", Protocol::OWN);
     assert!(shown.contains(&version), "{shown}");
     assert_eq!(write(three.node(1), "meanwhile")["state"], "committed");
     // Once it is brought up to date there is no trouble any more.

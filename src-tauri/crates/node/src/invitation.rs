@@ -73,9 +73,14 @@ pub enum ParseInvitationError {
     /// Characters are missing, superfluous or wrong.
     #[error("the invitation is damaged: characters are missing or wrong. Copy all of it again")]
     Damaged,
-    /// It has a format that this version does not know.
-    #[error("the invitation was created by another version of Kinfolio. Update the older one")]
+    /// It has a format that only a newer version knows.
+    #[error("the invitation was created by a newer version of Kinfolio. Update this device")]
     Version,
+    /// It has a format that is no longer used.
+    #[error(
+        "the invitation was created by an older version of Kinfolio. Update the device that invites, and invite again"
+    )]
+    Older,
 }
 
 impl Invitation {
@@ -162,8 +167,10 @@ impl Invitation {
 
     fn decode(bytes: &[u8]) -> Result<Self, ParseInvitationError> {
         let mut rest = bytes;
-        if take::<1>(&mut rest)? != [FORM] {
-            return Err(ParseInvitationError::Version);
+        match take::<1>(&mut rest)? {
+            [FORM] => {}
+            [form] if form < FORM => return Err(ParseInvitationError::Older),
+            _ => return Err(ParseInvitationError::Version),
         }
         let role = match take::<1>(&mut rest)? {
             [1] => Role::Voter,

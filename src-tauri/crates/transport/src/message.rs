@@ -53,12 +53,32 @@ impl fmt::Display for Protocol {
     }
 }
 
-/// Two devices without a common version.
+/// Two devices without a common version: the one that shows the message, and the other one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "the two devices have no common protocol version ({0} and {1}): update Kinfolio on the one with the lower version"
-)]
 pub struct NoCommonProtocol(Protocol, Protocol);
+
+impl NoCommonProtocol {
+    /// The same, worded for the other device to show.
+    #[must_use]
+    pub fn for_other(self) -> Self {
+        Self(self.1, self.0)
+    }
+}
+
+impl fmt::Display for NoCommonProtocol {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self(here, there) = self;
+        let (age, place) = match there.newest < here.newest {
+            true => ("an older", "there"),
+            false => ("a newer", "on this device"),
+        };
+        write!(
+            f,
+            "the other device runs {age} version of Kinfolio (protocol {there} there, {here} here): \
+            update Kinfolio {place}"
+        )
+    }
+}
 
 /// The types with which a household uses the synod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -56,6 +56,14 @@ pub trait Files: Debug + Send + Sync {
     /// The error of the file system; [`io::ErrorKind::NotFound`] if there is no such file.
     fn open(&self, path: &Path) -> io::Result<Arc<dyn File>>;
 
+    /// Opens a file that is only read. This also works on a read-only disk.
+    ///
+    /// # Errors
+    /// Same as [`Files::open`].
+    fn open_to_read(&self, path: &Path) -> io::Result<Arc<dyn File>> {
+        self.open(path)
+    }
+
     /// Removes a file's name. An open file can still be read.
     ///
     /// # Errors
@@ -119,7 +127,7 @@ pub trait File: Debug + Send + Sync {
 
 /// The contents of a file. `None` if there is no such file.
 pub(crate) fn read_if_there(files: &dyn Files, path: &Path) -> Result<Option<Bytes>, StoreError> {
-    match files.open(path) {
+    match files.open_to_read(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         opened => {
             let read = opened.and_then(|file| read_all(&*file));
@@ -130,7 +138,7 @@ pub(crate) fn read_if_there(files: &dyn Files, path: &Path) -> Result<Option<Byt
 
 /// The contents of a file.
 pub(crate) fn read(files: &dyn Files, path: &Path) -> Result<Bytes, StoreError> {
-    let read = files.open(path).and_then(|file| read_all(&*file));
+    let read = files.open_to_read(path).and_then(|file| read_all(&*file));
     read.map_err(io_error("could not read", path))
 }
 

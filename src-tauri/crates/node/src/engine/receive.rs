@@ -129,7 +129,8 @@ impl<S: Store> Engine<S> {
     fn on_hello(&mut self, clock: Clock, from: DeviceId, hello: &Hello) -> Result<(), NodeError> {
         let branch = self.state.branch();
         if let Err(error) = Protocol::OWN.common(hello.protocol) {
-            self.refuse(from, RefusalCode::Version, error.to_string());
+            self.refuse(from, RefusalCode::Version, error.for_other().to_string());
+            self.peers.set_trouble(from, error.to_string());
             return Ok(());
         }
         if hello.household != branch.household {
@@ -198,7 +199,9 @@ impl<S: Store> Engine<S> {
         detail: &str,
     ) -> Result<(), NodeError> {
         tracing::warn!(device = %from, ?code, detail, "another device refuses this one");
-        if parts(code) {
+        // The other's hello has shown which of the two must be updated. Its own words may not.
+        let is_explained = code == RefusalCode::Version && self.peers.trouble(from).is_some();
+        if parts(code) && !is_explained {
             let trouble = format!("it refuses this device: {detail}");
             self.peers.set_trouble(from, trouble);
         }

@@ -220,7 +220,7 @@ impl Invitations {
         let one = one.ok_or(JoinRefused::NoInvitation)?;
         proven();
         let common = Protocol::OWN.common(request.protocol);
-        common.map_err(|error| JoinRefused::Version(error.to_string()))?;
+        common.map_err(|error| JoinRefused::Version(error.for_other().to_string()))?;
         one.forget_who_left();
         one.stands_for(newcomer)?;
         let progress = match one.invitation.admission {
