@@ -1,4 +1,4 @@
-//! Disks that fill up, and slow ones.
+//! Disks that fill up, slow ones, and ones with exFAT.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -35,6 +35,29 @@ impl Disk {
     pub fn grow(&self, size: &str) {
         run("mount", &["-o", &format!("remount,size={size}")], &self.0)
             .expect("a file system that grows");
+    }
+
+    /// Lets nothing be written to it any more.
+    ///
+    /// # Panics
+    /// The system refuses.
+    pub fn make_read_only(&self) {
+        run("mount", &["-o", "remount,ro"], &self.0).expect("no file is open for writing");
+    }
+
+    /// Mounts a new exFAT disk at a folder that it makes. Only its owner can open it.
+    ///
+    /// # Errors
+    /// It may not be mounted here: why.
+    pub fn exfat(at: &Path) -> Result<Self, String> {
+        let image = at.with_extension("img");
+        std::fs::create_dir(at).map_err(|error| error.to_string())?;
+        run("truncate", &["-s", "64M"], &image)?;
+        run("mkfs.exfat", &[], &image)?;
+        let image = image.to_string_lossy();
+        let how = ["-t", "exfat-fuse", "-o", "loop,umask=077", &image];
+        run("mount", &how, at)?;
+        Ok(Self(at.to_path_buf()))
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod desktop;
 pub mod disk;
 pub mod emulator;
+pub mod gateway;
 pub mod http;
 pub mod ledger;
 pub mod library;

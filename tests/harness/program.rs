@@ -61,6 +61,9 @@ impl Program {
                 command.env_remove(&name);
             }
         }
+        for profiles in ["AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE"] {
+            command.env(profiles, "/dev/null");
+        }
         command.stdin(Stdio::null()).env("XDG_STATE_HOME", state());
         command
     }

@@ -112,3 +112,26 @@ fn a_folder_that_cannot_be_closed_does_not_become_a_library() {
     assert!(refused.stderr.contains("choose a folder"), "{refused:?}");
     assert_eq!(fs::read_dir(home.root()).unwrap().count(), 0);
 }
+
+#[test]
+fn the_library_of_another_account_is_not_called_missing() {
+    let home = Household::found();
+    set_mode(home.root().parent().unwrap(), 0o755);
+    let program = home.folder("kinfolio");
+    let built = harness::library::kinfolio();
+    let linked = fs::hard_link(built.get_program(), &program);
+    linked
+        .or_else(|_| fs::copy(built.get_program(), &program).map(drop))
+        .unwrap();
+    let commands =
+        "status,verify,ledger dump,reindex,recovery-key,init --name Test,serve --api 127.0.0.1:0";
+    for args in commands.split(',') {
+        let mut command = Command::new(&program);
+        command.args(home.command(args.split(' ')).get_args());
+        let Some(refused) = as_nobody(command.env("HOME", "/nonexistent")) else {
+            return;
+        };
+        let told = refused.exited(1).stderr;
+        assert!(told.contains("another user's library"), "{args}: {told}");
+    }
+}

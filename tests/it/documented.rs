@@ -102,7 +102,7 @@ fn commands_in_the_pages_exist_with_their_options() {
         for line in lines.filter(|line| line.starts_with("kinfolio ")) {
             commands += 1;
             let place = format!("{}: {line}", page.display());
-            let words = words(line);
+            let words = words(line.split(" | ").next().unwrap_or_default());
             let [command, rest @ ..] = words.as_slice() else {
                 panic!("{place}");
             };

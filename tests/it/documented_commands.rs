@@ -25,6 +25,13 @@ const ORDER: [&str; 7] = [
     "households.md",
 ];
 
+/// The script, with the Python that has the packages of `scripts/install`.
+const CHECK_LEDGER: &str = concat!(
+    "/usr/bin/python3 ",
+    env!("CARGO_MANIFEST_DIR"),
+    "/../scripts/check-ledger.py"
+);
+
 /// A machine with a home folder of its own.
 struct Machine {
     number: u8,
@@ -131,6 +138,7 @@ fn every_command_in_the_pages_works() {
         let line = line
             .replace("/media/backup", &disk.to_string_lossy())
             .replace("s3://photos/home", &format!("file://{}", cloud.display()))
+            .replace("scripts/check-ledger.py", CHECK_LEDGER)
             .replace("/mnt/usb", &usb.to_string_lossy())
             .replace("near:37.0,25.4,20km", "has:gps")
             .replace("kinfolio1…", &invitation);

@@ -2,6 +2,7 @@
 //! folder and services that stand for the clouds.
 
 mod checkpoints;
+mod stores;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

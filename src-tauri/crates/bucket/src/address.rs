@@ -1,5 +1,5 @@
-//! Parses a bucket's address, and opens the store behind it. Only this module knows the cloud
-//! providers by name.
+//! Parses a bucket's address, and opens the store behind it. Only this module and
+//! `credentials` know the cloud providers by name.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -15,15 +15,18 @@ use object_store::prefix::PrefixStore;
 use object_store::{BackoffConfig, ClientConfigKey, ObjectStore, RetryConfig};
 use url::Url;
 
+use crate::connection::Connector;
+use crate::credentials::{self, SetupError, Variables};
 use crate::error::BucketError;
 
 /// Default timeouts, which `AZURE_*` or `AWS_*` can override. A store that does not answer is
 /// reported within half a minute, but a slow connection gets enough time.
 const CLIENT: [(ClientConfigKey, &str); 3] = [
     (ClientConfigKey::ConnectTimeout, "5 seconds"),
-    // Restarts with each received piece. A part of an upload must be sent within this time.
+    // Restarts with each received piece. An upload gets more time, by its length.
     (ClientConfigKey::ReadTimeout, "2 minutes"),
-    (ClientConfigKey::Timeout, "6 hours"),
+    // A long video is read back in one request.
+    (ClientConfigKey::Timeout, "7 days"),
 ];
 
 /// Retries of a request after a temporary error.
@@ -127,8 +130,7 @@ impl Address {
         }
     }
 
-    /// Opens the store behind this address with the settings in `variables`, under the names that
-    /// `object_store` uses. Sends no request.
+    /// Opens the store behind this address with the settings in `variables`. Sends no request.
     pub(crate) fn open(
         &self,
         variables: impl IntoIterator<Item = (String, String)>,
@@ -142,6 +144,14 @@ impl Address {
             object_store::Error::Generic { source, .. } => setup(source.to_string()),
             other => setup(other.to_string()),
         };
+        let incomplete = |error| match error {
+            SetupError::Wrong(reason) => setup(reason),
+            SetupError::NoCredentials(how) => BucketError::NoCredentials {
+                bucket: self.to_string(),
+                how,
+            },
+        };
+        let variables = Variables::new(variables);
         match &self.place {
             Place::Folder(folder) => {
                 if !folder.is_dir() {
@@ -158,21 +168,9 @@ impl Address {
                 for (key, value) in CLIENT {
                     builder = builder.with_config(AzureConfigKey::Client(key), value);
                 }
-                for (key, value) in named(variables, "AZURE_", "IDENTITY_ENDPOINT") {
-                    let key = key.replace("identity_endpoint", "azure_msi_endpoint");
-                    if let Ok(key) = key.parse() {
-                        builder = builder.with_config(key, value);
-                    }
-                }
-                let endpoint = builder.get_config_value(&AzureConfigKey::Endpoint);
-                let allowed = AzureConfigKey::Client(ClientConfigKey::AllowHttp);
-                plain(
-                    endpoint.as_deref(),
-                    builder.get_config_value(&allowed).as_deref(),
-                    "AZURE",
-                )
-                .map_err(setup)?;
-                let store = builder
+                let store = credentials::azure(builder, &variables)
+                    .map_err(incomplete)?
+                    .with_http_connector(Connector)
                     .with_container_name(container)
                     .with_retry(retry())
                     .build()
@@ -185,20 +183,9 @@ impl Address {
                 for (key, value) in CLIENT {
                     builder = builder.with_config(AmazonS3ConfigKey::Client(key), value);
                 }
-                for (key, value) in named(variables, "AWS_", "") {
-                    if let Ok(key) = key.parse() {
-                        builder = builder.with_config(key, value);
-                    }
-                }
-                let endpoint = builder.get_config_value(&AmazonS3ConfigKey::Endpoint);
-                let allowed = AmazonS3ConfigKey::Client(ClientConfigKey::AllowHttp);
-                plain(
-                    endpoint.as_deref(),
-                    builder.get_config_value(&allowed).as_deref(),
-                    "AWS",
-                )
-                .map_err(setup)?;
-                let store = builder
+                let store = credentials::aws(builder, &variables)
+                    .map_err(incomplete)?
+                    .with_http_connector(Connector)
                     .with_bucket_name(bucket)
                     .with_retry(retry())
                     .build()
@@ -207,29 +194,6 @@ impl Address {
             }
         }
     }
-}
-
-/// The variables with this prefix or one of these names, with names in lower case.
-fn named(
-    variables: impl IntoIterator<Item = (String, String)>,
-    begins: &'static str,
-    is: &'static str,
-) -> impl Iterator<Item = (String, String)> {
-    variables
-        .into_iter()
-        .filter(move |(name, _)| name.starts_with(begins) || (!is.is_empty() && name == is))
-        .map(|(name, value)| (name.to_ascii_lowercase(), value))
-}
-
-/// Checks that an endpoint without TLS is allowed explicitly.
-fn plain(endpoint: Option<&str>, allowed: Option<&str>, cloud: &str) -> Result<(), String> {
-    let is_plain = endpoint.is_some_and(|endpoint| endpoint.starts_with("http://"));
-    if is_plain && allowed != Some("true") {
-        return Err(format!(
-            "its endpoint uses plain http: set {cloud}_ALLOW_HTTP=true to allow that"
-        ));
-    }
-    Ok(())
 }
 
 fn retry() -> RetryConfig {
@@ -297,7 +261,7 @@ mod tests {
             assert!(error.contains(says) && error.contains(url), "{error}");
             assert!(!error.contains("hunter2"), "{error}");
         };
-        check("az://photos", &[], "Account must be specified");
+        check("az://photos", &[], "has no credentials");
         let plain = [
             ("AZURE_STORAGE_ACCOUNT_NAME", "us"),
             ("AZURE_STORAGE_ACCOUNT_KEY", "aHVudGVyMg=="),

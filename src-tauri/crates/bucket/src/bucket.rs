@@ -16,6 +16,7 @@ use crate::address::Address;
 use crate::encryption::{Seal, SealError};
 use crate::error::BucketError;
 use crate::mark::Guard;
+use crate::probe::Abilities;
 
 /// A bucket. Clones share its connections.
 #[derive(Clone)]
@@ -31,6 +32,8 @@ pub struct Bucket {
     opening: u64,
     /// Encrypts the contents, if the bucket is encrypted.
     pub(crate) seal: Option<Arc<Seal>>,
+    /// What was found out about its store.
+    pub(crate) abilities: Arc<Abilities>,
 }
 
 /// The contents of a bucket.
@@ -66,11 +69,12 @@ impl fmt::Display for Bucket {
 
 impl Bucket {
     /// Opens the bucket at `address` with the settings in `variables` (names and values, as in
-    /// `std::env::vars`), under the names that `object_store` uses: `AZURE_*` or `AWS_*`. Sends no
-    /// request: see [`Bucket::reach`].
+    /// `std::env::vars`): `AZURE_*`, `AWS_*` and `KINFOLIO_CLOUD_METADATA`. Sends no request: see
+    /// [`Bucket::reach`].
     ///
     /// # Errors
-    /// [`BucketError::BadSetup`]; [`BucketError::NoSuchBucket`] for a folder that is missing.
+    /// [`BucketError::BadSetup`], [`BucketError::NoCredentials`]; [`BucketError::NoSuchBucket`] for
+    /// a folder that is missing.
     pub fn open(
         address: &Address,
         variables: impl IntoIterator<Item = (String, String)>,
@@ -82,6 +86,7 @@ impl Bucket {
             guard: None,
             opening: OPENED.fetch_add(1, Ordering::Relaxed),
             seal: None,
+            abilities: Arc::default(),
         })
     }
 
@@ -100,6 +105,7 @@ impl Bucket {
             guard: None,
             opening: OPENED.fetch_add(1, Ordering::Relaxed),
             seal: None,
+            abilities: Arc::default(),
         }
     }
 
@@ -108,6 +114,7 @@ impl Bucket {
     /// [`Bucket::reach`].
     pub fn encrypted(mut self, key: &[u8; 32]) -> Self {
         self.seal = Some(Arc::new(Seal::new(key)));
+        self.abilities = Arc::default();
         self
     }
 
@@ -281,6 +288,7 @@ impl Bucket {
     }
 
     /// Creates a small object. Returns false if it already exists; then it is not changed.
+    /// Without conditional writes, two devices that do this at the same time may both succeed.
     pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<bool, BucketError> {
         let bytes = self.seal(path, bytes)?;
         self.create_raw(path, &self.at(path), bytes).await
@@ -288,17 +296,55 @@ impl Bucket {
 
     async fn create_raw(&self, real: &Path, at: &Path, bytes: Bytes) -> Result<bool, BucketError> {
         self.is_mounted()?;
+        if let Some(folder) = &self.folder {
+            return self.create_in_folder(folder, real, at, bytes).await;
+        }
+        if !self.is_conditional().await? {
+            return self.put_if_missing(real, at, bytes).await;
+        }
+        let created = self.put_conditionally(at, bytes).await;
+        created.map_err(|error| self.error_writing(real, &error))
+    }
+
+    /// Asks the store to write an object only if it does not exist. Returns whether it did.
+    pub(crate) async fn put_conditionally(
+        &self,
+        at: &Path,
+        bytes: Bytes,
+    ) -> object_store::Result<bool> {
         let payload = PutPayload::from_bytes(bytes);
-        match self
-            .store
-            .put_opts(at, payload, PutMode::Create.into())
-            .await
-        {
+        let put = self.store.put_opts(at, payload, PutMode::Create.into());
+        match put.await {
             Ok(_) => Ok(true),
             Err(object_store::Error::AlreadyExists { .. }) => Ok(false),
             // Azure returns this if two devices create the object at the same time.
             Err(object_store::Error::Precondition { .. }) => Ok(false),
-            Err(error) => Err(self.error_writing(real, &error)),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Looks for an object, and writes it if it is missing. Returns whether it was missing.
+    pub(crate) async fn put_if_missing(
+        &self,
+        real: &Path,
+        at: &Path,
+        bytes: Bytes,
+    ) -> Result<bool, BucketError> {
+        match self.store.head(at).await {
+            Ok(_) => return Ok(false),
+            Err(object_store::Error::NotFound { .. }) => {}
+            Err(error) => return Err(self.error(real, &error)),
+        }
+        let put = self.store.put(at, PutPayload::from_bytes(bytes)).await;
+        put.map(|_| true)
+            .map_err(|error| self.error_writing(real, &error))
+    }
+
+    /// Deletes an object. Does nothing if it does not exist.
+    pub(crate) async fn delete(&self, path: &Path) -> Result<(), BucketError> {
+        match self.store.delete(&self.at(path)).await {
+            Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
+            Err(error) => Err(self.error(path, &error).of_deletion()),
         }
     }
 
@@ -320,7 +366,7 @@ impl Bucket {
         self.unseal(path, stored)
     }
 
-    async fn read_raw(&self, real: &Path, at: &Path) -> Result<Bytes, BucketError> {
+    pub(crate) async fn read_raw(&self, real: &Path, at: &Path) -> Result<Bytes, BucketError> {
         let found = self.store.get(at).await;
         let found = found.map_err(|error| self.error(real, &error))?;
         found

@@ -9,7 +9,6 @@ use std::io;
 
 use bytes::Bytes;
 use futures_util::Stream;
-use object_store::ObjectStoreExt;
 use object_store::path::Path;
 
 use crate::bucket::Bucket;
@@ -104,13 +103,7 @@ impl Bucket {
         if !self.has(&path).await? {
             return Ok(false);
         }
-        match self.store.delete(&self.at(&path)).await {
-            Ok(()) => Ok(true),
-            Err(error) => match self.error(&path, &error) {
-                BucketError::Missing { .. } => Ok(false),
-                error => Err(error),
-            },
-        }
+        self.delete(&path).await.map(|()| true)
     }
 }
 

@@ -51,6 +51,69 @@ pub enum BucketError {
         /// The bucket.
         bucket: String,
     },
+    /// No credentials are set. No request was sent.
+    #[error("this device has no credentials for the backup {bucket}: {how}")]
+    NoCredentials {
+        /// The bucket.
+        bucket: String,
+        /// How to give some.
+        how: &'static str,
+    },
+    /// The bucket is in another region than the one that is set.
+    #[error(
+        "the backup {bucket} is in another region: set AWS_REGION to {}, correct AWS_ENDPOINT if it is set, and start again",
+        .region.as_deref().unwrap_or("the bucket's region")
+    )]
+    WrongRegion {
+        /// The bucket.
+        bucket: String,
+        /// Its region, if the store has named it.
+        region: Option<String>,
+    },
+    /// The time in the request is too far from the store's.
+    #[error(
+        "the backup {bucket} refuses this device, because their clocks are too far apart: set this device's clock and time zone"
+    )]
+    ClockSkew {
+        /// The bucket.
+        bucket: String,
+    },
+    /// The credentials do not allow deletions.
+    #[error(
+        "the backup {bucket} does not permit deleting ({detail}), so purged photos stay there: give this device the permission to delete there"
+    )]
+    DeleteDenied {
+        /// The bucket.
+        bucket: String,
+        /// The store's error code.
+        detail: String,
+    },
+    /// The object is in a storage class that cannot be read directly.
+    #[error(
+        "{object} in the backup {bucket} is archived and cannot be read: restore it in your provider's console, and turn off the lifecycle rule that archives it"
+    )]
+    Archived {
+        /// The bucket.
+        bucket: String,
+        /// The object.
+        object: String,
+    },
+    /// A retention period or a legal hold protects the object.
+    #[error(
+        "an object lock in the backup {bucket} keeps files from being deleted or replaced, so purged photos stay there: wait until the lock ends, or remove it"
+    )]
+    Locked {
+        /// The bucket.
+        bucket: String,
+    },
+    /// S3 accepts uploads to a bucket with object lock only with a checksum.
+    #[error(
+        "the backup {bucket} has object lock turned on and accepts only uploads with a checksum: set AWS_CHECKSUM_ALGORITHM=sha256 and start again"
+    )]
+    LockNeedsChecksum {
+        /// The bucket.
+        bucket: String,
+    },
     /// The store does not accept the credentials.
     #[error(
         "the backup {bucket} refuses the credentials ({detail}): they are missing, wrong or expired; set the AZURE_* or AWS_* variables and start again"
@@ -137,17 +200,9 @@ pub enum BucketError {
         /// The bucket.
         bucket: String,
     },
-    /// The store overwrites objects that it should only create.
-    #[error(
-        "the backup {bucket} replaces existing files although Kinfolio asks it not to, so one device could destroy what another one stored: use another store"
-    )]
-    Overwrites {
-        /// The bucket.
-        bucket: String,
-    },
     /// The store does not support compare-and-swap.
     #[error(
-        "the backup {bucket} cannot vote, because its store does not support conditional writes (a folder never does): use Azure Blob Storage or S3, or run `kinfolio serve` on the NAS and let it vote as a device"
+        "the backup {bucket} cannot vote, because its store does not support conditional writes (a folder never does). It can still hold the originals and the ledger. For a vote, use Azure Blob Storage or Amazon S3, or run `kinfolio serve` on the NAS and let it vote as a device"
     )]
     CannotVote {
         /// The bucket.
@@ -182,7 +237,10 @@ impl BucketError {
     pub fn is_about_all(&self) -> bool {
         !matches!(
             self,
-            Self::Missing { .. } | Self::Damaged { .. } | Self::Source { .. }
+            Self::Missing { .. }
+                | Self::Damaged { .. }
+                | Self::Source { .. }
+                | Self::Archived { .. }
         )
     }
 
@@ -192,7 +250,7 @@ impl BucketError {
         let said = error.to_string();
         let code = code(&said);
         if let Some(code) = code
-            && let Some(known) = Self::by_code(&bucket, code)
+            && let Some(known) = Self::by_code(&bucket, object, code, &said)
         {
             return known;
         }
@@ -212,10 +270,44 @@ impl BucketError {
         }
     }
 
-    fn by_code(bucket: &str, code: &str) -> Option<Self> {
+    /// The same error of a request that deletes.
+    pub(crate) fn of_deletion(self) -> Self {
+        match self {
+            Self::Denied { bucket, detail } => Self::DeleteDenied { bucket, detail },
+            other => other,
+        }
+    }
+
+    /// Some codes stand for several faults. Then the store's text `said` tells them apart.
+    fn by_code(bucket: &str, object: &str, code: &str, said: &str) -> Option<Self> {
         let bucket = bucket.to_owned();
         let detail = code.to_owned();
+        let lower = said.to_ascii_lowercase();
+        let says = |words: &str| lower.contains(words);
         Some(match code {
+            "PermanentRedirect" | "IllegalLocationConstraintException" | "InvalidRegion" => {
+                let region = region(said);
+                Self::WrongRegion { bucket, region }
+            }
+            "AuthorizationHeaderMalformed" if says("region") => {
+                let region = region(said);
+                Self::WrongRegion { bucket, region }
+            }
+            "RequestTimeTooSkewed" => Self::ClockSkew { bucket },
+            "AuthenticationFailed" if says("request date header") => Self::ClockSkew { bucket },
+            "InvalidObjectState" | "BlobArchived" | "BlobBeingRehydrated" => {
+                let object = object.to_owned();
+                Self::Archived { bucket, object }
+            }
+            "InvalidRequest" if says("object lock") && says("content-md5") => {
+                Self::LockNeedsChecksum { bucket }
+            }
+            "ObjectLocked" | "BlobImmutableDueToPolicy" | "BlobImmutableDueToLegalHold" => {
+                Self::Locked { bucket }
+            }
+            "AccessDenied" | "InvalidRequest" if says("object lock") || says("worm protected") => {
+                Self::Locked { bucket }
+            }
             "NoSuchBucket"
             | "ContainerNotFound"
             | "ResourceNotFound"
@@ -230,7 +322,6 @@ impl BucketError {
             | "InvalidToken"
             | "TokenRefreshRequired"
             | "InvalidClientTokenId"
-            | "RequestTimeTooSkewed"
             | "NoAuthenticationInformation"
             | "InvalidSecurity" => Self::Credentials { bucket, detail },
             "AccessDenied"
@@ -286,13 +377,31 @@ impl BucketError {
     }
 }
 
-/// The first `<Code>X</Code>` in an answer. Both clouds use this format.
+/// Whether a store has refused a request because it does not know its condition.
+pub(crate) fn is_not_implemented(error: &object_store::Error) -> bool {
+    let said = error.to_string();
+    matches!(error, object_store::Error::NotImplemented { .. })
+        || code(&said) == Some("NotImplemented")
+        || status(&said).is_some_and(|status| status.starts_with("HTTP 501"))
+}
+
+/// The first `<Code>X</Code>` in an answer. Both clouds use this format. `object_store` reports a
+/// failed deletion on S3 with `(code: X)`.
 fn code(said: &str) -> Option<&str> {
-    let (_, rest) = said.split_once("<Code>")?;
-    let (code, _) = rest.split_once("</Code>")?;
-    code.bytes()
-        .all(|byte| byte.is_ascii_alphanumeric())
-        .then_some(code)
+    word_between(said, "<Code>", "</Code>").or_else(|| word_between(said, "(code: ", ")"))
+}
+
+/// The bucket's region, if an answer names it.
+fn region(said: &str) -> Option<String> {
+    word_between(said, "<Region>", "</Region>").map(str::to_owned)
+}
+
+/// The text between two marks, if it is one word.
+fn word_between<'a>(said: &'a str, before: &str, after: &str) -> Option<&'a str> {
+    let (_, rest) = said.split_once(before)?;
+    let (word, _) = rest.split_once(after)?;
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
+    (!word.is_empty() && word.bytes().all(is_plain)).then_some(word)
 }
 
 /// The HTTP status in an error's text.
@@ -315,7 +424,7 @@ fn http(error: &object_store::Error) -> Option<HttpErrorKind> {
 }
 
 /// The innermost system error that caused an error. Its kind and text contain no secrets.
-fn system(error: &object_store::Error) -> Option<io::Error> {
+pub(crate) fn system(error: &object_store::Error) -> Option<io::Error> {
     let mut found = None;
     let mut below = error.source();
     while let Some(error) = below {

@@ -5,16 +5,19 @@
 //! SHA-256 of its bytes, read back and hashed before it counts as stored, and hashed again whenever
 //! it is downloaded. Only the bucket's votes are changed, by compare-and-swap, and only the
 //! contents of old checkpoints are deleted. This crate does not know which device uploads what and
-//! when, what a photo is, or in which process it runs. It does not read the environment, and no
-//! secret appears in an error or a log.
+//! when, what a photo is, or in which process it runs. It is given the environment's variables, and
+//! no secret appears in an error or a log.
 
 mod address;
 mod bucket;
 mod checkpoint;
+mod connection;
+mod credentials;
 mod encrypted_upload;
 mod encryption;
 mod error;
 mod fixed;
+mod folder;
 mod mark;
 mod original;
 mod probe;
@@ -22,6 +25,7 @@ mod range;
 mod register;
 mod segment;
 mod sums;
+mod unconditional;
 
 pub use address::Address;
 pub use bucket::{Bucket, Contents};

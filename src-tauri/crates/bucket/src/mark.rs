@@ -4,7 +4,7 @@
 //! A removed disk leaves an empty folder, and another disk may be mounted there. So both files are
 //! checked before each write, and after each write that counts. Clouds do not need this.
 
-use std::path::{Path as File, PathBuf};
+use std::path::PathBuf;
 
 use bytes::Bytes;
 use object_store::path::Path;
@@ -13,6 +13,7 @@ use parking_lot::Mutex;
 use crate::bucket::Bucket;
 use crate::error::BucketError;
 use crate::segment::segment;
+use crate::unconditional::OWN;
 
 /// The name of the marker file.
 pub(crate) const MARK: &str = "kinfolio-backup";
@@ -32,7 +33,8 @@ pub(crate) struct Guard {
 impl Guard {
     fn holds(&self) -> bool {
         let newest = self.newest.lock();
-        let is_there = newest.as_deref().is_none_or(File::exists);
+        let is_there = newest.as_deref();
+        let is_there = is_there.is_none_or(|one| one.exists() || one.with_extension(OWN).exists());
         is_there
             && match &self.bytes {
                 Some(bytes) => std::fs::read(&self.mark).is_ok_and(|found| found == *bytes),

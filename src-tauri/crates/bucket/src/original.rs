@@ -136,11 +136,7 @@ impl Bucket {
         // Encrypted originals have no sums.
         let sums = self.seal.is_none().then(|| named("sums", id));
         for path in sums.into_iter().chain([named("originals", id)]) {
-            if let Err(error) = self.store.delete(&self.at(&path)).await
-                && !matches!(error, object_store::Error::NotFound { .. })
-            {
-                return Err(self.error(&path, &error));
-            }
+            self.delete(&path).await?;
         }
         Ok(())
     }

@@ -1,37 +1,84 @@
-//! Checks whether a store respects the conditions of a request. Segments of the ledger are safe
-//! only if an existing object cannot be created again.
+//! Finds out what a store can do: whether it respects the condition of a write, and whether this
+//! device may delete there.
+
+use std::sync::atomic::AtomicBool;
 
 use bytes::Bytes;
 use kinfolio_common::random;
-use object_store::ObjectStoreExt;
 use object_store::path::Path;
+use parking_lot::Mutex;
+use tokio::sync::OnceCell;
 
 use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::{BucketError, is_not_implemented};
+
+/// What is known of a store. Each part is found out when it is first needed.
+#[derive(Debug, Default)]
+pub(crate) struct Abilities {
+    /// Whether it creates an object only if that does not exist.
+    pub(crate) conditional: OnceCell<bool>,
+    /// Whether the bucket had the marker of `unconditional` when it was first asked.
+    pub(crate) has_marker: OnceCell<bool>,
+    /// Set once this device has made sure of that marker.
+    pub(crate) marker_written: OnceCell<()>,
+    /// Whether it is a folder on a disk without hard links.
+    pub(crate) lacks_links: AtomicBool,
+    /// The object of the probe, as long as it could not be deleted.
+    leftover: Mutex<Option<Path>>,
+}
 
 impl Bucket {
-    /// Checks whether the store creates an object only if it does not exist. Some accept this
-    /// condition but overwrite the object anyway. Writes a small object and deletes it.
+    /// Whether the store creates an object only if it does not exist. Some refuse this condition,
+    /// and some accept it but overwrite the object anyway. The first call writes a small object and
+    /// tries to delete it.
     ///
     /// # Errors
-    /// [`BucketError::Overwrites`] if the store overwrites it; or another problem with the bucket.
-    pub async fn probe(&self) -> Result<(), BucketError> {
+    /// The problem with the bucket.
+    pub async fn is_conditional(&self) -> Result<bool, BucketError> {
+        let known = &self.abilities.conditional;
+        known.get_or_try_init(|| self.probe()).await.copied()
+    }
+
+    /// Checks that this device could delete the object of [`Bucket::is_conditional`]. Sends a
+    /// request only if that has failed so far.
+    ///
+    /// # Errors
+    /// [`BucketError::DeleteDenied`], [`BucketError::Locked`], or another problem with the bucket.
+    pub async fn check_deletion(&self) -> Result<(), BucketError> {
+        let leftover = self.abilities.leftover.lock().clone();
+        if let Some(path) = leftover {
+            self.delete(&path).await?;
+            *self.abilities.leftover.lock() = None;
+        }
+        Ok(())
+    }
+
+    async fn probe(&self) -> Result<bool, BucketError> {
         self.is_mounted()?;
         let path = probe_path();
         let keeps = self.keeps_first(&path).await;
-        let removed = self.store.delete(&self.at(&path)).await;
-        match keeps? {
-            true => removed.map_err(|error| self.error(&path, &error)),
-            false => Err(BucketError::Overwrites {
-                bucket: self.name.to_string(),
-            }),
+        // A store that deletes nothing still holds a backup.
+        if self.delete(&path).await.is_err() && keeps.is_ok() {
+            *self.abilities.leftover.lock() = Some(path);
         }
+        keeps
     }
 
     async fn keeps_first(&self, path: &Path) -> Result<bool, BucketError> {
-        let create = |text: &'static str| self.create(path, Bytes::from_static(text.as_bytes()));
-        let (first, second) = (create("first").await?, create("second").await?);
-        Ok(first && !second && self.read(path).await? == "first")
+        let at = self.at(path);
+        let mut created = Vec::new();
+        for text in ["first", "second"] {
+            let bytes = self.seal(path, Bytes::from_static(text.as_bytes()))?;
+            created.push(match &self.folder {
+                Some(folder) => self.create_in_folder(folder, path, &at, bytes).await?,
+                None => match self.put_conditionally(&at, bytes).await {
+                    Err(error) if is_not_implemented(&error) => return Ok(false),
+                    put => put.map_err(|error| self.error_writing(path, &error))?,
+                },
+            });
+        }
+        // The first write may count as refused: if its answer is lost, it is sent again.
+        Ok(created.last() == Some(&false) && self.read(path).await? == "first")
     }
 }
 

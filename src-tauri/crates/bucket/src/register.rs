@@ -9,7 +9,7 @@ use object_store::path::Path;
 use object_store::{ObjectStore, ObjectStoreExt, PutMode, PutOptions, PutPayload, UpdateVersion};
 
 use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::{BucketError, is_not_implemented};
 use crate::probe::probe_path;
 
 /// The version of a register that was read or written.
@@ -65,6 +65,7 @@ impl Bucket {
         bytes: Bytes,
         expected: Option<Version>,
     ) -> Result<Option<Version>, BucketError> {
+        self.expect_conditional().await?;
         self.swap_at(&of(voter, name), bytes, expected).await
     }
 
@@ -76,11 +77,21 @@ impl Bucket {
     /// bucket.
     pub async fn probe_swap(&self) -> Result<(), BucketError> {
         self.is_mounted()?;
+        self.expect_conditional().await?;
         let path = probe_path();
         let swaps = self.swaps_once(&path).await;
-        let removed = self.store.delete(&self.at(&path)).await;
+        // Votes are never deleted, so a store that deletes nothing can vote.
+        let _ = self.delete(&path).await;
         match swaps? {
-            true => removed.map_err(|error| self.error(&path, &error)),
+            true => Ok(()),
+            false => Err(self.cannot_vote()),
+        }
+    }
+
+    /// A vote relies on one segment for each number.
+    async fn expect_conditional(&self) -> Result<(), BucketError> {
+        match self.is_conditional().await? && !self.has_own_segments().await? {
+            true => Ok(()),
             false => Err(self.cannot_vote()),
         }
     }
@@ -138,7 +149,7 @@ impl Bucket {
                 object_store::Error::Precondition { .. }
                 | object_store::Error::AlreadyExists { .. },
             ) => Ok(None),
-            Err(object_store::Error::NotImplemented { .. }) => Err(self.cannot_vote()),
+            Err(error) if is_not_implemented(&error) => Err(self.cannot_vote()),
             Err(error) => Err(self.error_writing(path, &error)),
         }
     }

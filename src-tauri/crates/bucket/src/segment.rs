@@ -4,6 +4,8 @@
 //! They are never overwritten. If a number is already used for another segment, there are two
 //! histories. The segments of the first branch are in `ledger/`, and those of an epoch in a folder
 //! with its name. The objects in `epochs/` list the epochs and are numbered in the same way.
+//!
+//! In a store without conditional writes, one number can have several objects: see `unconditional`.
 
 use bytes::Bytes;
 use object_store::path::Path;
@@ -18,7 +20,7 @@ pub enum Segment {
     Created,
     /// The same segment was already there.
     Same,
-    /// Another segment is there. It was not changed.
+    /// Another segment is there, perhaps beside this one. It was not changed.
     Other,
 }
 
@@ -34,25 +36,29 @@ impl Bucket {
         number: u64,
         bytes: Bytes,
     ) -> Result<Segment, BucketError> {
-        self.is_mounted()?;
         let path = segment(line, number);
-        if self.create(&path, bytes.clone()).await? {
+        if self.create_once(&path, bytes.clone()).await? {
             return Ok(Segment::Created);
         }
-        let there = self.read(&path).await?;
-        Ok(match there == bytes {
+        let there = self.read_all(&path).await?;
+        let is_same = !there.is_empty() && there.iter().all(|one| *one == bytes);
+        Ok(match is_same {
             true => Segment::Same,
             false => Segment::Other,
         })
     }
 
-    /// Reads a segment of a branch of the ledger.
+    /// Reads the segments with this number on a branch of the ledger: none, one, or several if
+    /// [each device writes its own](Bucket::has_own_segments).
     ///
     /// # Errors
-    /// [`BucketError::Missing`], or another problem with the bucket. The caller has to check the
-    /// blocks.
-    pub async fn segment(&self, line: Option<&str>, number: u64) -> Result<Bytes, BucketError> {
-        self.read(&segment(line, number)).await
+    /// The problem with the bucket. The caller has to check the blocks.
+    pub async fn segments(
+        &self,
+        line: Option<&str>,
+        number: u64,
+    ) -> Result<Vec<Bytes>, BucketError> {
+        self.read_all(&segment(line, number)).await
     }
 
     /// Whether there is a segment with this number.
@@ -61,30 +67,25 @@ impl Bucket {
     /// The problem with the bucket.
     pub async fn has_segment(&self, line: Option<&str>, number: u64) -> Result<bool, BucketError> {
         self.is_mounted()?;
-        self.has(&segment(line, number)).await
+        self.has_any(&segment(line, number)).await
     }
 
-    /// Creates the entry about an epoch with this number. Returns false if there already is a
-    /// different one.
+    /// Creates the entry about an epoch with this number. Returns false if there is another
+    /// one. This one may then be stored beside it.
     ///
     /// # Errors
     /// The problem with the bucket. It is then unknown whether the entry was stored: read it.
     pub async fn create_epoch(&self, number: u64, bytes: Bytes) -> Result<bool, BucketError> {
-        self.is_mounted()?;
-        self.create(&epoch(number), bytes).await
+        self.create_once(&epoch(number), bytes).await
     }
 
-    /// The entry about an epoch with this number, if there is one.
+    /// The entries about epochs with this number. As with segments, there can be several.
     ///
     /// # Errors
     /// The problem with the bucket.
-    pub async fn epoch(&self, number: u64) -> Result<Option<Bytes>, BucketError> {
+    pub async fn epochs(&self, number: u64) -> Result<Vec<Bytes>, BucketError> {
         self.is_mounted()?;
-        match self.read(&epoch(number)).await {
-            Ok(bytes) => Ok(Some(bytes)),
-            Err(BucketError::Missing { .. }) => Ok(None),
-            Err(error) => Err(error),
-        }
+        self.read_all(&epoch(number)).await
     }
 }
 

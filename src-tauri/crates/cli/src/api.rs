@@ -56,7 +56,9 @@ impl Api {
         root: &Path,
         open: impl Fn() -> F,
     ) -> Result<Self, Failure> {
-        let path = Layout::new(root).socket();
+        let layout = Layout::new(root);
+        layout.expect_access()?;
+        let path = layout.socket();
         let begun = Instant::now();
         loop {
             match socket::connect(&path).await {

@@ -17,6 +17,7 @@ pub(crate) mod init;
 pub(crate) mod invite;
 pub(crate) mod join;
 pub(crate) mod labels;
+pub(crate) mod ledger;
 pub(crate) mod purge;
 pub(crate) mod recovery_key;
 pub(crate) mod reindex;
@@ -104,6 +105,9 @@ pub(crate) enum Command {
     Reindex,
     /// List blocks of the chain
     Blocks(blocks::BlocksArgs),
+    /// Read the chain for other programs
+    #[command(subcommand)]
+    Ledger(ledger::Ledger),
     /// Run benchmarks
     #[command(subcommand)]
     Bench(bench::Bench),
@@ -144,6 +148,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failu
         Command::Verify(args) => verify::run(&folder(data)?, &args, output),
         Command::Reindex => reindex::run(&folder(data)?, output).await,
         Command::Blocks(args) => blocks::run(&folder(data)?, &args, output).await,
+        Command::Ledger(ledger::Ledger::Dump) => ledger::dump(&folder(data)?),
         Command::Bench(bench::Bench::Ledger(args)) => bench::ledger(&args, output).await,
         Command::Bench(bench::Bench::Node(args)) => bench::node(&folder(data)?, args).await,
         Command::Sample(args) => sample::run(&args, output),

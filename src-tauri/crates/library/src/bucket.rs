@@ -41,7 +41,7 @@ use crate::background;
 use crate::error::LibraryError;
 use crate::library::Library;
 pub(crate) use branches::{
-    Entry, Part, What, create as create_epoch, entries as epochs, entry as epoch,
+    Entry, Part, What, create as create_epoch, entries as epochs, entries_at as epochs_at,
     newest as newest_branch,
 };
 pub(crate) use checkpoint_manifest::{CheckpointManifest, last_manifest, read_manifest};

@@ -20,6 +20,7 @@ use kinfolio_search::{IndexError, QueryError};
 
 use crate::bucket::{DiskError, SegmentError};
 use crate::export::ExportError;
+use crate::folder_access::FolderError;
 use crate::restore::RestoreError;
 
 pub use code::Code;
@@ -54,16 +55,9 @@ pub enum LibraryError {
         /// The folder for the new library.
         path: PathBuf,
     },
-    /// Other accounts on this computer can read the folder.
-    #[error(
-        "other accounts on this computer can open {path}, and their access cannot be removed ({source}): choose a folder that belongs to you"
-    )]
-    OpenToOthers {
-        /// The folder for the new library.
-        path: PathBuf,
-        /// Why the access cannot be removed.
-        source: io::Error,
-    },
+    /// The folder cannot hold a library, or this account cannot open it.
+    #[error(transparent)]
+    Folder(#[from] FolderError),
     /// Another process has the library open.
     #[error("{path} is in use by another Kinfolio process: close it, or wait until it ends")]
     InUse {
@@ -108,7 +102,9 @@ pub enum LibraryError {
         reason: &'static str,
     },
     /// A device that votes runs a version that would not understand the change.
-    #[error("an older version of Kinfolio runs on some device: update it, then try again")]
+    #[error(
+        "another device runs an older version of Kinfolio, or was not online since its update: update and start that device, then try again"
+    )]
     OutdatedDevices,
     /// The setting has no open conflict that this edit could resolve.
     #[error("this setting was already decided: check the household's settings again")]

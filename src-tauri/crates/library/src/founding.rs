@@ -14,6 +14,7 @@ use kinfolio_photos::OriginalStore;
 use crate::checkpoint;
 use crate::device_settings::DeviceSettings;
 use crate::error::LibraryError;
+use crate::folder_access::{LINK_CHECK, check_file_system};
 use crate::layout::Layout;
 use crate::library::{lock, node_error, original_error, write_durably};
 use crate::token::Token;
@@ -211,6 +212,8 @@ pub(crate) fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File
 /// Creates the folder and takes its lock. The folder may contain only the allowed names.
 pub(crate) fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File, LibraryError> {
     let root = layout.root();
+    layout.expect_access()?;
+    let was_there = root.exists();
     if layout.settings().exists() {
         return Err(LibraryError::AlreadyExists {
             path: root.to_path_buf(),
@@ -229,6 +232,12 @@ pub(crate) fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File, Library
     // Check before locking, because the lock file would stay in a folder that is not ours. Check
     // again with the lock, when no other process can change the folder.
     expect_empty(layout, allowed)?;
+    check_file_system(root).inspect_err(|_| {
+        if !was_there {
+            // An empty folder that stays does no harm.
+            let _ = fs::remove_dir(root);
+        }
+    })?;
     let lock = lock(layout)?;
     expect_empty(layout, allowed)?;
     Ok(lock)
@@ -240,7 +249,10 @@ fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<(), LibraryError> {
     let mut entries =
         fs::read_dir(root).map_err(|source| LibraryError::io("read", root, source))?;
     let foreign = |name: &Path| {
-        let is_allowed = allowed.iter().any(|one| root.join(one) == name);
+        let is_allowed = allowed
+            .iter()
+            .chain(&LINK_CHECK)
+            .any(|one| root.join(one) == name);
         name != layout.lock() && !is_allowed
     };
     match entries.any(|entry| entry.is_ok_and(|entry| foreign(&entry.path()))) {

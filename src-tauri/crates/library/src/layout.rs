@@ -1,9 +1,11 @@
 //! The location of a library and the paths inside it. Writes nothing.
 
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use crate::error::LibraryError;
 use crate::exchange::DownloadKind;
+use crate::folder_access::FolderError;
 
 /// The root folder of a library and the names inside it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,13 +31,28 @@ impl Layout {
     ///
     /// # Errors
     /// [`LibraryError::NotALibrary`]; [`LibraryError::RestoreUnfinished`] if a restore into this
-    /// folder was interrupted.
+    /// folder was interrupted; the error of [`Layout::expect_access`].
     pub fn expect_library(&self) -> Result<(), LibraryError> {
+        self.expect_access()?;
         let path = self.root.clone();
         match self.settings().exists() {
             true => Ok(()),
             false if self.is_half_restored() => Err(LibraryError::RestoreUnfinished { path }),
             false => Err(LibraryError::NotALibrary { path }),
+        }
+    }
+
+    /// Checks that this account may look into the folder, if it exists.
+    ///
+    /// # Errors
+    /// [`FolderError::Forbidden`].
+    pub fn expect_access(&self) -> Result<(), LibraryError> {
+        match self.settings().try_exists() {
+            Err(error) if error.kind() == ErrorKind::PermissionDenied => {
+                let path = self.root.clone();
+                Err(FolderError::Forbidden { path }.into())
+            }
+            _ => Ok(()),
         }
     }
 

@@ -68,6 +68,7 @@ pub use device_settings::{DeviceSettings, Limits};
 pub use error::{Code, LibraryError};
 pub use event::Event;
 pub use features::Features;
+pub use folder_access::FolderError;
 pub use founding::Founding;
 pub use layout::device_name;
 pub use library::Library;

@@ -149,7 +149,7 @@ pub async fn restore(
     write_durably(&mark, b"")?;
     create_folders(&layout)?;
     let told = epochs(&bucket).await?;
-    let newest = newest_branch(&bucket, &told, None).await?;
+    let newest = newest_branch(&bucket, &told.all, None).await?;
     for other in &newest.others {
         tracing::warn!(
             "the household's history has several branches; the newest one is restored; {other}"
@@ -170,7 +170,7 @@ pub async fn restore(
     others.extend(newest.others);
     let noted = Noted {
         bucket: bucket.to_string(),
-        told: told.len() as u64,
+        told: told.next,
         height: ledger.tip.height,
         name: origin::name(&bucket).await?,
     };

@@ -46,39 +46,10 @@ pub struct Fault {
 /// # Errors
 /// `root` holds no library. Everything else that is wrong is a fault in the report.
 pub fn verify(root: &Path, deep: bool) -> Result<Report, LibraryError> {
-    let layout = Layout::new(root);
-    if !layout.settings().exists() && !layout.ledger().exists() {
-        return Err(LibraryError::NotALibrary {
-            path: root.to_path_buf(),
-        });
-    }
     let mut spoken_of = SpokenOf::by(kinfolio_node::device(root));
-    // Read this before the chain, because a running node continues to write.
-    let reached = kinfolio_node::last_height(root);
-    let chain = kinfolio_node::verify(&layout.ledger(), |block| spoken_of.collect(block));
+    let mut report = ledger(root, |block| spoken_of.collect(block))?;
     let SpokenOf { expected, .. } = &spoken_of;
-    let mut report = Report {
-        blocks: chain.blocks,
-        edits: chain.edits,
-        originals: expected.len() as u64,
-        faults: Vec::new(),
-    };
-    report
-        .faults
-        .extend(chain.faults.into_iter().map(|fault| Fault {
-            what: fault.what.to_owned(),
-            place: fault.place,
-            detail: fault.detail,
-        }));
-    let ends = chain.recovered.state.map(|state| state.height());
-    let is_cut = report.faults.is_empty();
-    if let Some(reached) = reached.filter(|&reached| is_cut && Some(reached) > ends) {
-        report.faults.push(Fault {
-            what: "ledger".to_owned(),
-            place: layout.ledger().display().to_string(),
-            detail: format!("blocks at its end are missing: it had reached block {reached}"),
-        });
-    }
+    report.originals = expected.len() as u64;
     if deep {
         let previews = preview_store::damaged(root, expected.keys().copied());
         report.faults.extend(previews.map(|(id, path)| Fault {
@@ -113,6 +84,44 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report, LibraryError> {
                 report.faults.extend(shown(fault));
             }
         }
+    }
+    Ok(report)
+}
+
+/// Checks only the ledger, and passes each valid block to `visit`, in order.
+///
+/// # Errors
+/// Same as [`verify`].
+pub fn ledger(root: &Path, visit: impl FnMut(&Block)) -> Result<Report, LibraryError> {
+    let layout = Layout::new(root);
+    layout.expect_access()?;
+    if !layout.settings().exists() && !layout.ledger().exists() {
+        return Err(LibraryError::NotALibrary {
+            path: root.to_path_buf(),
+        });
+    }
+    // Read this before the chain, because a running node continues to write.
+    let reached = kinfolio_node::last_height(root);
+    let chain = kinfolio_node::verify(&layout.ledger(), visit);
+    let faults = chain.faults.into_iter().map(|fault| Fault {
+        what: fault.what.to_owned(),
+        place: fault.place,
+        detail: fault.detail,
+    });
+    let mut report = Report {
+        blocks: chain.blocks,
+        edits: chain.edits,
+        originals: 0,
+        faults: faults.collect(),
+    };
+    let ends = chain.recovered.state.map(|state| state.height());
+    let is_cut = report.faults.is_empty();
+    if let Some(reached) = reached.filter(|&reached| is_cut && Some(reached) > ends) {
+        report.faults.push(Fault {
+            what: "ledger".to_owned(),
+            place: layout.ledger().display().to_string(),
+            detail: format!("blocks at its end are missing: it had reached block {reached}"),
+        });
     }
     Ok(report)
 }

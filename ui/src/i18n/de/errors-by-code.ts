@@ -24,10 +24,24 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Das Backup funktioniert gerade nicht. Kinfolio versucht es weiter. Änderungen bestätigen kann nur ein Backup bei Azure oder S3.',
   bucket_address:
     'Das ist keine gültige Adresse für ein Backup. Sie sieht so aus: s3://bucket/prefix, az://container/prefix oder file:///ordner.',
+  bucket_archived:
+    'Diese Datei ist im Backup archiviert und nicht lesbar. Stellen Sie sie bei Ihrem Anbieter wieder her, und schalten Sie dort die Regel ab, die Dateien archiviert.',
+  bucket_checksum:
+    'Das Backup hat eine Objektsperre und verlangt Prüfsummen. Setzen Sie die Umgebungsvariable AWS_CHECKSUM_ALGORITHM=sha256, und starten Sie Kinfolio neu.',
+  bucket_clock:
+    'Das Backup lehnt dieses Gerät ab, weil seine Uhr falsch geht. Stellen Sie Uhrzeit und Zeitzone richtig ein.',
   bucket_credentials:
     'Der Backup-Speicher lehnt die Zugangsdaten ab. Prüfen Sie auf diesem Gerät die Umgebungsvariablen AZURE_… oder AWS_…, und starten Sie Kinfolio neu.',
+  bucket_delete_denied:
+    'Dieses Gerät darf im Backup nichts löschen. Endgültig gelöschte Fotos bleiben deshalb dort. Erlauben Sie das Löschen bei Ihrem Anbieter.',
+  bucket_locked:
+    'Eine Objektsperre verhindert, dass im Backup Dateien gelöscht oder ersetzt werden. Warten Sie, bis sie endet, oder heben Sie sie auf.',
   bucket_missing:
     'Diesen Speicherort für das Backup gibt es nicht. Prüfen Sie die Adresse, oder legen Sie ihn an.',
+  bucket_no_credentials:
+    'Dieses Gerät hat keine Zugangsdaten für das Backup. Setzen Sie die Umgebungsvariablen AZURE_… oder AWS_…, und starten Sie Kinfolio neu.',
+  bucket_region:
+    'Das Backup liegt in einer anderen Region. Setzen Sie die Umgebungsvariable AWS_REGION auf diese Region, und starten Sie Kinfolio neu.',
   bucket_role:
     'Das Backup ist kein Gerät. Sie können nur festlegen, ob es Änderungen bestätigt, oder es entfernen.',
   bucket_unreachable: 'Das Backup antwortet nicht. Prüfen Sie die Verbindung.',
@@ -64,6 +78,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Es wurden zu viele falsche Passwörter eingegeben. Warten Sie etwas, und versuchen Sie es dann noch einmal.',
   video_damaged:
     'Dieses Video ist unvollständig oder beschädigt und lässt sich nicht abspielen. Kopieren Sie es noch einmal von der Kamera oder vom Telefon, und importieren Sie die neue Kopie.',
+  file_system:
+    'Dieses Laufwerk ist mit exFAT oder ähnlich formatiert und eignet sich nicht für eine Bibliothek. Wählen Sie ein anderes. Als Backup können Sie es verwenden.',
   field_alike: 'Es gibt schon ein Feld mit einem fast gleichen Namen. Wählen Sie einen anderen.',
   field_unknown: 'Dieses Feld gibt es nicht mehr. Legen Sie es in den Einstellungen wieder an.',
   foreign_origin: 'Diese Seite darf hier nichts ändern. Öffnen Sie Kinfolio unter seiner eigenen Adresse.',
@@ -102,6 +118,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dort gibt es nichts zu importieren. Wählen Sie mindestens eine Datei oder einen Ordner.',
   nothing_to_undo:
     'Es gibt nichts, was Sie rückgängig machen könnten. Auf diesem Gerät wurde noch nichts geändert, oder alles ist schon rückgängig gemacht.',
+  of_other_account:
+    'Ihr Benutzerkonto darf den Ordner der Bibliothek nicht öffnen. Melden Sie sich mit dem Konto an, dem er gehört.',
   open_to_others:
     'Andere Benutzer dieses Computers können diesen Ordner öffnen, und das lässt sich nicht ändern. Wählen Sie einen Ordner, der nur Ihnen gehört.',
   original_damaged:
@@ -114,7 +132,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
   other_check_words: 'Das Gerät zeigt andere Wörter. Vergleichen Sie sie noch einmal.',
   other_household: 'Das ist nicht der Name dieses Haushalts. Geben Sie ihn genau so ein, wie er hier steht.',
   outdated_devices:
-    'Auf einem Gerät läuft eine ältere Version von Kinfolio. Aktualisieren Sie es, und versuchen Sie es noch einmal.',
+    'Auf einem anderen Gerät läuft eine ältere Version von Kinfolio, oder es war seit seinem Update nicht online. Aktualisieren und starten Sie jenes Gerät, und versuchen Sie es noch einmal.',
   photo_unknown: 'Dieses Foto gibt es nicht mehr. Suchen Sie es noch einmal.',
   purged:
     'Dieses Foto wurde endgültig gelöscht. Importieren Sie die Datei noch einmal, falls Sie sie noch haben.',

@@ -89,9 +89,7 @@ async fn a_store_that_overwrites_what_is_there_is_found_out() {
             forgets,
         };
         let bucket = Bucket::on(Arc::new(store), "memory");
-        let probed = bucket.probe().await;
-        let told = matches!(probed, Err(BucketError::Overwrites { .. }));
-        assert_eq!(told, overwrites, "{probed:?}");
+        assert_eq!(bucket.is_conditional().await.unwrap(), !overwrites);
         assert_eq!(bucket.list().count().await, 0);
     };
     check(|_| false, false).await;

@@ -72,7 +72,8 @@ pub(crate) async fn suite(bucket: &Bucket, swaps: bool) {
     two_at_once(bucket).await;
     segments_are_created_once(bucket).await;
     checkpoints_stay_until_they_are_deleted(bucket).await;
-    bucket.probe().await.unwrap();
+    assert!(bucket.is_conditional().await.unwrap());
+    bucket.check_deletion().await.unwrap();
     registers_are_swapped(bucket, swaps).await;
 }
 
@@ -186,8 +187,7 @@ async fn two_at_once(bucket: &Bucket) {
 
 async fn segments_are_created_once(bucket: &Bucket) {
     let bytes = |text: &'static str| Bytes::from_static(text.as_bytes());
-    let missing = bucket.segment(None, 0).await.unwrap_err();
-    assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
+    assert!(bucket.segments(None, 0).await.unwrap().is_empty());
     let create = |number, text| bucket.create_segment(None, number, bytes(text));
     assert!(!bucket.has_segment(None, 0).await.unwrap());
     assert_eq!(create(0, "ours").await.unwrap(), Segment::Created);
@@ -196,7 +196,7 @@ async fn segments_are_created_once(bucket: &Bucket) {
     );
     assert_eq!(create(0, "ours").await.unwrap(), Segment::Same);
     assert_eq!(create(0, "theirs").await.unwrap(), Segment::Other);
-    assert_eq!(bucket.segment(None, 0).await.unwrap(), "ours");
+    assert_eq!(bucket.segments(None, 0).await.unwrap(), ["ours"]);
     let (first, second) = tokio::join!(create(u64::MAX, "a"), create(u64::MAX, "b"));
     let mut both = [first.unwrap(), second.unwrap()];
     both.sort_by_key(|became| *became != Segment::Created);
@@ -204,13 +204,16 @@ async fn segments_are_created_once(bucket: &Bucket) {
     // Each branch has its own numbers, and so do the epochs.
     let there = bucket.create_segment(Some("ab"), 0, bytes("on a branch"));
     assert_eq!(there.await.unwrap(), Segment::Created);
-    assert_eq!(bucket.segment(Some("ab"), 0).await.unwrap(), "on a branch");
-    assert_eq!(bucket.segment(None, 0).await.unwrap(), "ours");
+    assert_eq!(
+        bucket.segments(Some("ab"), 0).await.unwrap(),
+        ["on a branch"]
+    );
+    assert_eq!(bucket.segments(None, 0).await.unwrap(), ["ours"]);
     assert!(!bucket.has_segment(Some("cd"), 0).await.unwrap());
-    assert_eq!(bucket.epoch(0).await.unwrap(), None);
+    assert!(bucket.epochs(0).await.unwrap().is_empty());
     assert!(bucket.create_epoch(0, bytes("ab")).await.unwrap());
     assert!(!bucket.create_epoch(0, bytes("cd")).await.unwrap());
-    assert_eq!(bucket.epoch(0).await.unwrap().unwrap(), "ab");
+    assert_eq!(bucket.epochs(0).await.unwrap(), ["ab"]);
 }
 
 async fn checkpoints_stay_until_they_are_deleted(bucket: &Bucket) {

@@ -7,6 +7,7 @@
     reason = "what a test expects and does not get ends it, in its parts too"
 )]
 
+mod clouds;
 mod conformance;
 mod encrypted;
 mod marks;

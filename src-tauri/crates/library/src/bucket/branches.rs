@@ -87,25 +87,42 @@ pub(crate) fn parts(lines: &[EpochStart]) -> Vec<Part> {
     parts.collect()
 }
 
-/// All entries about epochs, in order.
-pub(crate) async fn entries(bucket: &Bucket) -> Result<Vec<Entry>, LibraryError> {
-    let mut entries = Vec::new();
-    for number in 0..ENTRIES_MAX {
-        match entry(bucket, number).await? {
-            Some(entry) => entries.push(entry),
-            None => break,
+/// The entries about epochs that were read so far.
+#[derive(Debug, Default)]
+pub(crate) struct Entries {
+    /// In the order of their numbers.
+    pub(crate) all: Vec<Entry>,
+    /// The first number without an entry.
+    pub(crate) next: u64,
+}
+
+impl Entries {
+    /// Adds the entries that were created since.
+    pub(super) async fn read_on(&mut self, bucket: &Bucket) -> Result<(), LibraryError> {
+        while self.next < ENTRIES_MAX {
+            let found = entries_at(bucket, self.next).await?;
+            if found.is_empty() {
+                break;
+            }
+            self.all.extend(found);
+            self.next += 1;
         }
+        Ok(())
     }
+}
+
+/// All entries about epochs.
+pub(crate) async fn entries(bucket: &Bucket) -> Result<Entries, LibraryError> {
+    let mut entries = Entries::default();
+    entries.read_on(bucket).await?;
     Ok(entries)
 }
 
-/// The entry with this number.
-pub(crate) async fn entry(bucket: &Bucket, number: u64) -> Result<Option<Entry>, LibraryError> {
-    let Some(bytes) = bucket.epoch(number).await.map_err(LibraryError::Bucket)? else {
-        return Ok(None);
-    };
-    let entry = serde_json::from_slice(&bytes);
-    entry.map(Some).map_err(|error| {
+/// The entries with this number. Only a store without conditional writes can have several.
+pub(crate) async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry>, LibraryError> {
+    let all = bucket.epochs(number).await.map_err(LibraryError::Bucket)?;
+    let entries = all.iter().map(|bytes| serde_json::from_slice(bytes));
+    entries.collect::<Result<_, _>>().map_err(|error| {
         LibraryError::Bucket(BucketError::Damaged {
             bucket: bucket.to_string(),
             object: format!("epochs/{number:020}"),
@@ -114,7 +131,7 @@ pub(crate) async fn entry(bucket: &Bucket, number: u64) -> Result<Option<Entry>,
     })
 }
 
-/// Creates the entry with this number. Returns false if there already is a different one.
+/// Creates the entry with this number. Returns false if there is another one.
 pub(crate) async fn create(
     bucket: &Bucket,
     number: u64,
@@ -183,12 +200,13 @@ pub(super) async fn tell(
             };
             same && one.epoch == entry.epoch
         };
-        while !told.iter().any(is_told) {
-            let number = told.len() as u64;
-            match create(bucket, number, &entry).await? {
-                true => told.push(entry.clone()),
-                false => told.extend(self::entry(bucket, number).await?),
-            }
+        while !told.all.iter().any(is_told) {
+            let found = match create(bucket, told.next, &entry).await? {
+                true => vec![entry.clone()],
+                false => entries_at(bucket, told.next).await?,
+            };
+            told.next += u64::from(!found.is_empty());
+            told.all.extend(found);
         }
     }
     Ok(())

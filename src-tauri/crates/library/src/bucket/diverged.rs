@@ -11,7 +11,7 @@ use kinfolio_bucket::Bucket;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, EpochId, EpochStart, Height, Status};
 
-use super::branches::{self, Entry, Part, What};
+use super::branches::{self, Entries, Entry, Part, What};
 use super::link::Work;
 use super::segment_position::last_segment;
 use super::segments::read;
@@ -31,7 +31,7 @@ const GIVEN_UP_MS: i64 = 7 * 86_400 * 1000;
 #[derive(Default)]
 pub(super) struct Diverged {
     of: String,
-    entries: Vec<Entry>,
+    entries: Entries,
     /// The last segment that was read of each branch.
     last: BTreeMap<Option<EpochId>, u64>,
 }
@@ -77,9 +77,7 @@ async fn look(library: &Library, known: &mut Diverged) -> Result<Option<String>,
             ..Diverged::default()
         };
     }
-    while let Some(next) = branches::entry(&bucket, known.entries.len() as u64).await? {
-        known.entries.push(next);
-    }
+    known.entries.read_on(&bucket).await?;
     let status = library.node().status();
     if !matches!(status.standing, VotingStatus::Good | VotingStatus::Healing) {
         return Ok(None);
@@ -128,7 +126,7 @@ fn begun(library: &Library, known: &Diverged, status: &Status) -> Vec<Branch> {
     let own = library.node().branches();
     let is_own = |epoch: &str| own.iter().any(|line| line.epoch.to_string() == epoch);
     let household = status.household_id.to_string();
-    let entries = &known.entries;
+    let entries = &known.entries.all;
     let ours = entries.iter().filter(|entry| entry.household == household);
     let others = ours.filter(|entry| !is_own(&entry.epoch));
     let lines = others.filter_map(|entry| {
@@ -190,7 +188,7 @@ fn left(library: &Library, known: &Diverged) -> Vec<Branch> {
     let restored = |line: EpochId| {
         let line = line.to_string();
         let begun = |one: &Entry| matches!(one.what, What::EpochStart { restored: true, .. });
-        let mut told = known.entries.iter();
+        let mut told = known.entries.all.iter();
         told.any(|one| one.epoch == line && begun(one))
     };
     let parts = branches::parts(&own);

@@ -7,6 +7,9 @@
 //! until the blocks below it are stored. Each branch of the history has its own segments (`lines`),
 //! so that devices on different branches do not interfere.
 //!
+//! Without conditional writes, several devices may each store a segment with one number. Every
+//! segment then starts no later than the end of one with the number before it.
+//!
 //! The device saves how much of the ledger the bucket is known to hold. It checks that at the start
 //! and once an hour. If something is missing, it reports it and writes it again from the chain
 //! here. That works because the missing objects can be created again.
@@ -241,7 +244,7 @@ async fn fill(library: &Library, bucket: &Bucket, kept: &mut Kept) -> Result<Ste
         Some(at) => at,
         None => {
             bucket.reach().await.map_err(LibraryError::Bucket)?;
-            bucket.probe().await.map_err(LibraryError::Bucket)?;
+            probe(library, bucket).await?;
             let lines = library.node().branches();
             branches::tell(bucket, library.node(), &lines, noted_line(library, bucket)).await?;
             // Segments below this place existed when it was saved.
@@ -250,6 +253,7 @@ async fn fill(library: &Library, bucket: &Bucket, kept: &mut Kept) -> Result<Ste
             find(library, bucket, &parts, first).await?
         }
     };
+    let mut read_again = None;
     let step = loop {
         let part = &parts[at.part];
         if part.to.is_some_and(|to| at.next > to) && at.part + 1 < parts.len() {
@@ -272,6 +276,14 @@ async fn fill(library: &Library, bucket: &Bucket, kept: &mut Kept) -> Result<Ste
                 Created::Theirs(theirs) => theirs,
             },
         };
+        // A longer segment with the previous number may have arrived since that was read.
+        let starts = theirs.blocks().first().map(|first| first.height());
+        let is_gap = starts > Some(at.next) && at.number > 0 && read_again < Some(at.number);
+        if is_gap && has_own_segments(bucket).await? {
+            read_again = Some(at.number);
+            (at.number, at.is_second, kept.theirs) = (at.number - 1, true, None);
+            continue;
+        }
         if !adopt(library, bucket, part, &mut at, &theirs).await? {
             break Step::Ahead;
         }
@@ -282,6 +294,29 @@ async fn fill(library: &Library, bucket: &Bucket, kept: &mut Kept) -> Result<Ste
     Ok(step)
 }
 
+/// Finds out what the store can do, and reports if it deletes nothing.
+async fn probe(library: &Library, bucket: &Bucket) -> Result<(), LibraryError> {
+    let is_conditional = bucket.is_conditional().await;
+    // Only this device's settings can be the reason. Its own segments would end the bucket's vote.
+    if !is_conditional.map_err(LibraryError::Bucket)? && library.node().bucket_voter().is_some() {
+        let bucket = bucket.to_string();
+        return Err(LibraryError::Bucket(BucketError::CannotVote { bucket }));
+    }
+    let link = library.bucket();
+    match bucket.check_deletion().await {
+        Err(error @ (BucketError::DeleteDenied { .. } | BucketError::Locked { .. })) => {
+            link.report_problem(Work::Delete, &error.to_string());
+        }
+        Ok(()) | Err(_) => link.clear_problem(Work::Delete),
+    }
+    Ok(())
+}
+
+async fn has_own_segments(bucket: &Bucket) -> Result<bool, LibraryError> {
+    let has = bucket.has_own_segments().await;
+    has.map_err(LibraryError::Bucket)
+}
+
 /// Checks that the bucket still holds its segments: the last one, and some of the others in turn.
 /// If one is missing, reports it and continues from there.
 async fn look(library: &Library, kept: &mut Kept) -> Result<bool, LibraryError> {
@@ -289,6 +324,9 @@ async fn look(library: &Library, kept: &mut Kept) -> Result<bool, LibraryError> 
         return Ok(true);
     };
     let bucket = bucket?;
+    if library.bucket().has_trouble(Work::Delete) {
+        probe(library, &bucket).await?;
+    }
     let parts = kept.turn_to(library, &bucket);
     let Some((at, part)) = kept.place.and_then(|at| Some((at, *parts.get(at.part)?))) else {
         return Ok(true);
@@ -420,7 +458,7 @@ async fn adopt(
         return Ok(false);
     }
     at.number += 1;
-    if end >= at.next {
+    if end >= at.next || has_own_segments(bucket).await? {
         (at.next, at.below) = (end, below);
     }
     // No later segment of this branch is shared.

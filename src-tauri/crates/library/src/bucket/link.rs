@@ -81,6 +81,8 @@ pub(crate) enum Work {
     Checkpoints,
     /// Whether its encryption matches the household's setting. Stays until the setting changes.
     Setting,
+    /// Whether this device may delete there. Everything is stored even if it may not.
+    Delete,
 }
 
 /// The configured bucket, if there is one.

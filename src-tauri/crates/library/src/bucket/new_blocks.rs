@@ -112,7 +112,7 @@ async fn look(library: &Library, place: &mut Option<Place>) -> Result<bool, Libr
 /// started above the tip. For any other branch, the user has to decide whether to follow it.
 async fn way(library: &Library, bucket: &Bucket) -> Result<Vec<Part>, LibraryError> {
     let own = parts(&library.node().branches());
-    let entries = entries(bucket).await?;
+    let entries = entries(bucket).await?.all;
     if entries.is_empty() {
         return Ok(own);
     }

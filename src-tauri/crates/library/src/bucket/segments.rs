@@ -1,7 +1,8 @@
 //! Reads the ledger's segments in the bucket: for a device that is about to write the next one, and
 //! for one that is restored from them.
 
-use kinfolio_bucket::{Bucket, BucketError};
+use bytes::Bytes;
+use kinfolio_bucket::Bucket;
 use kinfolio_node::{Excerpt, ExcerptError, Height, HouseholdId};
 
 use super::branches::Part;
@@ -99,17 +100,23 @@ pub enum SegmentError {
 }
 
 /// The segment of a branch with this number. `None` if the bucket has none.
+///
+/// If devices have written several, this is the one that reaches furthest. The next number continues
+/// one of them, so it cannot leave a gap after that one.
 pub(crate) async fn read(
     bucket: &Bucket,
     part: &Part,
     number: u64,
 ) -> Result<Option<Excerpt>, LibraryError> {
-    let bytes = match bucket.segment(part.folder().as_deref(), number).await {
-        Ok(bytes) => bytes,
-        Err(BucketError::Missing { .. }) => return Ok(None),
-        Err(error) => return Err(LibraryError::Bucket(error)),
-    };
-    let read = Excerpt::decode(bytes).map_err(|reason| {
+    let all = bucket.segments(part.folder().as_deref(), number).await;
+    let all = all.map_err(LibraryError::Bucket)?.into_iter();
+    let all = all.map(|bytes| decode(bucket, number, bytes));
+    let all = all.collect::<Result<Vec<_>, _>>()?;
+    Ok(all.into_iter().max_by_key(Excerpt::end))
+}
+
+fn decode(bucket: &Bucket, number: u64, bytes: Bytes) -> Result<Excerpt, SegmentError> {
+    Excerpt::decode(bytes).map_err(|reason| {
         let bucket = bucket.to_string();
         match reason.is_newer() {
             true => SegmentError::Newer {
@@ -123,8 +130,7 @@ pub(crate) async fn read(
                 reason,
             },
         }
-    });
-    Ok(Some(read?))
+    })
 }
 
 /// Whether a branch has a segment with this number.

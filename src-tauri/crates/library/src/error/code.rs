@@ -8,6 +8,7 @@ use kinfolio_photos::ffmpeg::FfmpegError;
 use kinfolio_search::IndexError;
 
 use super::LibraryError;
+use crate::folder_access::FolderError;
 use crate::restore::RestoreError;
 
 /// The kind of error: a small, stable set for the API and for exit codes.
@@ -76,7 +77,9 @@ impl LibraryError {
             Self::NotALibrary { .. } => Code::NotFound("not_a_library"),
             Self::AlreadyExists { .. } => Code::Conflict("already_exists"),
             Self::NotEmpty { .. } => Code::Conflict("not_empty"),
-            Self::OpenToOthers { .. } => Code::Conflict("open_to_others"),
+            Self::Folder(FolderError::OpenToOthers { .. }) => Code::Conflict("open_to_others"),
+            Self::Folder(FolderError::Forbidden { .. }) => Code::Conflict("of_other_account"),
+            Self::Folder(FolderError::FileSystem { .. }) => Code::Conflict("file_system"),
             Self::RestoreUnfinished { .. } => Code::Conflict("restore_unfinished"),
             Self::InUse { .. } => Code::Conflict("in_use"),
             Self::BadSettings { .. } => Code::BadInput("bad_settings"),
@@ -178,6 +181,13 @@ fn bucket_code(error: &BucketError) -> Code {
         BucketError::NotPlain { .. } => Code::Conflict("bucket_encrypted"),
         BucketError::NoSuchBucket { .. } => Code::Unreachable("bucket_missing"),
         BucketError::Unreachable { .. } => Code::Unreachable("bucket_unreachable"),
+        BucketError::NoCredentials { .. } => Code::Unreachable("bucket_no_credentials"),
+        BucketError::WrongRegion { .. } => Code::Unreachable("bucket_region"),
+        BucketError::ClockSkew { .. } => Code::Unreachable("bucket_clock"),
+        BucketError::DeleteDenied { .. } => Code::Unreachable("bucket_delete_denied"),
+        BucketError::Archived { .. } => Code::Unreachable("bucket_archived"),
+        BucketError::Locked { .. } => Code::Unreachable("bucket_locked"),
+        BucketError::LockNeedsChecksum { .. } => Code::Unreachable("bucket_checksum"),
         BucketError::BadSetup { .. }
         | BucketError::Credentials { .. }
         | BucketError::Denied { .. } => Code::Unreachable("bucket_credentials"),

@@ -221,10 +221,8 @@ pub(crate) fn lock(layout: &Layout) -> Result<File, LibraryError> {
     let root = layout.root();
     if let Err(source) = folder_access::restrict_access(root) {
         if !layout.settings().exists() {
-            return Err(LibraryError::OpenToOthers {
-                path: root.to_path_buf(),
-                source,
-            });
+            let path = root.to_path_buf();
+            return Err(folder_access::FolderError::OpenToOthers { path, source }.into());
         }
         tracing::warn!(%source, path = %root.display(), "other accounts on this computer can open this library");
     }

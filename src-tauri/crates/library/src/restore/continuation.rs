@@ -16,7 +16,7 @@ use kinfolio_node::{Answer, Height, NewEpoch, PermissionError, RestorePermission
 
 use super::origin::{Noted, name};
 use crate::bucket::{
-    DiskError, Entry, Part, What, create_epoch, epoch, gone_on, last_segment, read_segment,
+    DiskError, Entry, Part, What, create_epoch, epochs_at, gone_on, last_segment, read_segment,
 };
 use crate::error::LibraryError;
 use crate::layout::Layout;
@@ -117,20 +117,23 @@ async fn first_other(
             restored: true,
         },
     };
+    let is_rival = |told: &&Entry| {
+        let begun = matches!(&told.what, What::EpochStart { by, .. } if *by != device);
+        begun && told.household == own.household
+    };
     loop {
-        match epoch(bucket, number).await? {
-            Some(told) if told == own => return Ok(None),
-            Some(told) => {
-                let begun = matches!(&told.what, What::EpochStart { by, .. } if *by != device);
-                if begun && told.household == own.household {
-                    return Ok(Some(told));
-                }
-                number += 1;
-            }
-            // If this fails, the next read shows whether the entry was stored or another device was
-            // faster.
-            None if create_epoch(bucket, number, &own).await? => return Ok(None),
-            None => {}
+        let told = epochs_at(bucket, number).await?;
+        // Without conditional writes, the other's entry may stand beside this device's.
+        if let Some(rival) = told.iter().find(is_rival) {
+            return Ok(Some(rival.clone()));
+        }
+        if told == std::slice::from_ref(&own) {
+            return Ok(None);
+        }
+        if !told.is_empty() {
+            number += 1;
+        } else if create_epoch(bucket, number, &own).await? {
+            return Ok(None);
         }
     }
 }

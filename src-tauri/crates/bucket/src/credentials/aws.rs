@@ -1,0 +1,185 @@
+//! Settings for S3: the `AWS_*` variables, and the profiles of the AWS CLI.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::{fs, io};
+
+use object_store::ClientConfigKey;
+use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey as Key};
+
+use super::{SetupError, Variables, check_tls, is_on};
+
+const HOW: &str = "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE. On a machine in AWS, \
+    KINFOLIO_CLOUD_METADATA=1 lets Kinfolio ask the metadata address for them";
+
+/// The settings of one section of a file. Nested ones have names such as `s3.endpoint_url`.
+type Section = BTreeMap<String, String>;
+
+/// Adds the settings. As in the AWS CLI, variables override the profile.
+pub(crate) fn settings(
+    mut builder: AmazonS3Builder,
+    variables: &Variables,
+) -> Result<AmazonS3Builder, SetupError> {
+    for (key, value) in variables.known("AWS_") {
+        builder = builder.with_config(key, value);
+    }
+    let named = variables.get("AWS_PROFILE");
+    let is_given = has_credentials(&builder);
+    // Credentials in variables may be for another provider than the default profile.
+    if named.is_some() || !is_given {
+        let name = named.unwrap_or("default");
+        match profile(variables, name) {
+            Ok(Some(profile)) => builder = with_profile(builder, name, &profile)?,
+            Ok(None) if named.is_some() && !is_given => {
+                return Err(SetupError::Wrong(format!(
+                    "AWS_PROFILE names the profile “{name}”, which is neither in {} nor in {}",
+                    file(variables, "credentials").unwrap_or_default().display(),
+                    file(variables, "config").unwrap_or_default().display(),
+                )));
+            }
+            Err(error) if named.is_some() && !is_given => return Err(error),
+            Ok(None) | Err(_) => {}
+        }
+    }
+    let get = |key| builder.get_config_value(&key);
+    let endpoint = get(Key::S3Endpoint).or_else(|| get(Key::Endpoint));
+    let allowed = get(Key::Client(ClientConfigKey::AllowHttp));
+    check_tls(endpoint.as_deref(), allowed.as_deref(), "AWS")?;
+    match has_credentials(&builder) || variables.allow_metadata() {
+        true => Ok(builder),
+        false => Err(SetupError::NoCredentials(HOW)),
+    }
+}
+
+/// Whether `object_store` would work without a metadata address.
+fn has_credentials(builder: &AmazonS3Builder) -> bool {
+    let has = |key| builder.get_config_value(&key).is_some();
+    has(Key::AccessKeyId)
+        || has(Key::SecretAccessKey)
+        || has(Key::WebIdentityTokenFile) && has(Key::RoleArn)
+        || is_on(builder.get_config_value(&Key::SkipSignature).as_deref())
+}
+
+/// Fills in what the variables have left open.
+fn with_profile(
+    mut builder: AmazonS3Builder,
+    name: &str,
+    profile: &Section,
+) -> Result<AmazonS3Builder, SetupError> {
+    let mut wanted = vec![
+        (Key::Region, "region"),
+        (Key::Endpoint, "s3.endpoint_url"),
+        (Key::Endpoint, "endpoint_url"),
+    ];
+    if !has_credentials(&builder) {
+        let has = |setting| profile.contains_key(setting);
+        let needs_cli = match has("role_arn") {
+            true => !has("web_identity_token_file"),
+            false => {
+                let others = ["sso_session", "sso_start_url", "credential_process"];
+                !has("aws_access_key_id") && others.into_iter().any(has)
+            }
+        };
+        if needs_cli {
+            return Err(SetupError::Wrong(format!(
+                "the profile “{name}” uses SSO, a role or a program, but Kinfolio needs a profile with an access key"
+            )));
+        }
+        wanted.extend([
+            (Key::AccessKeyId, "aws_access_key_id"),
+            (Key::SecretAccessKey, "aws_secret_access_key"),
+            (Key::Token, "aws_session_token"),
+            (Key::RoleArn, "role_arn"),
+            (Key::WebIdentityTokenFile, "web_identity_token_file"),
+        ]);
+    }
+    for (key, setting) in wanted {
+        if let (None, Some(value)) = (builder.get_config_value(&key), profile.get(setting)) {
+            builder = builder.with_config(key, value);
+        }
+    }
+    Ok(builder)
+}
+
+/// A profile from both files. `None` if neither has it.
+fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupError> {
+    let (config, credentials) = (read(variables, "config")?, read(variables, "credentials")?);
+    let found = [
+        section(&config, "default").filter(|_| name == "default"),
+        section(&config, &format!("profile {name}")),
+        section(&credentials, name),
+    ];
+    let profile = found.into_iter().flatten().reduce(|mut all, more| {
+        all.extend(more);
+        all
+    });
+    Ok(profile.map(|mut profile| {
+        let services = profile.get("services");
+        let services = services.and_then(|name| section(&config, &format!("services {name}")));
+        profile.extend(services.unwrap_or_default());
+        profile
+    }))
+}
+
+/// The path of the AWS CLI's file `config` or `credentials`.
+fn file(variables: &Variables, name: &str) -> Option<PathBuf> {
+    let home = variables.get("HOME").or(variables.get("USERPROFILE"));
+    let home = home.map(PathBuf::from);
+    let named = variables.get(match name {
+        "config" => "AWS_CONFIG_FILE",
+        _ => "AWS_SHARED_CREDENTIALS_FILE",
+    });
+    match named.map(|path| (path, path.strip_prefix("~/"))) {
+        Some((_, Some(in_home))) => Some(home?.join(in_home)),
+        Some((path, None)) => Some(path.into()),
+        None => Some(home?.join(".aws").join(name)),
+    }
+}
+
+fn read(variables: &Variables, name: &str) -> Result<String, SetupError> {
+    let Some(path) = file(variables, name) else {
+        return Ok(String::new());
+    };
+    match fs::read_to_string(&path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(String::new()),
+        read => read.map_err(|error| {
+            SetupError::Wrong(format!("{} cannot be read ({error})", path.display()))
+        }),
+    }
+}
+
+/// The section with this heading in an INI file.
+fn section(text: &str, heading: &str) -> Option<Section> {
+    let mut found: Option<Section> = None;
+    let mut is_inside = false;
+    // A setting without a value, and its indentation. Deeper lines belong to it.
+    let mut parent: Option<(String, usize)> = None;
+    for line in text.trim_start_matches('\u{feff}').lines() {
+        let indentation = line.len() - line.trim_start().len();
+        let line = line.trim();
+        if let Some((name, _)) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
+            let words = name.split_whitespace().map(|word| word.trim_matches('"'));
+            is_inside = words.eq(heading.split_whitespace());
+            parent = None;
+            if is_inside {
+                found.get_or_insert_default();
+            }
+        } else if let Some((name, value)) = line.split_once('=')
+            && is_inside
+            && !line.starts_with(['#', ';'])
+        {
+            let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
+            parent = parent.filter(|(_, of_parent)| indentation > *of_parent);
+            let name = match &parent {
+                Some((parent, _)) => format!("{parent}.{name}"),
+                None => name,
+            };
+            if value.is_empty() {
+                parent.get_or_insert((name, indentation));
+            } else {
+                found.get_or_insert_default().insert(name, value.to_owned());
+            }
+        }
+    }
+    found
+}

@@ -1,0 +1,71 @@
+//! Creates a file in a folder only if it does not exist. `object_store` does that with a hard link.
+//! On a disk without hard links, such as one with exFAT, writers take turns by a lock instead.
+
+use std::fs::{self, File};
+use std::io;
+use std::path::Path as Folder;
+use std::sync::atomic::Ordering;
+
+use bytes::Bytes;
+use object_store::path::Path;
+
+use crate::bucket::Bucket;
+use crate::error::{self, BucketError};
+
+/// The file that a writer locks.
+const LOCK: &str = "kinfolio-lock";
+
+/// The system's error number for a hard link on FAT and exFAT.
+const EPERM: i32 = 1;
+
+impl Bucket {
+    /// Creates a small object in the folder. Returns false if it already exists.
+    pub(crate) async fn create_in_folder(
+        &self,
+        folder: &Folder,
+        real: &Path,
+        at: &Path,
+        bytes: Bytes,
+    ) -> Result<bool, BucketError> {
+        let lacks_links = &self.abilities.lacks_links;
+        if !lacks_links.load(Ordering::Relaxed) {
+            match self.put_conditionally(at, bytes.clone()).await {
+                Err(error) if error::system(&error).is_some_and(|error| is_no_link(&error)) => {}
+                created => return created.map_err(|error| self.error_writing(real, &error)),
+            }
+        }
+        let (bucket, folder) = (self.clone(), folder.to_path_buf());
+        let (path, at) = (real.clone(), at.clone());
+        // A task of its own, so that the lock is held until the write ends, even if the caller
+        // stops waiting.
+        let writing = tokio::spawn(async move {
+            let locked = tokio::task::spawn_blocking(move || lock(&folder)).await;
+            let locked = locked.map_err(io::Error::from).flatten();
+            let _lock = locked.map_err(|error| bucket.of_system(&path, error))?;
+            bucket.is_mounted()?;
+            bucket.put_if_missing(&path, &at, bytes).await
+        });
+        let ended = writing.await;
+        let created = ended.map_err(|error| self.of_system(real, error.into()))??;
+        lacks_links.store(true, Ordering::Relaxed);
+        Ok(created)
+    }
+
+    fn of_system(&self, path: &Path, error: io::Error) -> BucketError {
+        let (store, source) = ("folder", error.into());
+        self.error_writing(path, &object_store::Error::Generic { store, source })
+    }
+}
+
+fn is_no_link(error: &io::Error) -> bool {
+    error.kind() == io::ErrorKind::Unsupported || error.raw_os_error() == Some(EPERM)
+}
+
+/// Waits for the folder's lock. It ends with the returned file, or with the process.
+fn lock(folder: &Folder) -> io::Result<File> {
+    let mut how = fs::OpenOptions::new();
+    how.create(true).truncate(false).write(true);
+    let file = how.open(folder.join(LOCK))?;
+    file.lock()?;
+    Ok(file)
+}
