@@ -21,14 +21,20 @@ mod tray;
 
 use std::process::ExitCode;
 
-use clap::Parser;
+use clap::{CommandFactory, Parser};
 
 use crate::options::Options;
 
 /// For the reason, see the headless node's `main.rs`.
+#[cfg(not(windows))]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> ExitCode {
-    shell::run(Options::parse())
+    let options = Options::parse();
+    if options.manual {
+        let written = clap_mangen::Man::new(Options::command()).render(&mut std::io::stdout());
+        return written.map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS);
+    }
+    shell::run(options)
 }

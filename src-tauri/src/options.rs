@@ -14,6 +14,10 @@ pub struct Options {
     #[arg(long)]
     pub background: bool,
 
+    /// Prints the manual page, for packages.
+    #[arg(long, hide = true)]
+    pub manual: bool,
+
     /// Photos and folders to import.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,

@@ -9,6 +9,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use axum::Router;
+use kinfolio_common::platform::StopSignals;
 use kinfolio_library::LibraryError;
 use tauri::async_runtime::spawn;
 use tauri::http::{Request, Response};
@@ -18,7 +19,6 @@ use tauri::{
 };
 use tauri_plugin_dialog::{DialogExt, MessageDialogKind};
 use tauri_plugin_window_state::StateFlags;
-use tokio::signal::unix::{SignalKind, signal};
 
 use crate::desktop_integration::{self, DesktopIntegration};
 use crate::home::{Answering, LibraryHost};
@@ -216,20 +216,12 @@ fn tell_and_exit(app: &AppHandle, reason: String) {
 
 /// A signal closes the app in the same way as its window does.
 async fn exit_on_signal(app: AppHandle) {
-    let (Ok(mut interrupt), Ok(mut terminate), Ok(mut hangup)) = (
-        signal(SignalKind::interrupt()),
-        signal(SignalKind::terminate()),
-        signal(SignalKind::hangup()),
-    ) else {
+    let Ok(mut signals) = StopSignals::listen().and_then(StopSignals::with_hangup) else {
         return tracing::warn!(
             "cannot listen for signals: a signal ends this app without sealing the library"
         );
     };
-    tokio::select! {
-        _ = interrupt.recv() => {}
-        _ = terminate.recv() => {}
-        _ = hangup.recv() => {}
-    }
+    signals.received().await;
     app.exit(0);
 }
 

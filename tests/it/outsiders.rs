@@ -73,7 +73,7 @@ fn a_recorded_joining_opens_no_door_when_it_is_played_again() {
     let mut invitation: Invitation = text.trim().parse().unwrap();
     let address = peer_address(&node);
     let (through, recorded) = recorder(address);
-    invitation.addresses = vec![through];
+    invitation.addresses = vec![through.into()];
     let folder = tempfile::tempdir().unwrap();
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let newcomer = Newcomer::prepare(folder.path(), &invitation, "Laptop").unwrap();
@@ -119,7 +119,7 @@ fn fetched(key: &SigningKey, home: &Household, node: &Node, id: &str) -> Result<
     let identity = Identity::new(key).unwrap();
     let runtime = tokio::runtime::Runtime::new().unwrap();
     runtime.block_on(async {
-        let client = FileClient::connect(&identity, device, &[peer_address(node)]).await?;
+        let client = FileClient::connect(&identity, device, &[peer_address(node).into()]).await?;
         Ok(client.fetch(wanted, 0).await?.size)
     })
 }

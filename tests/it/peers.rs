@@ -65,7 +65,7 @@ fn a_copy_of_this_device_is_refused_told_so_and_counted() {
         let _dialer = Dialer::spawn(
             Arc::clone(&identity),
             identity.device(),
-            vec![address],
+            vec![address.into()],
             heard,
         );
         let mut held = Vec::new();

@@ -81,7 +81,10 @@ const DEPENDENCIES: [(&str, &[&str]); 18] = [
         "kinfolio-cli",
         &["kinfolio-common", "kinfolio-http", "kinfolio-library"],
     ),
-    ("kinfolio-desktop", &["kinfolio-http", "kinfolio-library"]),
+    (
+        "kinfolio-desktop",
+        &["kinfolio-common", "kinfolio-http", "kinfolio-library"],
+    ),
 ];
 
 /// Packages under `tests/`, which may use all crates.

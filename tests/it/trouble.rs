@@ -59,7 +59,7 @@ fn a_device_of_another_version_is_named_and_the_others_go_on() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let told = runtime.block_on(async {
         let (heard, mut events) = tokio::sync::mpsc::channel(64);
-        let _dialer = Dialer::spawn(identity, device, vec![address], heard);
+        let _dialer = Dialer::spawn(identity, device, vec![address.into()], heard);
         let mut links = Vec::new();
         let told = async {
             loop {

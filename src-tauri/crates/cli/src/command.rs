@@ -18,6 +18,7 @@ pub(crate) mod invite;
 pub(crate) mod join;
 pub(crate) mod labels;
 pub(crate) mod ledger;
+pub(crate) mod manual;
 pub(crate) mod purge;
 pub(crate) mod recovery_key;
 pub(crate) mod reindex;
@@ -113,6 +114,10 @@ pub(crate) enum Command {
     Bench(bench::Bench),
     /// Write generated photos for demos, tests and load; needs no library
     Sample(sample::SampleArgs),
+    /// Print the script that completes these commands in a shell
+    Completions(manual::CompletionsArgs),
+    /// Write the manual pages of all commands into a folder
+    Manual(manual::ManualArgs),
 }
 
 pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failure> {
@@ -152,6 +157,8 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failu
         Command::Bench(bench::Bench::Ledger(args)) => bench::ledger(&args, output).await,
         Command::Bench(bench::Bench::Node(args)) => bench::node(&folder(data)?, args).await,
         Command::Sample(args) => sample::run(&args, output),
+        Command::Completions(args) => manual::completions(&args, output),
+        Command::Manual(args) => manual::pages(&args, output),
     }
 }
 

@@ -52,6 +52,23 @@ pub(crate) enum Failure {
     /// The file with the recovery key cannot be read.
     #[error("cannot read the recovery key from {path} ({source}): check the path")]
     KeyUnread { path: String, source: io::Error },
+    /// The file with the invitation cannot be read.
+    #[error(
+        "cannot read the invitation from {from} ({source}): check that this account may read it, and that it holds the output of `kinfolio invite`"
+    )]
+    InvitationUnread { from: String, source: io::Error },
+    /// A server cannot join with the invitation in its file.
+    #[error("cannot join with the invitation in {path}: {source}")]
+    CannotJoin {
+        path: PathBuf,
+        source: Box<LibraryError>,
+    },
+    /// There is no folder for the record of the last run.
+    #[error(
+        "there is no folder for the record of this device's last run, because this account has no home folder: set \
+        XDG_STATE_HOME to a writable folder beside the library that is kept between runs"
+    )]
+    NoStateFolder,
     /// The file does not contain a recovery key.
     #[error(transparent)]
     BadKey(KeyError),

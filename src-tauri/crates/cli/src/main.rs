@@ -18,6 +18,7 @@ use usage::Usage;
 
 /// A node handles requests on many threads for weeks. With the system allocator, fragmentation in each thread doubles
 /// its memory use (`make bench` reports the memory).
+#[cfg(not(windows))]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

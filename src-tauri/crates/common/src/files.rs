@@ -1,9 +1,11 @@
 //! Replaces files so that a crash leaves either the old or the new content. Only the owner can read them.
 
-use std::fs::{self, File, OpenOptions};
+use std::fs::{self, File};
 use std::io::{self, Write};
-use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
+
+use crate::platform;
+pub use crate::platform::sync_folder;
 
 /// Replaces a file. After a crash of the system, it may have the old content again.
 ///
@@ -24,14 +26,6 @@ pub fn replace_durably(path: &Path, content: &[u8]) -> io::Result<()> {
     file.sync_all()?;
     fs::rename(draft, path)?;
     path.parent().map_or(Ok(()), sync_folder)
-}
-
-/// Makes new, renamed and deleted names in a folder durable.
-///
-/// # Errors
-/// The system's error.
-pub fn sync_folder(folder: &Path) -> io::Result<()> {
-    File::open(folder)?.sync_all()
 }
 
 /// Whether the disk or the user's quota is full.
@@ -57,9 +51,7 @@ fn write_draft(path: &Path, content: &[u8]) -> io::Result<(PathBuf, File)> {
     let draft = path.with_added_extension("new");
     // One that a crash has left may be readable by others.
     ignore_missing(fs::remove_file(&draft))?;
-    let mut options = OpenOptions::new();
-    options.write(true).create_new(true).mode(0o600);
-    let mut file = options.open(&draft)?;
+    let mut file = platform::private_file().create_new(true).open(&draft)?;
     file.write_all(content)?;
     Ok((draft, file))
 }

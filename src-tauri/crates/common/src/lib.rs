@@ -1,7 +1,9 @@
-//! What several crates need: ids in hexadecimal, files that survive a crash, and random numbers.
+//! What several crates need: ids in hexadecimal, files that survive a crash, random numbers, and what differs
+//! between operating systems.
 
 pub mod files;
 mod id;
+pub mod platform;
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -1,10 +1,10 @@
 //! Turns a folder into a library: either for the first device of a new household, or for another
 //! device that a household has invited.
 
-use std::fs::{self, DirBuilder, File};
-use std::os::unix::fs::DirBuilderExt;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::platform;
 use kinfolio_node::{
     Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer, NodeError,
     is_legible,
@@ -183,7 +183,7 @@ fn leave(layout: &Layout, was_there: bool) -> Result<(), LibraryError> {
 pub(crate) fn make_library(layout: &Layout, mark: &Path) -> Result<(), LibraryError> {
     let settings = layout.settings();
     fs::rename(mark, &settings)
-        .and_then(|()| File::open(layout.root())?.sync_all())
+        .and_then(|()| platform::sync_folder(layout.root()))
         .map_err(|source| LibraryError::io("write", &settings, source))
 }
 
@@ -224,10 +224,7 @@ pub(crate) fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File, Library
             path: root.to_path_buf(),
         });
     }
-    DirBuilder::new()
-        .recursive(true)
-        .mode(0o700)
-        .create(root)
+    platform::create_private_folder(root)
         .map_err(|source| LibraryError::io("create", root, source))?;
     // Check before locking, because the lock file would stay in a folder that is not ours. Check
     // again with the lock, when no other process can change the folder.

@@ -199,9 +199,7 @@ impl Layout {
 
 /// The default name of this device: the machine's name.
 pub fn device_name() -> String {
-    std::fs::read_to_string("/etc/hostname")
-        .map(|name| name.trim().to_owned())
-        .ok()
+    kinfolio_common::platform::host_name()
         .filter(|name| !name.is_empty())
         .unwrap_or_else(|| "this PC".to_owned())
 }
@@ -214,5 +212,7 @@ pub fn default_folder() -> Option<PathBuf> {
 /// The file, outside any library, that records which folder a device ran in last. `None` if the
 /// user's folders are unknown.
 pub fn folder_marks() -> Option<PathBuf> {
-    dirs::state_dir().map(|state| state.join("kinfolio/devices"))
+    let state = dirs::state_dir().map(|state| state.join("kinfolio/devices"));
+    // macOS and Windows have no folder for state. On macOS, `kinfolio` in this one is the library.
+    state.or_else(|| dirs::data_local_dir().map(|data| data.join("kinfolio-state/devices")))
 }

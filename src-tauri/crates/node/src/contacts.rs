@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use kinfolio_chain::DeviceId;
 use kinfolio_chain::config::MEMBERS_MAX;
 use kinfolio_common::files;
-use kinfolio_transport::{ADDRESSES_MAX, Contact};
+use kinfolio_transport::{ADDRESSES_MAX, Address, Contact};
 
 use crate::IDENTITY_FOLDER;
 use crate::error::{NodeError, io};
@@ -26,8 +26,8 @@ const FILE: &str = "household.addresses";
 pub(crate) struct Contacts {
     path: PathBuf,
     /// From the settings: tried first, never changed.
-    given: BTreeMap<DeviceId, Vec<SocketAddr>>,
-    heard: BTreeMap<DeviceId, Vec<SocketAddr>>,
+    given: BTreeMap<DeviceId, Vec<Address>>,
+    heard: BTreeMap<DeviceId, Vec<Address>>,
 }
 
 impl Contacts {
@@ -40,15 +40,18 @@ impl Contacts {
             let addresses = addresses.split(' ').filter_map(|text| text.parse().ok());
             Some((device.parse().ok()?, addresses.collect()))
         };
+        let given = given
+            .into_iter()
+            .map(|(device, addresses)| (device, addresses.into_iter().map(Address::Ip).collect()));
         Self {
             path,
-            given: given.into_iter().collect(),
+            given: given.collect(),
             heard: text.lines().filter_map(line).take(MEMBERS_MAX).collect(),
         }
     }
 
     /// The addresses of `device`, most promising first.
-    pub(crate) fn addresses(&self, device: DeviceId) -> Vec<SocketAddr> {
+    pub(crate) fn addresses(&self, device: DeviceId) -> Vec<Address> {
         let given = self.given.get(&device).into_iter().flatten();
         let heard = self.heard.get(&device).into_iter().flatten();
         united(given.chain(heard))
@@ -113,21 +116,21 @@ impl Contacts {
 }
 
 /// Removes duplicates and keeps at most the maximum number of addresses.
-fn united<'a>(addresses: impl IntoIterator<Item = &'a SocketAddr>) -> Vec<SocketAddr> {
+fn united<'a>(addresses: impl IntoIterator<Item = &'a Address>) -> Vec<Address> {
     let mut united = Vec::new();
     for address in addresses {
         if united.len() < ADDRESSES_MAX && !united.contains(address) {
-            united.push(*address);
+            united.push(address.clone());
         }
     }
     united
 }
 
-/// Every address at which a socket bound to `local` can be reached. If it is bound to all
-/// interfaces, these are all addresses of the machine, loopback last.
-pub(crate) fn reachable_at(local: SocketAddr) -> Vec<SocketAddr> {
+/// Every address at which a socket bound to `local` can be reached, the `advertised` ones first. If
+/// it is bound to all interfaces, all addresses of the machine follow, loopback last.
+pub(crate) fn reachable_at(local: SocketAddr, advertised: &[Address]) -> Vec<Address> {
     if !local.ip().is_unspecified() {
-        return vec![local];
+        return united(advertised.iter().chain([&local.into()]));
     }
     let interfaces = if_addrs::get_if_addrs().unwrap_or_default();
     let ips = interfaces.iter().map(if_addrs::Interface::ip);
@@ -140,9 +143,9 @@ pub(crate) fn reachable_at(local: SocketAddr) -> Vec<SocketAddr> {
     ips.sort_by_key(|ip| (ip.is_loopback(), ip.is_ipv6()));
     let addresses: Vec<_> = ips
         .into_iter()
-        .map(|ip| SocketAddr::new(ip, local.port()))
+        .map(|ip| SocketAddr::new(ip, local.port()).into())
         .collect();
-    united(&addresses)
+    united(advertised.iter().chain(&addresses))
 }
 
 #[cfg(test)]
@@ -189,9 +192,11 @@ mod tests {
 
     #[test]
     fn a_socket_bound_to_all_addresses_is_reached_at_each_loopback_last() {
-        let all = reachable_at("0.0.0.0:8788".parse().unwrap());
+        let all = reachable_at("0.0.0.0:8788".parse().unwrap(), &[]);
         assert_eq!(all.last(), Some(&"127.0.0.1:8788".parse().unwrap()));
         let one = "127.0.0.1:5".parse().unwrap();
-        assert_eq!(reachable_at(one), [one]);
+        assert_eq!(reachable_at(one, &[]), [one.into()]);
+        let name = ["nas.example.org:9".parse().unwrap()];
+        assert_eq!(reachable_at(one, &name), [name[0].clone(), one.into()]);
     }
 }

@@ -84,5 +84,6 @@ fn contact(service: &ResolvedService) -> Option<Contact> {
         .map(|ip| SocketAddr::new(ip, service.port))
         .collect();
     addresses.sort_by_key(|address| (address.ip().is_loopback(), address.is_ipv6()));
+    let addresses = addresses.into_iter().map(Into::into).collect();
     Some(Contact { device, addresses })
 }

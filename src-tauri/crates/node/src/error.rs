@@ -135,6 +135,18 @@ pub enum NodeError {
         /// The error of the system.
         source: std::io::Error,
     },
+    /// The record of the last run cannot be saved.
+    #[error(
+        "cannot keep the record of this device's last run in {folder} ({source}). Without it, a restart cannot be \
+        told from a copied library. Make that folder writable, or set XDG_STATE_HOME to a writable folder beside \
+        the library that is kept between runs"
+    )]
+    NoRecord {
+        /// The folder of the record.
+        folder: PathBuf,
+        /// The cause.
+        source: Box<NodeError>,
+    },
     /// The log does not begin with a founding block.
     #[error("the ledger does not begin with a founding block")]
     NoChain,

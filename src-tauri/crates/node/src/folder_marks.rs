@@ -16,10 +16,10 @@ mod durable_mark;
 
 use std::fs;
 use std::io::ErrorKind;
-use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 use kinfolio_chain::DeviceId;
+use kinfolio_common::platform;
 
 use crate::IDENTITY_FOLDER;
 use crate::error::{NodeError, io};
@@ -101,8 +101,8 @@ impl FolderMarks {
 
     fn inode(&self) -> Result<u64, NodeError> {
         let folder = self.root.join(IDENTITY_FOLDER);
-        let found = fs::metadata(&folder).map_err(io("could not check", &folder))?;
-        Ok(found.ino())
+        let found = platform::file_id_at(&folder).map_err(io("could not check", &folder))?;
+        Ok(found.inode)
     }
 }
 
@@ -121,6 +121,25 @@ impl ExternalMark {
         let is_last = self.now == inside || self.before.as_deref() == Some(inside);
         is_last && self.inode == inode
     }
+}
+
+/// Checks that the record of the last run can be written into `folder`, which is created if it is
+/// missing.
+///
+/// # Errors
+/// [`NodeError::NoRecord`].
+pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
+    // Several devices may use this folder at once.
+    let probe = folder.join(format!(
+        "{}.probe",
+        hex::encode(kinfolio_common::random::<8>())
+    ));
+    let written = fs::create_dir_all(folder).and_then(|()| fs::write(&probe, "probe"));
+    let removed = fs::remove_file(&probe);
+    written.and(removed).map_err(|source| NodeError::NoRecord {
+        folder: folder.to_path_buf(),
+        source: Box::new(io("could not write into", folder)(source)),
+    })
 }
 
 /// The file that lists the members of a device's household.

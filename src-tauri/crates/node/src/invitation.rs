@@ -13,7 +13,7 @@ use bech32::primitives::decode::CheckedHrpstring;
 use bech32::{Bech32m, Hrp};
 use hmac::{Hmac, Mac};
 use kinfolio_chain::{DeviceId, InvitationId, Role};
-use kinfolio_transport::{ADDRESSES_MAX, Proof};
+use kinfolio_transport::{ADDRESSES_MAX, Address, Proof};
 use sha2::{Digest, Sha256};
 
 /// The beginning of every invitation.
@@ -24,6 +24,12 @@ const FORM: u8 = 2;
 
 /// Bytes before the addresses.
 const HEAD_BYTES: usize = 1 + 1 + 1 + 4 + 16 + 16;
+
+/// Maximum size. Its text must not be longer than the 1023 characters that the checksum covers.
+const BYTES_MAX: usize = 620;
+
+/// The first byte of an address that is a DNS name. That of an IP address is its version.
+const NAME: u8 = b'n';
 
 /// Number of check words that both sides show.
 const WORDS: usize = 3;
@@ -54,7 +60,7 @@ pub struct Invitation {
     /// The inviting device.
     pub inviter: DeviceId,
     /// The addresses of that device.
-    pub addresses: Vec<SocketAddr>,
+    pub addresses: Vec<Address>,
     /// The future role of the new device. A voter starts as an observer until it has caught up.
     pub role: Role,
     /// What is required before it may join.
@@ -150,17 +156,10 @@ impl Invitation {
         bytes.extend(self.inviter.0);
         bytes.extend(self.secret.0);
         for address in self.addresses.iter().take(ADDRESSES_MAX) {
-            match address.ip() {
-                IpAddr::V4(ip) => {
-                    bytes.push(4);
-                    bytes.extend(ip.octets());
-                }
-                IpAddr::V6(ip) => {
-                    bytes.push(6);
-                    bytes.extend(ip.octets());
-                }
+            let encoded = encode_address(address);
+            if bytes.len() + encoded.len() <= BYTES_MAX {
+                bytes.extend(encoded);
             }
-            bytes.extend(address.port().to_be_bytes());
         }
         bytes
     }
@@ -187,13 +186,7 @@ impl Invitation {
         let secret = Secret(take(&mut rest)?);
         let mut addresses = Vec::new();
         while !rest.is_empty() && addresses.len() < ADDRESSES_MAX {
-            let ip: IpAddr = match take::<1>(&mut rest)? {
-                [4] => take::<4>(&mut rest)?.into(),
-                [6] => take::<16>(&mut rest)?.into(),
-                _ => return Err(ParseInvitationError::Version),
-            };
-            let port = u16::from_be_bytes(take(&mut rest)?);
-            addresses.push(SocketAddr::new(ip, port));
+            addresses.push(decode_address(&mut rest)?);
         }
         Ok(Self {
             inviter,
@@ -204,6 +197,35 @@ impl Invitation {
             secret,
         })
     }
+}
+
+fn encode_address(address: &Address) -> Vec<u8> {
+    let host = match address {
+        Address::Ip(SocketAddr::V4(v4)) => [&[4][..], &v4.ip().octets()].concat(),
+        Address::Ip(SocketAddr::V6(v6)) => [&[6][..], &v6.ip().octets()].concat(),
+        Address::Name(name, _) => {
+            let name = name.as_str().as_bytes();
+            // A name has at most 253 bytes.
+            [&[NAME, name.len() as u8], name].concat()
+        }
+    };
+    [&host[..], &address.port().to_be_bytes()].concat()
+}
+
+fn decode_address(rest: &mut &[u8]) -> Result<Address, ParseInvitationError> {
+    let ip: IpAddr = match take::<1>(rest)? {
+        [4] => take::<4>(rest)?.into(),
+        [6] => take::<16>(rest)?.into(),
+        [NAME] => {
+            let [length] = take(rest)?;
+            let name = rest.split_off(..usize::from(length));
+            let name = name.and_then(|name| str::from_utf8(name).ok()?.parse().ok());
+            let name = name.ok_or(ParseInvitationError::Damaged)?;
+            return Ok(Address::Name(name, u16::from_be_bytes(take(rest)?)));
+        }
+        _ => return Err(ParseInvitationError::Version),
+    };
+    Ok(SocketAddr::new(ip, u16::from_be_bytes(take(rest)?)).into())
 }
 
 fn take<const N: usize>(rest: &mut &[u8]) -> Result<[u8; N], ParseInvitationError> {

@@ -26,6 +26,7 @@ mod restoring;
 mod voting;
 
 pub use error::{NodeError, SubmitError};
+pub use folder_marks::expect_writable_record;
 pub use founding::Founder;
 pub use heal::cut_at_fork;
 pub use identity::{device, last_height, new_bucket, recovery_key, save_shown_height};
@@ -39,9 +40,10 @@ pub use kinfolio_chain::{
     RecoveryKey, Role, TaskClaim, TaskLimit, TaskName, TaskOutcome, TaskState, Term,
 };
 pub use kinfolio_transport::{
-    Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts, EntryRefused,
-    EntrySender, EntryStreamError, FetchError, FileKind, FileOptions, FileRef, FileRefused, Files,
-    INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile, Token as EntryToken,
+    Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,
+    EntryRefused, EntrySender, EntryStreamError, FetchError, FileKind, FileOptions, FileRef,
+    FileRefused, Files, INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile,
+    ParseAddressError, Token as EntryToken,
 };
 pub use mempool::{EditState, Receipt, Ticket};
 pub use network::NetworkOptions;

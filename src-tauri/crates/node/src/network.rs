@@ -15,7 +15,7 @@ use ed25519_dalek::SigningKey;
 use kinfolio_chain::config::device_id;
 use kinfolio_chain::{Configuration, DeviceId};
 use kinfolio_transport::{
-    Condition, Contact, DialError, Dialer, Entry, Identity, LinkEvent, Links, PeerMessage,
+    Address, Condition, Contact, DialError, Dialer, Entry, Identity, LinkEvent, Links, PeerMessage,
     RejectReason, Replies,
 };
 use parking_lot::RwLock;
@@ -79,8 +79,9 @@ pub(crate) struct Network {
     told_at: Option<Instant>,
     /// `None` if no other device may be contacted.
     frame: Option<ListenerContext>,
-    dialers: BTreeMap<DeviceId, (Vec<SocketAddr>, Dialer)>,
+    dialers: BTreeMap<DeviceId, (Vec<Address>, Dialer)>,
     listening: Option<(SocketAddr, DropGuard)>,
+    advertised: Vec<Address>,
     discovery: Option<Discovery>,
 }
 
@@ -100,9 +101,10 @@ impl Network {
         let known = KnownDevices { members, removed };
         let mut listener = None;
         let mut given = Vec::new();
+        let mut advertised = Vec::new();
         let mut frame = None;
         if let Some(options) = options {
-            (listener, given) = (options.listener, options.peers);
+            (listener, given, advertised) = (options.listener, options.peers, options.advertised);
             frame = Some(ListenerContext {
                 identity: Arc::new(Identity::new(key)?),
                 news,
@@ -126,6 +128,7 @@ impl Network {
             frame,
             dialers: BTreeMap::new(),
             listening: None,
+            advertised,
             discovery: None,
         };
         if let Some(listener) = listener {
@@ -337,7 +340,7 @@ impl Network {
     fn introduction(&self) -> PeerMessage {
         let own = self.listens_at().map(|local| Contact {
             device: self.me,
-            addresses: reachable_at(local),
+            addresses: reachable_at(local, &self.advertised),
         });
         PeerMessage::Contacts(self.known_contacts().into_iter().chain(own).collect())
     }
@@ -399,6 +402,11 @@ impl Network {
     /// The address of this device's listener.
     pub(crate) fn listens_at(&self) -> Option<SocketAddr> {
         self.listening.as_ref().map(|(local, _)| *local)
+    }
+
+    /// The addresses of that listener besides those of this machine.
+    pub(crate) fn advertised(&self) -> &[Address] {
+        &self.advertised
     }
 
     /// Whether this device can listen or dial.

@@ -108,7 +108,10 @@ impl Node {
         };
         let mut engine = opening::open_or_heal(root, folder_marks, clock, options.is_some())?;
         if let Some(folder) = folder_marks {
-            opening::check_folder_state(root, folder, &mut engine, options.is_some())?;
+            let is_required = options
+                .as_ref()
+                .is_some_and(|options| options.requires_folder_marks);
+            opening::check_folder_state(root, folder, &mut engine, options.is_some(), is_required)?;
         }
         // A removed device keeps showing the household as it was before the removal.
         let (me, before) = (engine.me().device, identity::members(root));

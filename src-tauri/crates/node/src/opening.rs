@@ -105,12 +105,14 @@ pub(crate) fn open(root: &Path, clock: Clock) -> Result<Engine<DiskStore>, NodeE
 /// Makes sure that a restored or copied folder does not vote before the others have reported their
 /// heights, and marks this folder as the one that runs now. If such a folder is only read by a
 /// short command (`stays` is false), the marks are left unchanged: the command may run as another
-/// user who has no marks for it.
+/// user who has no marks for it. If the marks cannot be saved, that is an error only if they are
+/// required.
 pub(crate) fn check_folder_state(
     root: &Path,
     folder: &Path,
     engine: &mut Engine<DiskStore>,
     stays: bool,
+    is_required: bool,
 ) -> Result<(), NodeError> {
     let device = engine.me().device;
     let (folder_marks, past) = FolderMarks::look(root, folder, device)?;
@@ -138,6 +140,12 @@ pub(crate) fn check_folder_state(
         .and_then(|()| DurableMark::begin(folder, device, end))
     {
         Ok(durable_mark) => engine.store().tell(Arc::new(durable_mark)),
+        Err(error) if is_required => {
+            return Err(NodeError::NoRecord {
+                folder: folder.to_path_buf(),
+                source: Box::new(error),
+            });
+        }
         // Then only the other devices can detect that this one went back in time.
         Err(error) => {
             tracing::warn!(%error, "cannot save the marks that detect a restored or copied folder");

@@ -11,7 +11,7 @@ use kinfolio_chain::{
     BlockHash, ConfigHash, Configuration, DeviceId, EpochStart, Height, HouseholdId, Member, Role,
 };
 use kinfolio_common::now_ms;
-use kinfolio_transport::{Condition, Contact};
+use kinfolio_transport::{Address, Condition, Contact};
 use parking_lot::{RwLock, RwLockWriteGuard};
 use tokio::sync::watch;
 
@@ -114,6 +114,7 @@ pub(crate) struct Published {
 struct Contacts {
     /// The address of this device's listener.
     local: Option<SocketAddr>,
+    advertised: Vec<Address>,
     others: Vec<Contact>,
     /// Free bytes on this device's disk, once measured.
     free_bytes: Option<u64>,
@@ -245,6 +246,7 @@ impl Published {
     pub(crate) fn show_contacts(&self, network: &Network) {
         let mut contacts = self.contacts.write();
         contacts.local = network.listens_at();
+        network.advertised().clone_into(&mut contacts.advertised);
         contacts.others = network.known_contacts();
         contacts.conditions.clone_from(network.conditions());
         contacts.clocks_off.clone_from(network.clocks_off());
@@ -263,7 +265,7 @@ impl Published {
         let contacts = self.contacts.read();
         let own = contacts.local.map(|local| Contact {
             device: self.me,
-            addresses: reachable_at(local),
+            addresses: reachable_at(local, &contacts.advertised),
         });
         contacts.others.iter().cloned().chain(own).collect()
     }

@@ -105,7 +105,7 @@ async fn ask(addr: SocketAddr, messages: usize, entries: usize) -> Outcome {
     let far = Identity::new(&key(1))?.device();
     let (heard, mut events) = mpsc::channel(1024);
     let identity = Arc::new(Identity::new(&key(2))?);
-    let dialer = Dialer::spawn(identity, far, vec![addr], heard);
+    let dialer = Dialer::spawn(identity, far, vec![addr.into()], heard);
     let Some(LinkEvent::Up { link, .. }) = events.recv().await else {
         return Err("no link".into());
     };

@@ -1,9 +1,10 @@
 //! The addresses and the condition that devices send to each other.
 
 use std::collections::BTreeSet;
-use std::net::SocketAddr;
 
 use kinfolio_chain::DeviceId;
+
+use crate::address::Address;
 
 /// Maximum number of addresses that are stored and sent per device.
 pub const ADDRESSES_MAX: usize = 16;
@@ -14,7 +15,7 @@ pub struct Contact {
     /// The device.
     pub device: DeviceId,
     /// Its addresses, most promising first; at most [`ADDRESSES_MAX`].
-    pub addresses: Vec<SocketAddr>,
+    pub addresses: Vec<Address>,
 }
 
 /// The condition of a device.

@@ -10,6 +10,7 @@ use tokio::time::Instant;
 use tokio_util::sync::{CancellationToken, DropGuard};
 use tonic::{Code, Status, Streaming};
 
+use crate::address::Address;
 use crate::http2::{self, Caller, HANDSHAKE_TIME_MAX};
 use crate::link::{self, FRAME_READ_BYTES_MAX, LinkEvent, REMOVED, RejectReason};
 use crate::outbox::{DownReason, Link, LinkSender};
@@ -29,6 +30,9 @@ const RETRY_MAX: Duration = Duration::from_millis(200);
 /// that it knows this device, or may never do so.
 const REFUSED_RETRY_MAX: Duration = Duration::from_secs(5);
 
+/// The same maximum if the device has a DNS name, so that the name server is not asked too often.
+const NAMED_RETRY_MAX: Duration = Duration::from_secs(1);
+
 /// After a link has been up for this long, the next attempt is quick again.
 const SETTLED: Duration = Duration::from_secs(2);
 
@@ -38,6 +42,14 @@ pub enum DialError {
     /// No address is known.
     #[error("no address of the device is known")]
     NoAddress,
+    /// The IP address of a DNS name is not known.
+    #[error("the name in {address} cannot be looked up: {source}")]
+    Unresolved {
+        /// The name and its port.
+        address: Address,
+        /// The error of the system.
+        source: std::io::Error,
+    },
     /// No program listens at the address, or there is no route to it.
     #[error("{addr} cannot be reached: {source}")]
     Unreachable {
@@ -100,7 +112,7 @@ impl DialError {
             | Self::Http { addr, .. }
             | Self::Refused { addr, .. }
             | Self::Removed { addr } => Some(*addr),
-            Self::NoAddress | Self::Token | Self::Identity(_) => None,
+            Self::NoAddress | Self::Unresolved { .. } | Self::Token | Self::Identity(_) => None,
         }
     }
 }
@@ -128,7 +140,7 @@ impl Dialer {
     pub fn spawn(
         identity: Arc<Identity>,
         device: DeviceId,
-        addrs: Vec<SocketAddr>,
+        addrs: Vec<Address>,
         events: mpsc::Sender<LinkEvent>,
     ) -> Self {
         let stop = CancellationToken::new();
@@ -147,7 +159,7 @@ impl Dialer {
 struct Target {
     identity: Arc<Identity>,
     device: DeviceId,
-    addrs: Vec<SocketAddr>,
+    addrs: Vec<Address>,
     events: mpsc::Sender<LinkEvent>,
 }
 
@@ -163,12 +175,15 @@ impl Target {
                 () = stop.cancelled() => return,
                 tried = self.dial(&order) => tried,
             };
-            let mut retry_max = RETRY_MAX;
+            let mut retry_max = match addrs.iter().any(Address::is_name) {
+                true => NAMED_RETRY_MAX,
+                false => RETRY_MAX,
+            };
             let mut rested = began.elapsed();
             match tried {
-                Ok(opened) => {
+                Ok((address, opened)) => {
                     // The address that worked last will probably work again.
-                    addrs.sort_by_key(|addr| *addr != opened.addr);
+                    addrs.sort_by_key(|addr| *addr != address);
                     self.run(opened, stop).await;
                     said.clear();
                     rested = Duration::ZERO;
@@ -192,16 +207,19 @@ impl Target {
     }
 
     /// Opens a link with the first address that works. Returns the last error if none does.
-    async fn dial(&self, addrs: &[SocketAddr]) -> Result<Opened, (Option<SocketAddr>, DialError)> {
+    async fn dial(
+        &self,
+        addrs: &[Address],
+    ) -> Result<(Address, Opened), (Option<SocketAddr>, DialError)> {
         let tls = self.identity.client_config(self.device, Alpn::Links);
         let tls = tls.map_err(|error| (None, error.into()))?;
         let dialled = http2::dial_any(addrs, &tls).await;
-        let (addr, caller) = dialled.map_err(|mut errors| match errors.pop() {
+        let (address, addr, caller) = dialled.map_err(|mut errors| match errors.pop() {
             Some(error) => (error.addr(), error),
             None => (None, DialError::NoAddress),
         })?;
         let opened = self.open(addr, caller).await;
-        opened.map_err(|error| (Some(addr), error))
+        Ok((address, opened.map_err(|error| (Some(addr), error))?))
     }
 
     async fn open(&self, addr: SocketAddr, caller: Caller) -> Result<Opened, DialError> {
@@ -214,7 +232,6 @@ impl Target {
             .map_err(|status| refused(addr, &status))?
             .into_inner();
         Ok(Opened {
-            addr,
             link,
             sender,
             inbound,
@@ -241,13 +258,13 @@ impl Target {
     /// device is reported each time, because the node may need it from several devices.
     async fn report(&self, addr: Option<SocketAddr>, error: DialError, said: &mut String) {
         let text = error.to_string();
-        let Some(addr) = addr else {
-            return tracing::warn!(device = %self.device, %error, "could not connect to a device");
-        };
         if *said == text && !matches!(error, DialError::Removed { .. }) {
             return;
         }
         *said = text;
+        let Some(addr) = addr else {
+            return tracing::warn!(device = %self.device, %error, "could not connect to a device");
+        };
         let rejected = LinkEvent::Rejected {
             device: Some(self.device),
             addr,
@@ -260,18 +277,17 @@ impl Target {
 
 /// Repeats the first address between any two others. If there are many addresses, most of them do
 /// not work. By the time each one was tried, the device may have been back at its first address for
-/// long.
-fn often_the_first(addrs: &[SocketAddr]) -> Vec<SocketAddr> {
-    let Some((first, others)) = addrs.split_first() else {
-        return Vec::new();
+/// long. A name is not repeated, because each turn would look it up.
+fn often_the_first(addrs: &[Address]) -> Vec<Address> {
+    let Some((first @ Address::Ip(_), others)) = addrs.split_first() else {
+        return addrs.to_vec();
     };
-    let between = others.iter().flat_map(|other| [*first, *other]);
-    between.chain([*first]).collect()
+    let between = others.iter().flat_map(|other| [first, other]);
+    between.chain([first]).cloned().collect()
 }
 
 /// A link that is up and was not reported yet.
 struct Opened {
-    addr: SocketAddr,
     link: Arc<Link>,
     sender: LinkSender,
     inbound: Streaming<Frame>,
@@ -293,12 +309,11 @@ mod tests {
     #[test]
     fn the_first_address_has_its_turn_between_any_two_others() {
         let check = |ports: &[u16], expect: &[u16]| {
-            let addrs = ports.iter().map(|&port| ([127, 0, 0, 1], port).into());
-            let addrs: Vec<SocketAddr> = addrs.collect();
-            let order: Vec<_> = often_the_first(&addrs)
+            let addrs = ports
                 .iter()
-                .map(SocketAddr::port)
-                .collect();
+                .map(|&port| SocketAddr::from(([127, 0, 0, 1], port)));
+            let addrs: Vec<_> = addrs.map(Address::Ip).collect();
+            let order: Vec<_> = often_the_first(&addrs).iter().map(Address::port).collect();
             assert_eq!(order, expect);
         };
         check(&[], &[]);

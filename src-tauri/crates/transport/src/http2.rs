@@ -25,6 +25,8 @@ use tonic::body::Body;
 use tonic::client::GrpcService;
 use tonic::service::Routes;
 
+use crate::address::Address;
+use crate::contact::ADDRESSES_MAX;
 use crate::dial::DialError;
 
 /// Maximum time for an unknown peer to connect or to complete the handshake.
@@ -91,32 +93,67 @@ pub(crate) async fn dial(addr: SocketAddr, tls: ClientConfig) -> Result<Caller, 
         .unwrap_or(Err(DialError::Slow { addr }))
 }
 
-/// Connects to the first of `addrs` at which the device that `tls` expects answers. Each address
-/// gets a head start over the next, as in RFC 8305: most of them do not work from here, and one is
-/// enough.
+/// Connects to the first of `addrs` at which the device that `tls` expects answers. Returns that
+/// address, and the IP address that it stands for.
 ///
 /// # Errors
 /// The error of each address, in the order in which they failed.
 pub(crate) async fn dial_any(
-    addrs: &[SocketAddr],
+    addrs: &[Address],
     tls: &ClientConfig,
-) -> Result<(SocketAddr, Caller), Vec<DialError>> {
-    let mut rest = addrs.iter().copied();
+) -> Result<(Address, SocketAddr, Caller), Vec<DialError>> {
+    let attempts = addrs.iter().map(|address| dial_address(address, tls));
+    first_to_succeed(attempts.collect()).await
+}
+
+async fn dial_address(
+    address: &Address,
+    tls: &ClientConfig,
+) -> Result<(Address, SocketAddr, Caller), Vec<DialError>> {
+    let found = resolve(address).await.map_err(|source| {
+        let address = address.clone();
+        vec![DialError::Unresolved { address, source }]
+    })?;
+    let attempt = |addr| {
+        dial(addr, tls.clone()).map(move |dialled| match dialled {
+            Ok(caller) => Ok((address.clone(), addr, caller)),
+            Err(error) => Err(vec![error]),
+        })
+    };
+    first_to_succeed(found.into_iter().map(attempt).collect()).await
+}
+
+/// The IP addresses that `address` stands for now.
+async fn resolve(address: &Address) -> std::io::Result<Vec<SocketAddr>> {
+    match address {
+        Address::Ip(addr) => Ok(vec![*addr]),
+        Address::Name(name, port) => {
+            let lookup = tokio::net::lookup_host((name.as_str(), *port));
+            let found = tokio::time::timeout(HANDSHAKE_TIME_MAX, lookup).await??;
+            Ok(found.take(ADDRESSES_MAX).collect())
+        }
+    }
+}
+
+/// Gives each attempt a head start over the next, as in RFC 8305: most addresses do not work from
+/// here, and one is enough.
+async fn first_to_succeed<T>(
+    waiting: Vec<impl Future<Output = Result<T, Vec<DialError>>>>,
+) -> Result<T, Vec<DialError>> {
+    let mut rest = waiting.into_iter();
     let mut attempts = FuturesUnordered::new();
     let mut errors = Vec::new();
     loop {
         match rest.next() {
-            Some(addr) => {
-                attempts.push(dial(addr, tls.clone()).map(move |tried| (addr, tried)));
-            }
+            Some(attempt) => attempts.push(attempt),
             None if attempts.is_empty() => return Err(errors),
             None => {}
         }
         let more = rest.len() > 0;
         tokio::select! {
-            Some((addr, tried)) = attempts.next() => match tried {
-                Ok(caller) => return Ok((addr, caller)),
-                Err(error) => errors.push(error),
+            Some(tried) = attempts.next() => match tried {
+                Ok(reached) => return Ok(reached),
+                Err(more) => errors.extend(more),
             },
             () = tokio::time::sleep(HEAD_START), if more => {}
         }

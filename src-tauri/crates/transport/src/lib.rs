@@ -6,6 +6,7 @@
 //! use. This crate does not know the purpose of a message. It never votes, never applies a block,
 //! and stores nothing on disk.
 
+mod address;
 mod coalesce;
 mod contact;
 mod convert;
@@ -22,6 +23,7 @@ mod proto;
 mod serve;
 mod tls;
 
+pub use address::{Address, HostName, ParseAddressError};
 pub use contact::{ADDRESSES_MAX, Condition, Contact};
 pub use convert::{DecodeError, EncodeError, Encoded, MESSAGE_BYTES_MAX};
 pub use dial::{DialError, Dialer};

@@ -1,5 +1,6 @@
 //! `kinfolio join`: makes this empty folder a new device of a household.
 
+use std::io::{self, IsTerminal, Read};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -14,7 +15,7 @@ use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct JoinArgs {
-    /// The invitation from `kinfolio invite` or the app
+    /// The invitation from `kinfolio invite` or the app; `-` reads it from stdin, where other accounts cannot see it
     #[arg(value_name = "INVITATION")]
     pub(crate) invitation: String,
     /// Name of this device [default: the machine's name]
@@ -25,19 +26,23 @@ pub(crate) struct JoinArgs {
 /// Number of names to try if the machine's name is taken.
 const NAMES_MAX: usize = 64;
 
+/// Several times the length of the longest invitation.
+const INVITATION_BYTES_MAX: u64 = 8192;
+
 pub(crate) async fn run(
     root: &Path,
     args: &JoinArgs,
     output: &Output,
 ) -> Result<ExitCode, Failure> {
-    let invitation: Invitation = args.invitation.parse().map_err(LibraryError::from)?;
-    let (joined, device) = match &args.device {
-        Some(device) => {
-            let joined = join(root, &invitation, device).await?;
-            (joined, device.clone())
-        }
-        None => named_after_machine(root, &invitation).await?,
+    let text = match args.invitation.as_str() {
+        "-" => read_stdin().map_err(|source| Failure::InvitationUnread {
+            from: "stdin".to_owned(),
+            source,
+        })?,
+        text => text.to_owned(),
     };
+    let invitation: Invitation = text.parse().map_err(LibraryError::from)?;
+    let (joined, device) = join_as(root, &invitation, args.device.as_deref()).await?;
     output.print(&JoinedBody::new(joined, &device), |joined| {
         format!(
             "{:?} is now a device of the household {:?}, invited by {:?}.\n{}It becomes {} {} once it runs and has \
@@ -51,6 +56,35 @@ pub(crate) async fn run(
         )
     })?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Reads one line at a terminal, otherwise all lines.
+fn read_stdin() -> io::Result<String> {
+    if !io::stdin().is_terminal() {
+        return read_invitation(io::stdin());
+    }
+    print_error("Paste the invitation, then press Enter:");
+    let mut line = String::new();
+    io::stdin().read_line(&mut line).map(|_| line)
+}
+
+/// Reads the text of an invitation, and stops early if the source is something much larger.
+pub(super) fn read_invitation(source: impl Read) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    source.take(INVITATION_BYTES_MAX).read_to_end(&mut bytes)?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+/// Joins as `device`, or under the machine's name. Also returns the name that the device got.
+pub(super) async fn join_as(
+    root: &Path,
+    invitation: &Invitation,
+    device: Option<&str>,
+) -> Result<(Joined, String), LibraryError> {
+    match device {
+        Some(device) => Ok((join(root, invitation, device).await?, device.to_owned())),
+        None => named_after_machine(root, invitation).await,
+    }
 }
 
 /// The check words, if they have not been compared yet.
@@ -84,7 +118,7 @@ async fn join(root: &Path, invitation: &Invitation, name: &str) -> Result<Joined
 async fn named_after_machine(
     root: &Path,
     invitation: &Invitation,
-) -> Result<(Joined, String), Failure> {
+) -> Result<(Joined, String), LibraryError> {
     let mut name = device_name();
     let mut n = 1;
     loop {
@@ -94,7 +128,7 @@ async fn named_after_machine(
                 n += 1;
                 name = format!("{} {n}", device_name());
             }
-            Err(error) => return Err(error.into()),
+            Err(error) => return Err(error),
         }
     }
 }

@@ -5,7 +5,6 @@ use std::collections::HashSet;
 use std::fs;
 use std::io;
 use std::mem;
-use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -459,10 +458,10 @@ async fn keep_time(part: &mut Part, photo: &Photo) {
 }
 
 fn device_of(folder: &Path) -> Result<u64, LibraryError> {
-    let found = fs::metadata(folder);
+    let found = kinfolio_common::platform::file_id_at(folder);
     let found = found.map_err(|source| LibraryError::io("open", folder, source))?;
-    match found.is_dir() {
-        true => Ok(found.dev()),
+    match folder.is_dir() {
+        true => Ok(found.device),
         false => {
             let source = io::ErrorKind::NotADirectory.into();
             Err(LibraryError::io("open", folder, source))

@@ -1,10 +1,9 @@
 //! Paths as text that any program can handle: unchanged if they are UTF-8, otherwise as a
 //! percent-encoded `file://` URL.
 
-use std::ffi::OsString;
-use std::os::unix::ffi::{OsStrExt, OsStringExt};
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::platform;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 
 /// Bytes that are encoded.
@@ -22,7 +21,7 @@ pub fn write(path: &Path) -> String {
     {
         return text.to_owned();
     }
-    let bytes = path.as_os_str().as_bytes();
+    let bytes = path.as_os_str().as_encoded_bytes();
     format!("file://{}", percent_encode(bytes, RESERVED))
 }
 
@@ -37,7 +36,7 @@ pub fn read(text: &str) -> Option<PathBuf> {
         return None;
     }
     let bytes = percent_decode_str(encoded).collect();
-    Some(PathBuf::from(OsString::from_vec(bytes)))
+    platform::path_from_bytes(bytes)
 }
 
 #[cfg(test)]
@@ -47,7 +46,7 @@ mod tests {
     #[test]
     fn every_path_survives() {
         let check = |bytes: &[u8], expect: &str| {
-            let path = PathBuf::from(OsString::from_vec(bytes.to_vec()));
+            let path = platform::path_from_bytes(bytes.to_vec()).unwrap();
             let text = write(&path);
             assert_eq!(text, expect);
             assert_eq!(read(&text), Some(path));

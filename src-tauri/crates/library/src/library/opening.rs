@@ -1,12 +1,12 @@
 //! Opens a library: takes its lock, starts its node, brings its catalogue to the chain's tip, and
 //! starts the background tasks.
 
-use std::fs::{self, File, OpenOptions, TryLockError};
-use std::os::unix::fs::OpenOptionsExt;
+use std::fs::{self, File, TryLockError};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 
 use kinfolio_catalog::{Catalog, CatalogError};
+use kinfolio_common::platform;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{FileOptions, NetworkOptions, Node};
 use kinfolio_photos::{ConvertedVideos, OriginalStore, PreviewStore};
@@ -227,11 +227,9 @@ pub(crate) fn lock(layout: &Layout) -> Result<File, LibraryError> {
         tracing::warn!(%source, path = %root.display(), "other accounts on this computer can open this library");
     }
     let path = layout.lock();
-    let file = OpenOptions::new()
+    let file = platform::private_file()
         .create(true)
         .truncate(false)
-        .write(true)
-        .mode(0o600)
         .open(&path)
         .map_err(|source| LibraryError::io("open", &path, source))?;
     match file.try_lock() {

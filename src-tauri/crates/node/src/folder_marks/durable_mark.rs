@@ -7,11 +7,11 @@
 //! a restart is never mistaken for a restored folder.
 
 use std::fs::{self, File};
-use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use kinfolio_chain::DeviceId;
 use kinfolio_chain::store::{EndObserver, LogEnd};
+use kinfolio_common::platform;
 use parking_lot::Mutex;
 
 use crate::error::{NodeError, io};
@@ -33,10 +33,10 @@ impl DurableMark {
     /// Records from now on how far the ledger is durable, starting with the current end.
     pub(crate) fn begin(folder: &Path, device: DeviceId, end: LogEnd) -> Result<Self, NodeError> {
         let path = path(folder, device);
-        let mut options = File::options();
-        let file = options.write(true).create(true).truncate(false).mode(0o600);
+        let mut options = platform::private_file();
+        let file = options.create(true).truncate(false);
         let file = file.open(&path).map_err(io("could not write", &path))?;
-        let written = file.write_all_at(text(end).as_bytes(), 0);
+        let written = platform::write_all_at(&file, text(end).as_bytes(), 0);
         written
             .and_then(|()| file.sync_all())
             .map_err(io("could not write", &path))?;
@@ -52,7 +52,7 @@ impl EndObserver for DurableMark {
             return;
         }
         *last = end;
-        if let Err(error) = self.file.write_all_at(text(end).as_bytes(), 0) {
+        if let Err(error) = platform::write_all_at(&self.file, text(end).as_bytes(), 0) {
             // Then only the other devices can detect that this one went back in time.
             tracing::debug!(%error, "could not record how far the ledger is durable");
         }

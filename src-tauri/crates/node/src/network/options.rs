@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::{
-    Dialer, Entries, Entry, EntryOptions, FileOptions, Identity, LinkEvent, MemberState, Members,
-    Replies, Server, Token,
+    Address, Dialer, Entries, Entry, EntryOptions, FileOptions, Identity, LinkEvent, MemberState,
+    Members, Replies, Server, Token,
 };
 use parking_lot::RwLock;
 use tokio::sync::mpsc;
@@ -24,6 +24,9 @@ pub struct NetworkOptions {
     /// The socket on which it listens for other devices. `None`: it does not listen before
     /// [`Node::listen`](crate::Node::listen).
     pub listener: Option<TcpListener>,
+    /// Addresses at which the others reach that socket, in addition to those of this machine: that
+    /// of a router that forwards the port, or a DNS name.
+    pub advertised: Vec<Address>,
     /// Addresses of other devices, in addition to those that they report.
     pub peers: Vec<(DeviceId, Vec<SocketAddr>)>,
     /// Serves files to the other devices, if set.
@@ -31,6 +34,8 @@ pub struct NetworkOptions {
     /// The folder outside the library that is used to tell a restart from a folder that was
     /// restored or copied. `None`: nothing is checked or saved.
     pub folder_marks: Option<PathBuf>,
+    /// Whether the node does not start if it cannot write into that folder. Otherwise it warns.
+    pub requires_folder_marks: bool,
     /// The token that programs need to add entries over the network. `None`: no program may.
     pub token: Option<Token>,
 }
@@ -58,7 +63,7 @@ pub(super) struct ListenerContext {
 
 impl ListenerContext {
     /// Keeps a link to `device` up on the current runtime.
-    pub(super) fn dial(&self, device: DeviceId, addresses: Vec<SocketAddr>) -> Dialer {
+    pub(super) fn dial(&self, device: DeviceId, addresses: Vec<Address>) -> Dialer {
         let identity = Arc::clone(&self.identity);
         Dialer::spawn(identity, device, addresses, self.news.clone())
     }

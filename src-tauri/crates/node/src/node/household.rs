@@ -1,13 +1,13 @@
 //! The members of the household, and how devices join it.
 
-use std::net::{SocketAddr, TcpListener};
+use std::net::TcpListener;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use kinfolio_chain::edit::Change;
 use kinfolio_chain::{InvitationId, Role};
 use kinfolio_consensus::Micros;
-use kinfolio_transport::Welcome;
+use kinfolio_transport::{Address, Welcome};
 use tokio::sync::{oneshot, watch};
 
 use super::Node;
@@ -113,7 +113,7 @@ impl Node {
     }
 
     /// The addresses of this device for other devices. `None` if it does not listen.
-    pub fn reachable_at(&self) -> Option<Vec<SocketAddr>> {
+    pub fn reachable_at(&self) -> Option<Vec<Address>> {
         let device = self.published.me();
         let contacts = self.published.contacts();
         let own = contacts.into_iter().find(|one| one.device == device);

@@ -32,7 +32,7 @@ impl Stranger {
     async fn dial(key: &ed25519_dalek::SigningKey, device: DeviceId, address: SocketAddr) -> Self {
         let identity = Arc::new(Identity::new(key).expect("a key"));
         let (sender, mut events) = mpsc::channel(1 << 16);
-        let dialer = Dialer::spawn(identity, device, vec![address], sender);
+        let dialer = Dialer::spawn(identity, device, vec![address.into()], sender);
         let link = loop {
             match events.recv().await.expect("events") {
                 LinkEvent::Up { link, .. } => break link,

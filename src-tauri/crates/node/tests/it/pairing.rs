@@ -135,7 +135,7 @@ async fn three_devices_become_one_household_and_find_each_other_again() {
     }
 
     // All devices stop. After that each one listens at a new address, except one.
-    let at = laptop.reachable_at().unwrap()[0];
+    let at = laptop.reachable_at().unwrap()[0].socket().unwrap();
     for node in [study, laptop, nas] {
         node.close().await.unwrap();
     }
@@ -308,7 +308,7 @@ async fn what_was_done_alone_keeps_its_order_over_a_restart_and_a_pending_remova
     let (laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (_nas_root, nas, _) = joined(&study, "NAS").await;
     let (device, renamed) = (nas.status().device.id, laptop.status().device.id);
-    let at = laptop.reachable_at().unwrap()[0];
+    let at = laptop.reachable_at().unwrap()[0].socket().unwrap();
     laptop.close().await.unwrap();
     nas.close().await.unwrap();
     until("it is alone", || !study.status().quorum).await;

@@ -78,9 +78,9 @@ async fn one_liar_removes_nobody() {
     let (study_root, study) = founded();
     let (_laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (nas_root, nas, _) = joined(&study, "NAS").await;
-    let study_at = study.reachable_at().unwrap()[0];
+    let study_at = study.reachable_at().unwrap()[0].socket().unwrap();
     let study_id = study.status().device.id;
-    let laptop_at = laptop.reachable_at().unwrap();
+    let laptop_at = vec![laptop.reachable_at().unwrap()[0].socket().unwrap()];
     until("all vote", || {
         laptop.status().members.iter().all(|one| one.reachable)
     })

@@ -273,22 +273,6 @@ fn temporary(store: &OriginalStore) -> Result<NamedTempFile, OriginalError> {
 
 /// Originals are never modified.
 fn make_read_only(copy: &NamedTempFile) -> Result<(), OriginalError> {
-    let file = copy.as_file();
-    let set = file.metadata().and_then(|metadata| {
-        let mut permissions = metadata.permissions();
-        read_only(&mut permissions);
-        file.set_permissions(permissions)
-    });
-    set.map_err(|source| OriginalError::store(copy.path(), source))
-}
-
-#[cfg(unix)]
-fn read_only(permissions: &mut std::fs::Permissions) {
-    use std::os::unix::fs::PermissionsExt;
-    permissions.set_mode(0o444);
-}
-
-#[cfg(not(unix))]
-fn read_only(permissions: &mut std::fs::Permissions) {
-    permissions.set_readonly(true);
+    kinfolio_common::platform::make_read_only(copy.as_file())
+        .map_err(|source| OriginalError::store(copy.path(), source))
 }

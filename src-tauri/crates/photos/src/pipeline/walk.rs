@@ -10,6 +10,7 @@ use std::fs::{self, FileType};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::platform::{self, SpecialFile};
 use kinfolio_messages::{Message, MessageText};
 use walkdir::{DirEntry, WalkDir};
 
@@ -215,20 +216,13 @@ fn found(path: &Path, kind: &FileType, folder: String, listing: &Listing) -> Fou
     rejected(path, special(kind))
 }
 
-#[cfg(unix)]
 fn special(kind: &FileType) -> MessageText {
-    use std::os::unix::fs::FileTypeExt;
-    match kind {
-        kind if kind.is_fifo() => messages::PIPE,
-        kind if kind.is_socket() => messages::SOCKET,
-        kind if kind.is_block_device() || kind.is_char_device() => messages::DEVICE,
-        _ => messages::SPECIAL,
+    match platform::special_file(*kind) {
+        Some(SpecialFile::Pipe) => messages::PIPE,
+        Some(SpecialFile::Socket) => messages::SOCKET,
+        Some(SpecialFile::Device) => messages::DEVICE,
+        None => messages::SPECIAL,
     }
-}
-
-#[cfg(not(unix))]
-fn special(_: &FileType) -> MessageText {
-    messages::SPECIAL
 }
 
 fn fault(error: &walkdir::Error, root: &Path) -> Found {

@@ -1,7 +1,6 @@
 //! The client for files.
 
 use std::io;
-use std::net::SocketAddr;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
@@ -10,6 +9,7 @@ use kinfolio_chain::DeviceId;
 use tonic::{Code, Status};
 
 use super::{Checkpoint, FileRef, Inspected, OpenedFile};
+use crate::address::Address;
 use crate::convert::files as convert;
 use crate::dial::{self, DialError};
 use crate::http2::{self, Caller};
@@ -48,12 +48,12 @@ impl FileClient {
     pub async fn connect(
         identity: &Identity,
         device: DeviceId,
-        addresses: &[SocketAddr],
+        addresses: &[Address],
     ) -> Result<Self, FetchError> {
         let tls = identity.client_config(device, Alpn::Files);
         let tls = tls.map_err(|error| FetchError::Unreachable(vec![error.into()]))?;
         let reached = http2::dial_any(addresses, &tls).await;
-        let (_, caller) = reached.map_err(FetchError::Unreachable)?;
+        let (_, _, caller) = reached.map_err(FetchError::Unreachable)?;
         let calls = FilesClient::with_origin(caller, http2::origin())
             .max_decoding_message_size(PIECE_BYTES_MAX);
         Ok(Self { calls })

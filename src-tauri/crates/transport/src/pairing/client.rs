@@ -1,12 +1,12 @@
 //! The new device's side of the pairing call.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
 use kinfolio_chain::DeviceId;
 use tonic::{Code, Status};
 
 use super::{JoinRefused, JoinRequest, Welcome};
+use crate::address::Address;
 use crate::convert::{DecodeError, pairing as convert};
 use crate::dial::{self, DialError};
 use crate::http2;
@@ -44,7 +44,7 @@ pub enum JoinError {
 pub async fn join(
     identity: &Identity,
     inviter: DeviceId,
-    addresses: &[SocketAddr],
+    addresses: &[Address],
     request: JoinRequest,
 ) -> Result<Welcome, JoinError> {
     let tls = identity
@@ -52,7 +52,7 @@ pub async fn join(
         .map_err(DialError::from);
     let tls = tls.map_err(|error| JoinError::Unreachable(vec![error]))?;
     let reached = http2::dial_any(addresses, &tls).await;
-    let (_, caller) = reached.map_err(JoinError::Unreachable)?;
+    let (_, _, caller) = reached.map_err(JoinError::Unreachable)?;
     let mut client = PairingClient::with_origin(caller, http2::origin())
         .max_decoding_message_size(REPLY_BYTES_MAX);
     let asked = client.join(convert::request_to_wire(request));

@@ -101,7 +101,7 @@ async fn members_get_files_from_any_byte_on_and_strangers_none() {
         runtime: elsewhere.handle().clone(),
     };
     let a = Listening::with_files(1, &[1, 2], options).await;
-    let (member, stranger, at) = (identity(2), identity(3), [a.addr]);
+    let (member, stranger, at) = (identity(2), identity(3), [a.addr.into()]);
     let client = FileClient::connect(&member, id(1), &at).await.unwrap();
     for offset in [0, 1, 2_999_999, 3_000_000] {
         let opened = client.fetch(ORIGINAL, offset).await.unwrap();

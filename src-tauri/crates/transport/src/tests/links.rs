@@ -20,7 +20,7 @@ use crate::{Dialer, DownReason, LinkEvent, Links, PeerMessage, SendError, http2,
 
 fn dial(seed: u8, expected: u8, addr: SocketAddr) -> (Dialer, mpsc::Receiver<LinkEvent>) {
     let (heard, events) = mpsc::channel(64);
-    let dialer = Dialer::spawn(identity(seed), id(expected), vec![addr], heard);
+    let dialer = Dialer::spawn(identity(seed), id(expected), vec![addr.into()], heard);
     (dialer, events)
 }
 

@@ -2,9 +2,10 @@
 
 use std::fs::{self, OpenOptions};
 use std::io;
-use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
 use std::sync::Arc;
+
+use kinfolio_common::platform;
 
 use super::{File, Files};
 
@@ -45,7 +46,7 @@ impl Files for SystemFiles {
     }
 
     fn sync_folder(&self, folder: &Path) -> io::Result<()> {
-        fs::File::open(folder)?.sync_all()
+        platform::sync_folder(folder)
     }
 }
 
@@ -55,11 +56,11 @@ impl File for fs::File {
     }
 
     fn read_at(&self, bytes: &mut [u8], offset: u64) -> io::Result<()> {
-        self.read_exact_at(bytes, offset)
+        platform::read_exact_at(self, bytes, offset)
     }
 
     fn write_at(&self, bytes: &[u8], offset: u64) -> io::Result<()> {
-        self.write_all_at(bytes, offset)
+        platform::write_all_at(self, bytes, offset)
     }
 
     fn set_len(&self, length: u64) -> io::Result<()> {
@@ -67,12 +68,11 @@ impl File for fs::File {
     }
 
     fn is_at(&self, path: &Path) -> io::Result<bool> {
-        let there = match fs::metadata(path) {
+        let there = match platform::file_id_at(path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
             found => found?,
         };
-        let own = self.metadata()?;
-        Ok((own.dev(), own.ino()) == (there.dev(), there.ino()))
+        Ok(platform::file_id(self)? == there)
     }
 
     fn sync(&self) -> io::Result<()> {

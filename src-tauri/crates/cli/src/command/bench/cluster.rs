@@ -1,11 +1,11 @@
 //! The node processes of a benchmark, and their folders.
 
 use std::net::{SocketAddr, TcpListener};
-use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
+use kinfolio_common::platform;
 use kinfolio_library::node::{Founder, Node};
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
@@ -259,7 +259,7 @@ pub(super) fn fdatasync_p50_ms() -> Result<f64, Failure> {
     let file = tempfile::tempfile_in(&place).map_err(failed)?;
     let mut taken = Vec::new();
     for n in 0..200 {
-        file.write_all_at(&[1; 4096], n * 4096).map_err(failed)?;
+        platform::write_all_at(&file, &[1; 4096], n * 4096).map_err(failed)?;
         let began = Instant::now();
         file.sync_data().map_err(failed)?;
         taken.push(began.elapsed().as_secs_f64() * 1e3);

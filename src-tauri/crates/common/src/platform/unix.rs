@@ -1,0 +1,128 @@
+//! Files on Linux and macOS.
+
+use std::ffi::OsString;
+use std::fs::{self, DirBuilder, File, FileType, Metadata, OpenOptions, Permissions};
+use std::io;
+use std::os::unix::ffi::OsStringExt;
+use std::os::unix::fs::{
+    DirBuilderExt, FileExt, FileTypeExt, MetadataExt, OpenOptionsExt, PermissionsExt,
+};
+use std::path::{Path, PathBuf};
+
+use super::{FileId, SpecialFile};
+
+/// The access rights of all accounts except the owner.
+const OTHERS: u32 = 0o077;
+
+/// Options for writing a file. If they create it, only its owner can open it.
+pub fn private_file() -> OpenOptions {
+    let mut options = OpenOptions::new();
+    options.write(true).mode(0o600);
+    options
+}
+
+/// Creates a folder and those above it, so that only the owner can open them.
+///
+/// # Errors
+/// The system's error.
+pub fn create_private_folder(folder: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(folder)
+}
+
+/// Removes the access of other accounts to `folder`. Then they cannot read anything in it, whatever the modes of the
+/// files inside.
+///
+/// # Errors
+/// It belongs to another account, or its file system has no access rights.
+pub fn restrict_access(folder: &Path) -> io::Result<()> {
+    let mode = || Ok::<_, io::Error>(fs::metadata(folder)?.permissions().mode() & 0o7777);
+    let before = mode()?;
+    if before & OTHERS == 0 {
+        return Ok(());
+    }
+    fs::set_permissions(folder, Permissions::from_mode(before & !OTHERS))?;
+    // Some file systems, such as those of memory cards, accept the change but do not apply it.
+    match mode()? & OTHERS {
+        0 => Ok(()),
+        _ => Err(io::Error::new(
+            io::ErrorKind::Unsupported,
+            "its file system does not support access rights",
+        )),
+    }
+}
+
+/// Removes the right to write a file.
+///
+/// # Errors
+/// The system's error.
+pub fn make_read_only(file: &File) -> io::Result<()> {
+    file.set_permissions(Permissions::from_mode(0o444))
+}
+
+/// Makes new, renamed and deleted names in a folder durable.
+///
+/// # Errors
+/// The system's error.
+pub fn sync_folder(folder: &Path) -> io::Result<()> {
+    File::open(folder)?.sync_all()
+}
+
+/// Fills `bytes` from `offset` on. Several threads may do this at once.
+///
+/// # Errors
+/// The system's error, or the file ends before.
+pub fn read_exact_at(file: &File, bytes: &mut [u8], offset: u64) -> io::Result<()> {
+    file.read_exact_at(bytes, offset)
+}
+
+/// Writes `bytes` at `offset`.
+///
+/// # Errors
+/// The system's error.
+pub fn write_all_at(file: &File, bytes: &[u8], offset: u64) -> io::Result<()> {
+    file.write_all_at(bytes, offset)
+}
+
+/// The id of an open file.
+///
+/// # Errors
+/// The system's error.
+pub fn file_id(file: &File) -> io::Result<FileId> {
+    file.metadata().map(|found| id_of(&found))
+}
+
+/// The id of the file or folder at `path`.
+///
+/// # Errors
+/// The system's error.
+pub fn file_id_at(path: &Path) -> io::Result<FileId> {
+    fs::metadata(path).map(|found| id_of(&found))
+}
+
+fn id_of(found: &Metadata) -> FileId {
+    FileId {
+        device: found.dev(),
+        inode: found.ino(),
+    }
+}
+
+/// Which kind of special file this is, if it is a known one.
+pub fn special_file(kind: FileType) -> Option<SpecialFile> {
+    match kind {
+        kind if kind.is_fifo() => Some(SpecialFile::Pipe),
+        kind if kind.is_socket() => Some(SpecialFile::Socket),
+        kind if kind.is_block_device() || kind.is_char_device() => Some(SpecialFile::Device),
+        _ => None,
+    }
+}
+
+/// The path with these bytes. `None` if the system has no such paths.
+pub fn path_from_bytes(bytes: Vec<u8>) -> Option<PathBuf> {
+    Some(OsString::from_vec(bytes).into())
+}
+
+/// The name of this machine, if it is known.
+pub fn host_name() -> Option<String> {
+    let name = fs::read_to_string("/etc/hostname").ok()?;
+    Some(name.trim().to_owned())
+}

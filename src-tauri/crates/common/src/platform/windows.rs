@@ -1,0 +1,126 @@
+//! Files on Windows. A new file gets the access rights of its folder, and the folders of a user's profile are closed
+//! to other accounts. A library in another place keeps the rights that it has there.
+
+use std::fs::{self, File, FileType, OpenOptions};
+use std::io;
+use std::os::windows::fs::FileExt;
+use std::path::{Path, PathBuf};
+
+use winapi_util::{AsHandleRef, Handle};
+
+use super::{FileId, SpecialFile};
+
+/// Options for writing a file.
+pub fn private_file() -> OpenOptions {
+    let mut options = OpenOptions::new();
+    options.write(true);
+    options
+}
+
+/// Creates a folder and those above it.
+///
+/// # Errors
+/// The system's error.
+pub fn create_private_folder(folder: &Path) -> io::Result<()> {
+    fs::create_dir_all(folder)
+}
+
+/// Checks that `folder` exists. Its access rights stay as they are.
+///
+/// # Errors
+/// The system's error.
+pub fn restrict_access(folder: &Path) -> io::Result<()> {
+    fs::metadata(folder).map(drop)
+}
+
+/// Removes the right to write a file.
+///
+/// # Errors
+/// The system's error.
+pub fn make_read_only(file: &File) -> io::Result<()> {
+    let mut permissions = file.metadata()?.permissions();
+    permissions.set_readonly(true);
+    file.set_permissions(permissions)
+}
+
+/// Makes new, renamed and deleted names in a folder durable.
+///
+/// # Errors
+/// The system's error.
+pub fn sync_folder(folder: &Path) -> io::Result<()> {
+    use std::os::windows::fs::OpenOptionsExt;
+    /// Without this flag a folder cannot be opened.
+    const FILE_FLAG_BACKUP_SEMANTICS: u32 = 0x0200_0000;
+    let mut options = OpenOptions::new();
+    options.write(true).custom_flags(FILE_FLAG_BACKUP_SEMANTICS);
+    options.open(folder)?.sync_all()
+}
+
+/// Fills `bytes` from `offset` on. Several threads may do this at once.
+///
+/// # Errors
+/// The system's error, or the file ends before.
+pub fn read_exact_at(file: &File, bytes: &mut [u8], offset: u64) -> io::Result<()> {
+    let mut done = 0;
+    while done < bytes.len() {
+        match file.seek_read(&mut bytes[done..], offset + done as u64)? {
+            0 => return Err(io::ErrorKind::UnexpectedEof.into()),
+            read => done += read,
+        }
+    }
+    Ok(())
+}
+
+/// Writes `bytes` at `offset`.
+///
+/// # Errors
+/// The system's error.
+pub fn write_all_at(file: &File, bytes: &[u8], offset: u64) -> io::Result<()> {
+    let mut done = 0;
+    while done < bytes.len() {
+        match file.seek_write(&bytes[done..], offset + done as u64)? {
+            0 => return Err(io::ErrorKind::WriteZero.into()),
+            written => done += written,
+        }
+    }
+    Ok(())
+}
+
+/// The id of an open file.
+///
+/// # Errors
+/// The system's error.
+pub fn file_id(file: &File) -> io::Result<FileId> {
+    id_of(file)
+}
+
+/// The id of the file or folder at `path`.
+///
+/// # Errors
+/// The system's error.
+pub fn file_id_at(path: &Path) -> io::Result<FileId> {
+    id_of(Handle::from_path_any(path)?)
+}
+
+fn id_of(handle: impl AsHandleRef) -> io::Result<FileId> {
+    let found = winapi_util::file::information(handle)?;
+    Ok(FileId {
+        device: found.volume_serial_number(),
+        inode: found.file_index(),
+    })
+}
+
+/// Folders contain no pipes, sockets or devices here.
+pub fn special_file(_: FileType) -> Option<SpecialFile> {
+    None
+}
+
+/// The path with these bytes. `None` if they are not UTF-8.
+pub fn path_from_bytes(bytes: Vec<u8>) -> Option<PathBuf> {
+    String::from_utf8(bytes).ok().map(PathBuf::from)
+}
+
+/// The name of this machine, if it is known.
+pub fn host_name() -> Option<String> {
+    std::env::var("COMPUTERNAME").ok()
+}
