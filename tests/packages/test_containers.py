@@ -205,5 +205,6 @@ class Containers(Case):
         volume = cluster.volume(founder)
         run("cp", "-a", volume.rename(self.folder / "original"), volume)
         cluster.start(founder)
-        cluster.wait_for_probes(founder)
-        self.assertNotEqual(cluster.api(founder, "/ledger")["standing"], "good")
+        ledger = eventually("the copy answers", lambda: cluster.api(founder, "/ledger"))
+        self.assertNotEqual(ledger["standing"], "good")
+        self.assertIsNone(cluster.ask(founder, "/readyz"))
