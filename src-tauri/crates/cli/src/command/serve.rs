@@ -87,7 +87,7 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failu
         () = stop.received() => return Ok(ExitCode::SUCCESS),
         opened = Library::open_with(root, options) => opened?,
     };
-    let served = api::until_told(&library, &args.api, peer, &prepared).await;
+    let served = api::until_told(&library, &args.api, peer, &prepared, stop).await;
     // Open the socket first, so that clients that see the library in use can connect.
     let _ = std::fs::remove_file(library.layout().socket());
     library.close().await;

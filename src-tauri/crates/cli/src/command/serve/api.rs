@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::BoolishValueParser;
+use kinfolio_common::platform::StopSignals;
 use kinfolio_http::dto::ledger::{MemberBody, standing};
 use kinfolio_http::telemetry::Telemetry;
 use kinfolio_http::tls::{LocalName, Tls};
@@ -16,7 +17,6 @@ use kinfolio_library::layout::Layout;
 use kinfolio_library::node::EntryToken;
 use kinfolio_library::{Library, Token, access, bucket, household, import};
 use tokio::net::TcpListener;
-use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -124,9 +124,8 @@ pub(super) async fn until_told(
     args: &ApiArgs,
     peer: SocketAddr,
     prepared: &Prepared,
+    mut signals: StopSignals,
 ) -> Result<(), Failure> {
-    let mut terminate = on_signal(SignalKind::terminate())?;
-    let mut interrupt = on_signal(SignalKind::interrupt())?;
     if let Some(path) = &args.web_token_file {
         access::use_admin_token(library, path)?;
     }
@@ -165,8 +164,7 @@ pub(super) async fn until_told(
     ))?;
 
     tokio::select! {
-        _ = terminate.recv() => {}
-        _ = interrupt.recv() => {}
+        () = signals.received() => {}
         () = warnings.keep_telling(library) => {}
         ended = listeners.join_next() => tracing::error!(?ended, "a listener stopped"),
     }
@@ -222,10 +220,6 @@ async fn listen(address: SocketAddr) -> Result<(TcpListener, SocketAddr), Failur
     let listener = TcpListener::bind(address).await.map_err(failed)?;
     let bound = listener.local_addr().map_err(failed)?;
     Ok((listener, bound))
-}
-
-fn on_signal(kind: SignalKind) -> Result<tokio::signal::unix::Signal, Failure> {
-    signal(kind).map_err(|source| Failure::Runtime { source })
 }
 
 /// Prints the only line on stdout that is not from the log.
