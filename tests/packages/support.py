@@ -61,7 +61,8 @@ class Case(unittest.TestCase):
                 api = server.stdout.readline().split()[1].removeprefix("api=")
                 run(program, "sample", "--count", "5", "--to", "photos", **options)
                 run(program, "import", "photos", **options)
-                self.assertEqual(json.loads(run(program, "search", "", "--json", **options))["total"], 5)
+                found = lambda: json.loads(run(program, "search", "", "--json", **options))["total"]
+                eventually("search finds the photos", lambda: found() == 5)
                 direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
                 with direct.open(f"http://{api}/") as page:
                     self.assertIn("/assets/", page.read().decode())

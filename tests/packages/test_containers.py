@@ -192,7 +192,8 @@ class Containers(Case):
             cluster.start(name)
         cluster.wait_until_voting(names)
         for name in names:
-            self.assertEqual(json.loads(kinfolio(name, "search", "", "--json"))["total"], 3)
+            found = lambda: json.loads(kinfolio(name, "search", "", "--json"))["total"]
+            eventually(f"{name} finds the photos", lambda: found() == 3)
             originals = lambda: list(cluster.volume(name).glob("library/blobs/??/??/*"))
             eventually(f"{name} has the originals", lambda: len(originals()) == 3)
 

@@ -72,7 +72,7 @@ class Service(Case):
         system.run("kinfolio", "sample", "--count", "12", "--to", "/home/photos")
         system.run("chmod", "-R", "a+rX", "/home/photos")
         kinfolio("import", "/home/photos")
-        self.assertEqual(kinfolio("search", "")["total"], 12)
+        eventually("search finds the photos", lambda: kinfolio("search", "")["total"] == 12)
         self.assertTrue(kinfolio("invite")["invitation"].startswith("kinfolio1"))
 
         # An update restarts the service, which keeps its vote.
@@ -81,7 +81,7 @@ class Service(Case):
         socket = "/var/lib/kinfolio/.local/share/kinfolio/api.sock"
         ledger = json.loads(system.run("curl", "--silent", "--unix-socket", socket, "http://localhost/api/v1/ledger"))
         self.assertEqual((ledger["standing"], ledger["quorum"]), ("good", True))
-        self.assertEqual(kinfolio("search", "")["total"], 12)
+        eventually("search finds the photos", lambda: kinfolio("search", "")["total"] == 12)
 
         system.run("dpkg", "--purge", "kinfolio-server")
         self.assertEqual(system.attempt("systemctl", "is-active", "kinfolio").stdout, "inactive\n")
