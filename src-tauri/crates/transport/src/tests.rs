@@ -290,11 +290,7 @@ fn every_message() -> Vec<PeerMessage> {
         code,
         detail: "so it is".to_owned(),
     }));
-    let addresses = [
-        "nas.example.org:8788",
-        "192.168.1.7:8788",
-        "[2001:db8::1]:8788",
-    ];
+    let addresses = ["192.168.1.7:8788", "[2001:db8::1]:8788"];
     messages.push(PeerMessage::Contacts(vec![Contact {
         device: id(1),
         addresses: addresses.map(|text| text.parse().unwrap()).into(),
