@@ -12,7 +12,8 @@ import { gazetteer } from './src/map/gazetteer.ts';
 import { pack } from './src/map/packed.ts';
 import { projected, type World } from './src/map/world.ts';
 
-const api = process.env['KINFOLIO_API'] ?? 'http://127.0.0.1:8787';
+// The same variable as for `kinfolio serve`.
+const api = `http://${process.env['KINFOLIO_API'] ?? '127.0.0.1:8787'}`;
 // The node takes requests from pages of its own host only: the one that the browser sees.
 const proxied = { target: api, changeOrigin: false };
 const mark = new URL('../icons/kinfolio.svg', import.meta.url);

@@ -7,10 +7,8 @@
     reason = "a test that cannot go on says so by panicking"
 )]
 
-use std::env;
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read};
-use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -218,19 +216,7 @@ fn listen(from: impl Read + Send + 'static, said: &Arc<Mutex<Vec<String>>>) {
 
 /// A program among the tools that `scripts/install test` puts into the cache.
 fn installed(tool: &str) -> Command {
-    let cache = env::var_os("KINFOLIO_CACHE").map(PathBuf::from);
-    let cache = cache.or_else(|| {
-        let user = env::var_os("XDG_CACHE_HOME").map(PathBuf::from);
-        let user = user.or_else(|| Some(PathBuf::from(env::var_os("HOME")?).join(".cache")));
-        Some(user?.join("kinfolio"))
-    });
-    let path = cache.unwrap_or_default().join("tools").join(tool);
-    assert!(
-        path.exists(),
-        "{} is missing: `scripts/install test` installs it",
-        path.display()
-    );
-    Command::new(path)
+    Command::new(crate::tools::tool(tool))
 }
 
 /// A shared access signature for the whole account, good until `expires`. Microsoft, "Create an

@@ -19,7 +19,12 @@ pub fn project(path: &str) -> PathBuf {
 /// It is not installed.
 #[must_use]
 pub fn tool(path: &str) -> PathBuf {
-    let usual = || env::home_dir().unwrap_or_default().join(".cache/kinfolio");
+    let home = || env::home_dir().unwrap_or_default().join(".cache");
+    let usual = || {
+        env::var_os("XDG_CACHE_HOME")
+            .map_or_else(home, PathBuf::from)
+            .join("kinfolio")
+    };
     let cache = env::var_os("KINFOLIO_CACHE").map_or_else(usual, PathBuf::from);
     let tool = cache.join("tools").join(path);
     assert!(

@@ -113,6 +113,14 @@ pub enum CatalogError {
 }
 
 impl CatalogError {
+    /// Whether the disk is full.
+    pub fn is_disk_full(&self) -> bool {
+        let Self::Store(error) = self else {
+            return false;
+        };
+        matches!(&**error, redb::Error::Io(error) if kinfolio_common::files::is_disk_full(error))
+    }
+
     /// Whether deleting the catalogue's folder and replaying the chain solves the problem.
     pub fn wants_rebuild(&self) -> bool {
         matches!(self, Self::Rebuild { .. } | Self::Row(_))

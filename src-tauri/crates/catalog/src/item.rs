@@ -269,17 +269,8 @@ fn is_about_photo(stem: &str) -> bool {
     ];
     endings.iter().any(|ending| stem.ends_with(ending))
         || stem.contains(".supplemental-")
-        || ALBUM_JSONS.contains(&stem)
+        || kinfolio_metadata::ALBUM_JSONS.contains(&stem)
 }
-
-/// The most common names of the JSON about an album.
-const ALBUM_JSONS: [&str; 5] = [
-    "metadata",
-    "metadaten",
-    "métadonnées",
-    "metadatos",
-    "metadati",
-];
 
 fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())

@@ -131,9 +131,19 @@ impl Library {
         options: Option<NetworkOptions>,
     ) -> Result<Self, LibraryError> {
         layout.expect_library()?;
+        let path = layout.root().to_path_buf();
         let handle = tokio::task::spawn_blocking(move || Parts::open(layout, options));
-        let parts = handle.await.map_err(|_| LibraryError::Closing)??;
-        parts.start().await
+        let opened = async {
+            handle
+                .await
+                .map_err(|_| LibraryError::Closing)??
+                .start()
+                .await
+        };
+        opened.await.map_err(|error| match error {
+            LibraryError::Catalog(error) if error.is_disk_full() => LibraryError::DiskFull { path },
+            other => other,
+        })
     }
 
     /// Stops imports and background tasks, syncs the derived data, and seals the ledger. Afterwards

@@ -14,6 +14,26 @@ pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMo
 /// better values for existing photos, and increase the catalogue's format with it.
 pub const READING_REVISION: u32 = 1;
 
+/// Names of the JSON about an album in a Takeout, without `.json`, in the languages of Google Photos.
+pub const ALBUM_JSONS: [&str; 16] = [
+    "metadata",
+    "metadaten",
+    "métadonnées",
+    "metadatos",
+    "metadati",
+    "metadados",
+    "metadades",
+    "metagegevens",
+    "metadane",
+    "metatiedot",
+    "metadatu",
+    "метаданные",
+    "метадані",
+    "メタデータ",
+    "元数据",
+    "메타데이터",
+];
+
 /// Details from a file's content, name and time, and from its sidecars.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Metadata {

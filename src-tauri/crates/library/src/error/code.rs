@@ -143,6 +143,7 @@ impl LibraryError {
             Self::UploadBroken { .. } => Code::BadInput("upload_broken"),
             Self::Blob(OriginalError::Empty { .. }) => Code::BadInput("empty_file"),
             Self::UploadTooLarge { .. } => Code::TooLarge("upload_too_large"),
+            Self::Catalog(error) if error.is_disk_full() => Code::DiskFull,
             Self::Index(error) if error.is_disk_full() => Code::DiskFull,
             Self::DiskFull { .. }
             | Self::LedgerFull { .. }

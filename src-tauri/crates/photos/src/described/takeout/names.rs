@@ -50,26 +50,6 @@ const EDITED: [&str; 30] = [
     "-수정됨",
 ];
 
-/// Names of an album's own JSON without `.json`, in the languages of Google Photos.
-const ALBUM: [&str; 16] = [
-    "metadata",
-    "metadaten",
-    "métadonnées",
-    "metadatos",
-    "metadati",
-    "metadados",
-    "metadades",
-    "metagegevens",
-    "metadane",
-    "metatiedot",
-    "metadatu",
-    "метаданные",
-    "метадані",
-    "メタデータ",
-    "元数据",
-    "메타데이터",
-];
-
 /// The words in the names of year folders: `Photos from 2019`, `Fotos von 2019`.
 const PICTURES: [&str; 22] = [
     "photos",
@@ -206,7 +186,7 @@ pub(crate) fn numbered(stem: &str) -> Option<(&str, &str)> {
 /// Whether Takeout uses this name for an album's JSON (normalised, without `.json`).
 pub(crate) fn is_album(json: &str) -> bool {
     let plain = numbered(json).map_or(json, |(plain, _)| plain);
-    ALBUM.contains(&plain)
+    kinfolio_metadata::ALBUM_JSONS.contains(&plain)
 }
 
 /// Whether a folder is for a year: Takeout creates these automatically, so they are not albums. `Summer 2019` is an
