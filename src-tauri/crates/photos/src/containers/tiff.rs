@@ -51,6 +51,9 @@ pub(crate) fn survey(bytes: &[u8]) -> Survey {
 
 /// The bytes of an entry in the first directory, independent of its type.
 pub(crate) fn first_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
+    if is_big(bytes) {
+        return first_big_directory_value(bytes, tag);
+    }
     let data = Data::new(bytes)?;
     let offset = data.u32(4)? as usize;
     let count = usize::from(data.u16(offset)?).min(MAX_ENTRIES);
@@ -60,7 +63,28 @@ pub(crate) fn first_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
     bytes.get(entry.at..entry.at.checked_add(length)?)
 }
 
-/// Whether it is a BigTIFF, with offsets of 64 bits. Its directories are not read here.
+/// The same for a BigTIFF, whose entries have 20 bytes.
+fn first_big_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
+    let data = Data {
+        bytes,
+        little_endian: bytes.starts_with(b"II"),
+    };
+    let offset = data.u64(8)?;
+    let count = data.u64(offset)?.min(MAX_ENTRIES);
+    let mut entries = (0..count).map(|n| offset + 8 + n * 20);
+    let at = entries.find(|at| data.u16(*at) == Some(tag))?;
+    let length = data
+        .u64(at + 4)?
+        .checked_mul(value_size(data.u16(at + 2)?))?;
+    let start = if length <= 8 {
+        at + 12
+    } else {
+        data.u64(at + 12)?
+    };
+    bytes.get(start..start.checked_add(length)?)
+}
+
+/// Whether it is a BigTIFF, with offsets of 64 bits. [`survey`] does not read its directories.
 pub(crate) fn is_big(bytes: &[u8]) -> bool {
     bytes.starts_with(b"II+\0\x08\0\0\0") || bytes.starts_with(b"MM\0+\0\x08\0\0")
 }
@@ -119,6 +143,16 @@ impl<'a> Data<'a> {
         } else {
             u32::from_be_bytes(raw)
         })
+    }
+
+    fn u64(&self, at: usize) -> Option<usize> {
+        let raw = *self.bytes.get(at..)?.first_chunk()?;
+        let value = if self.little_endian {
+            u64::from_le_bytes(raw)
+        } else {
+            u64::from_be_bytes(raw)
+        };
+        value.try_into().ok()
     }
 
     fn entry(&self, at: usize) -> Option<Entry> {

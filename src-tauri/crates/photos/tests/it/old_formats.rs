@@ -30,28 +30,27 @@ fn check(name: &str, bytes: &[u8], size: (u32, u32)) -> Prepared {
 /// The tag, the type, and the values of a directory's entry.
 type Entry = (u16, u16, Vec<u32>);
 
-/// A TIFF with one directory. Of strips and their lengths, the offsets are filled in.
-fn tiff(little_endian: bool, mut entries: Vec<Entry>, strips: &[Vec<u8>]) -> Vec<u8> {
-    let short = |value: u16| {
-        if little_endian {
-            value.to_le_bytes()
-        } else {
-            value.to_be_bytes()
-        }
+fn tiff(little_endian: bool, entries: Vec<Entry>, strips: &[Vec<u8>]) -> Vec<u8> {
+    tiff_with_offsets(4, little_endian, entries, strips)
+}
+
+/// A TIFF with one directory, or a BigTIFF if offsets have a `width` of 8 bytes. Of strips and their lengths, the
+/// offsets are filled in.
+fn tiff_with_offsets(
+    width: usize,
+    little_endian: bool,
+    mut entries: Vec<Entry>,
+    strips: &[Vec<u8>],
+) -> Vec<u8> {
+    let number = |value: usize, bytes: usize| match little_endian {
+        true => (value as u64).to_le_bytes()[..bytes].to_vec(),
+        false => (value as u64).to_be_bytes()[8 - bytes..].to_vec(),
     };
-    let long = |value: u32| {
-        if little_endian {
-            value.to_le_bytes()
-        } else {
-            value.to_be_bytes()
-        }
-    };
-    let mut out = if little_endian {
-        b"II*\0\0\0\0\0"
-    } else {
-        b"MM\0*\0\0\0\0"
-    }
-    .to_vec();
+    let is_big = width == 8;
+    let mut out = if little_endian { b"II" } else { b"MM" }.to_vec();
+    let version: &[usize] = if is_big { &[43, 8, 0] } else { &[42] };
+    out.extend(version.iter().flat_map(|value| number(*value, 2)));
+    out.extend(number(0, width));
     let mut offsets = Vec::new();
     for strip in strips {
         offsets.push(out.len() as u32);
@@ -64,31 +63,33 @@ fn tiff(little_endian: bool, mut entries: Vec<Entry>, strips: &[Vec<u8>]) -> Vec
         strips.iter().map(|strip| strip.len() as u32).collect(),
     ));
     entries.sort_by_key(|entry| entry.0);
-    let mut directory = short(entries.len() as u16).to_vec();
+    let mut directory = number(entries.len(), if is_big { 8 } else { 2 });
     for (tag, kind, values) in entries {
-        let bytes: Vec<u8> = match kind {
-            3 => values
-                .iter()
-                .flat_map(|value| short(*value as u16))
-                .collect(),
-            4 => values.iter().flat_map(|value| long(*value)).collect(),
-            _ => values.iter().map(|value| *value as u8).collect(),
+        let size = match kind {
+            3 => 2,
+            4 => 4,
+            _ => 1,
         };
-        directory.extend(short(tag));
-        directory.extend(short(kind));
-        directory.extend(long(values.len() as u32));
-        if bytes.len() <= 4 {
-            directory.extend(bytes.iter().copied().chain([0; 4]).take(4));
+        let mut bytes: Vec<u8> = values
+            .iter()
+            .flat_map(|value| number(*value as usize, size))
+            .collect();
+        directory.extend(number(tag.into(), 2));
+        directory.extend(number(kind.into(), 2));
+        directory.extend(number(values.len(), width));
+        if bytes.len() <= width {
+            bytes.resize(width, 0);
+            directory.extend(bytes);
         } else {
-            directory.extend(long(out.len() as u32));
+            directory.extend(number(out.len(), width));
             out.extend(bytes);
         }
     }
     out.extend(vec![0; out.len() % 2]);
-    let at = long(out.len() as u32);
-    out[4..8].copy_from_slice(&at);
+    let at = number(out.len(), width);
+    out[width..2 * width].copy_from_slice(&at);
     out.extend(directory);
-    out.extend([0; 4]);
+    out.extend(number(0, width));
     out
 }
 
@@ -198,6 +199,10 @@ fn scans_with_jpeg_inside() {
     let strips = halves.map(|half| without_tables(&half).1);
     let mut with_tables = colours.clone();
     with_tables.push((347, 7, tables.iter().map(|byte| u32::from(*byte)).collect()));
+    for little_endian in [true, false] {
+        let big = tiff_with_offsets(8, little_endian, with_tables.clone(), &strips);
+        check("big.tif", &big, (320, 200));
+    }
     check("tables.tif", &tiff(false, with_tables, &strips), (320, 200));
     // One strip for all.
     let mut one = colours;
