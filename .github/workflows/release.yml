@@ -43,7 +43,7 @@ jobs:
       matrix:
         include:
           - { name: macos, runner: macos-14, bundle: dmg, suffix: "", optional: false }
-          # The socket on which commands reach a running node needs a counterpart for Windows.
+          # Nobody has run Kinfolio on Windows yet, so a failure there does not hold up a release.
           - { name: windows, runner: windows-2022, bundle: nsis, suffix: .exe, optional: true }
     runs-on: ${{ matrix.runner }}
     continue-on-error: ${{ matrix.optional }}

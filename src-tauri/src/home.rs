@@ -7,8 +7,9 @@ use std::fs;
 use std::path::PathBuf;
 
 use axum::Router;
+use kinfolio_common::platform::socket;
 use kinfolio_http::log::{self, Logging};
-use kinfolio_http::{Access, serve, socket};
+use kinfolio_http::{Access, serve};
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::{Invitation, Joined, RecoveryKey};
@@ -252,7 +253,7 @@ impl LibraryHost {
 async fn serve_commands(library: Library, router: Router) {
     let path = library.layout().socket();
     match socket::bind(&path) {
-        Ok(listener) => serve::on(listener, router, library.closing()).await,
+        Ok(listener) => serve::on(serve::Socket(listener), router, library.closing()).await,
         Err(error) => {
             tracing::error!(%error, path = %path.display(), "the `kinfolio` command cannot reach this app");
         }

@@ -76,9 +76,7 @@ impl Operation {
             .map(|(name, value)| (name.as_str(), value.as_str()))
             .collect();
         let (path, body) = (path.trim_end_matches(['?', '&']), body.unwrap_or_default());
-        // A server that refuses a request before its body may close the connection that the next one uses.
-        let ask = || client.try_ask(&self.method, path, &headers, body.as_bytes());
-        let answer = ask().or_else(|_| ask()).unwrap();
+        let answer = client.ask(&self.method, path, &headers, body.as_bytes());
         let is_listed = self.declared["responses"]
             .get(answer.status.to_string())
             .is_some();

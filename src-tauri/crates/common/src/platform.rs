@@ -1,14 +1,16 @@
 //! What differs between operating systems: access rights, the identity of files, reads and writes at a position,
-//! paths as bytes, and signals. Each system has a file with the same functions.
+//! paths as bytes, signals and the library's socket. Each system has a file with the same functions.
 
-#[cfg(feature = "signals")]
+#[cfg(feature = "tokio")]
 mod signals;
+#[cfg(feature = "tokio")]
+pub mod socket;
 #[cfg(unix)]
 mod unix;
 #[cfg(windows)]
 mod windows;
 
-#[cfg(feature = "signals")]
+#[cfg(feature = "tokio")]
 pub use signals::StopSignals;
 #[cfg(unix)]
 use unix as system;

@@ -20,7 +20,6 @@ mod range;
 mod routes;
 pub mod serve;
 mod site;
-pub mod socket;
 pub mod telemetry;
 pub mod tls;
 pub mod webhooks;

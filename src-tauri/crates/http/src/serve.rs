@@ -1,6 +1,7 @@
 //! Serves a router on a local socket or a TCP address, until it is stopped. Idle clients do not block others.
 
 mod connections;
+mod unread;
 
 use std::convert::Infallible;
 use std::io;
@@ -18,6 +19,7 @@ use hyper::body::{Frame, Incoming, SizeHint};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
+use kinfolio_common::platform::socket;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
@@ -38,6 +40,30 @@ const HEADERS_WITHIN: Duration = Duration::from_secs(30);
 /// Serves `router` to the clients of `listener`, until `stop` is cancelled.
 pub async fn on(listener: impl Listener, router: Router, stop: CancellationToken) {
     serve(listener, plain, router, stop, HEADERS_WITHIN).await;
+}
+
+/// The library's own socket, for [`on`].
+#[derive(Debug)]
+pub struct Socket(pub socket::Listener);
+
+impl Listener for Socket {
+    type Io = socket::Accepted;
+    type Addr = ();
+
+    async fn accept(&mut self) -> (Self::Io, ()) {
+        loop {
+            match self.0.accept().await {
+                Ok(stream) => return (stream, ()),
+                Err(error) => tracing::error!(%error, "a command could not connect"),
+            }
+            // The usual cause is too many open files, which takes a moment to pass.
+            tokio::time::sleep(Duration::from_secs(1)).await;
+        }
+    }
+
+    fn local_addr(&self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 /// As [`on`], with HTTP and HTTPS on the same port.
@@ -132,7 +158,7 @@ async fn serve_connection(
             request.extensions_mut().insert(peer);
         }
         let answering = connection.answering();
-        let answer = router.clone().oneshot(request.map(Body::new));
+        let answer = router.clone().oneshot(unread::discard_rest(request));
         async move {
             let response = answer.await?;
             Ok::<_, Infallible>(response.map(|body| Answer {

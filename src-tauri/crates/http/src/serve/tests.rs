@@ -98,3 +98,28 @@ async fn long_answers_and_long_uploads_go_on() {
     let (all, _) = rest(client).await;
     assert!(all.ends_with("abcdef"), "{all}");
 }
+
+#[tokio::test]
+async fn a_refused_request_leaves_its_connection_usable() {
+    let mut client = connected().await;
+    let head = b"POST /nowhere HTTP/1.1\r\nhost: here\r\ncontent-length: 200000\r\n\r\n";
+    client.write_all(head).await.unwrap();
+    let mut status = [0; 12];
+    client.read_exact(&mut status).await.unwrap();
+    assert_eq!(&status, b"HTTP/1.1 404");
+    client.write_all(&vec![0; 200_000]).await.unwrap();
+    let next = b"GET / HTTP/1.1\r\nhost: here\r\nconnection: close\r\n\r\n";
+    client.write_all(next).await.unwrap();
+    assert!(rest(client).await.0.ends_with("done"));
+}
+
+#[tokio::test]
+async fn a_refused_request_that_never_ends_is_hung_up_on() {
+    for expect in ["", "expect: 100-continue\r\n"] {
+        let mut client = connected().await;
+        let head =
+            format!("POST /nowhere HTTP/1.1\r\nhost: here\r\n{expect}content-length: 9\r\n\r\n");
+        client.write_all(head.as_bytes()).await.unwrap();
+        assert!(rest(client).await.0.starts_with("HTTP/1.1 404"), "{expect}");
+    }
+}

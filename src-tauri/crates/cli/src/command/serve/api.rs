@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::BoolishValueParser;
-use kinfolio_common::platform::StopSignals;
+use kinfolio_common::platform::{StopSignals, socket};
 use kinfolio_http::dto::ledger::{MemberBody, standing};
 use kinfolio_http::telemetry::Telemetry;
 use kinfolio_http::tls::{LocalName, Tls};
-use kinfolio_http::{Access, TrustedProxy, log, router, serve, socket, webhooks};
+use kinfolio_http::{Access, TrustedProxy, log, router, serve, webhooks};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::EntryToken;
 use kinfolio_library::{Library, Token, access, bucket, household, import};
@@ -147,7 +147,7 @@ pub(super) async fn until_told(
     let here = router(library.clone(), Access::Local);
     let mut listeners = JoinSet::new();
     listeners.spawn(serve::on_network(listener, tls, network, stop.clone()));
-    listeners.spawn(serve::on(local, here, stop.clone()));
+    listeners.spawn(serve::on(serve::Socket(local), here, stop.clone()));
     let mut senders = JoinSet::new();
     senders.spawn(webhooks::deliver(library.clone()));
     if let Some(telemetry) = prepared.telemetry.clone() {

@@ -1,4 +1,4 @@
-//! The library's own socket: its path and permissions, and how to bind and connect to it.
+//! The socket as a Unix socket: its path and permissions, and how to bind and connect to it.
 
 use std::fs::{self, File, Permissions};
 use std::io;
@@ -10,6 +10,25 @@ use tokio::net::{UnixListener, UnixStream};
 
 /// Longest path that fits a socket address, without the final NUL byte.
 const ADDRESS_BYTES_MAX: usize = 107;
+
+/// The node's end of a connection.
+pub type Accepted = UnixStream;
+/// The command's end of a connection.
+pub type Connected = UnixStream;
+
+/// Waits for commands.
+#[derive(Debug)]
+pub struct Listener(UnixListener);
+
+impl Listener {
+    /// The next connection.
+    ///
+    /// # Errors
+    /// The system's error.
+    pub async fn accept(&mut self) -> io::Result<Accepted> {
+        Ok(self.0.accept().await?.0)
+    }
+}
 
 /// A socket address for `name` inside `folder` that always fits the limit. If the plain path is too long, it goes
 /// through a file descriptor of the folder.
@@ -41,7 +60,7 @@ impl Address {
 ///
 /// # Errors
 /// The folder is not writable, or the system refuses the socket.
-pub fn bind(socket: &Path) -> io::Result<UnixListener> {
+pub fn bind(socket: &Path) -> io::Result<Listener> {
     let (folder, name) = split(socket)?;
     // Bind inside a private folder first, so that no other user can ever connect, then move the socket to its final
     // path.
@@ -54,7 +73,7 @@ pub fn bind(socket: &Path) -> io::Result<UnixListener> {
         let listener = UnixListener::bind(&address.path)?;
         fs::set_permissions(private.join("s"), Permissions::from_mode(0o600))?;
         fs::rename(private.join("s"), socket)?;
-        Ok(listener)
+        Ok(Listener(listener))
     })();
     remove(&private)?;
     bound
@@ -64,7 +83,7 @@ pub fn bind(socket: &Path) -> io::Result<UnixListener> {
 ///
 /// # Errors
 /// A node may be running, but cannot be reached, for example because of missing permissions.
-pub async fn connect(socket: &Path) -> io::Result<Option<UnixStream>> {
+pub async fn connect(socket: &Path) -> io::Result<Option<Connected>> {
     let (folder, name) = split(socket)?;
     let connected = match Address::new(folder, name) {
         Ok(address) => UnixStream::connect(&address.path).await,

@@ -1,0 +1,70 @@
+//! Reads the rest of a request's body if its handler has not, for example because the token is wrong. Otherwise the
+//! connection would close while the client still sends, and a proxy would answer 502 in place of the real status.
+
+use std::pin::Pin;
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use axum::body::{Body, Bytes, HttpBody};
+use axum::extract::Request;
+use axum::http::header;
+use http_body_util::BodyExt;
+use hyper::body::{Frame, Incoming, SizeHint};
+use tokio::runtime::Handle;
+use tokio::time::timeout;
+
+/// Time limit for the rest. The response is sent meanwhile, and the connection closes afterwards.
+const REST_WITHIN: Duration = Duration::from_secs(2);
+
+/// The same request, with a body that is read to its end when it is dropped.
+pub(super) fn discard_rest(request: Request<Incoming>) -> Request {
+    // Such a client sends nothing until the body is read.
+    let waits = request.headers().contains_key(header::EXPECT);
+    request.map(|body| {
+        Body::new(Discarding {
+            body: Body::new(body),
+            is_arriving: !waits,
+        })
+    })
+}
+
+struct Discarding {
+    body: Body,
+    is_arriving: bool,
+}
+
+impl HttpBody for Discarding {
+    type Data = Bytes;
+    type Error = axum::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+        let frame = Pin::new(&mut self.body).poll_frame(context);
+        self.is_arriving = !matches!(frame, Poll::Ready(None | Some(Err(_))));
+        frame
+    }
+
+    fn is_end_stream(&self) -> bool {
+        self.body.is_end_stream()
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.body.size_hint()
+    }
+}
+
+impl Drop for Discarding {
+    fn drop(&mut self) {
+        if self.is_arriving
+            && !self.body.is_end_stream()
+            && let Ok(runtime) = Handle::try_current()
+        {
+            let mut body = std::mem::take(&mut self.body);
+            runtime.spawn(timeout(REST_WITHIN, async move {
+                while let Some(Ok(_)) = body.frame().await {}
+            }));
+        }
+    }
+}
