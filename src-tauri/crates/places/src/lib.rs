@@ -3,8 +3,11 @@
 //!
 //! The data is loaded on first use, and shared.
 
+mod islands;
 mod name;
+mod other_names;
 mod zone;
 
 pub use name::{Place, name};
+pub use other_names::usual_names;
 pub use zone::{offset_at, offset_of_wall};

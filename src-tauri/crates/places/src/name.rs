@@ -7,6 +7,8 @@ use std::sync::LazyLock;
 use keshvar::{Country, CountryIterator};
 use reverse_geocoder::{Record, ReverseGeocoder};
 
+use crate::islands;
+
 /// How far a position may be from a town or village to get its name, in kilometres. Farther away,
 /// at sea or in a desert, a name would be misleading.
 const NAMED_WITHIN_KM: f64 = 30.0;
@@ -98,8 +100,8 @@ impl Place {
         names
     }
 
-    /// Other search terms for the place: its district, the country in some other languages, and its
-    /// neighbours' names.
+    /// Other search terms for the place: its district, its island, the country in some other
+    /// languages, and its neighbours' names.
     pub fn aliases(&self) -> Vec<String> {
         let names = COUNTRIES.get(&self.record.cc);
         let names = names.iter().flat_map(|names| &names.others);
@@ -110,6 +112,11 @@ impl Place {
         district
             .into_iter()
             .chain(names)
+            .chain(
+                islands::names(self.record.lat, self.record.lon)
+                    .iter()
+                    .map(|&name| name.to_owned()),
+            )
             .chain(neighbours)
             .collect()
     }
@@ -133,7 +140,11 @@ impl fmt::Display for Place {
 
 impl Names {
     fn of(country: &Country) -> Names {
-        let others = country.unofficial_name_list().iter();
+        // Edinburgh is not in England.
+        let others = country
+            .unofficial_name_list()
+            .iter()
+            .filter(|name| **name != "England");
         Names {
             spoken: spoken(country),
             others: others.take(LANGUAGES).copied().collect(),
