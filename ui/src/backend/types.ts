@@ -3,7 +3,7 @@
  * RFC 3339 in the camera's local time, with the offset `-00:00` if none is known. Sizes are in bytes, positions
  * `[lat, lon]` in degrees, ids and hashes lower-case hex.
  */
-import type { ExportJob, FacetsBody, ImportJob, Row } from '../generated/api';
+import type { ExportJob, FacetsBody, ImportJob, PhraseBody, Row } from '../generated/api';
 
 export type * from '../generated/api';
 export type {
@@ -73,7 +73,10 @@ export interface SearchPage {
   next: string | null;
   /** Common values of all results. Only with the first page. */
   facets: FacetsBody | null;
+  phrases?: Phrase[];
 }
+
+export type Phrase = PhraseBody;
 
 /** Details of an uploaded file. */
 export interface AboutUpload {

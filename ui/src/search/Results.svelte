@@ -27,6 +27,7 @@
     found.answered === null ? t('search.busy') : t('app.photos', { count: found.total }),
   );
   const nothing = $derived(found.answered !== null && found.total === 0 && !search.fault);
+  const impossible = $derived(found.phrases.find(({ term, quoted }) => !term && !quoted));
   /** The filters would be empty: the query was invalid from the start, or nothing was found and no filter is set. */
   const unasked = $derived(search.fault !== null && found.answered === null);
   const empty = $derived(unasked || (nothing && search.chips.length === 0));
@@ -108,7 +109,11 @@
     <div class="message" data-testid="search-empty">
       <Icon name="search" size={36} />
       <h2>{t('search.empty')}</h2>
-      <ShorterQueries />
+      {#if impossible}
+        <p data-testid="search-no-day">{t('phrase.no.day', { words: impossible.text })}</p>
+      {:else}
+        <ShorterQueries />
+      {/if}
     </div>
   {:else}
     <div class="grid">

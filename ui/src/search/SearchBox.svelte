@@ -5,6 +5,8 @@
   import Lazy from '../design/Lazy.svelte';
   import { t } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
+  import { queryOf } from '../navigation/pages';
+  import PhraseChips from './PhraseChips.svelte';
   import SearchChip from './SearchChip.svelte';
   import SuggestionList from './SuggestionList.svelte';
   import { Suggestions } from './suggestions.svelte';
@@ -43,6 +45,9 @@
   function onInput() {
     const caret = input.selectionStart ?? input.value.length;
     const { value } = input;
+    const { page } = app.navigation;
+    // A search that begins on the page of an album or tag stays within it.
+    if ('label' in page && !search.active && value.trim() !== '') search.chips = [queryOf(page)];
     const after = search.edit(value, caret);
     if (search.typed !== value) void place(after);
     suggestions.follow(search.chips, search.typed, after);
@@ -228,6 +233,7 @@
         onclick={() => search.text === '' && !suggestions.open && follow()}
       />
     </div>
+    <PhraseChips />
     {#if search.active}
       <button
         class="act"
@@ -375,6 +381,23 @@
     font-size: var(--text-small);
     color: var(--ink-faint);
     pointer-events: none;
+  }
+
+  @media (pointer: coarse) {
+    .field {
+      height: 46px;
+      padding-inline-end: 0;
+      border-radius: 23px;
+    }
+
+    .act {
+      width: 44px;
+      height: 44px;
+    }
+
+    kbd {
+      display: none;
+    }
   }
 
   /* While the field has the focus, the shortcut key types a character. */

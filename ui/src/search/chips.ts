@@ -28,6 +28,11 @@ const ICONS: Record<Field, IconName> = {
   near: 'pin',
   in: 'map',
   iso: 'camera',
+  day: 'calendar',
+  size: 'files',
+  pixels: 'photo',
+  width: 'photo',
+  height: 'photo',
   folder: 'folder',
   device: 'device',
 };
@@ -45,6 +50,11 @@ const FLAGS: Record<string, { icon: IconName; text: Key }> = {
   'is:duplicate': { icon: 'alike', text: 'value.is.duplicate' },
   'is:pending': { icon: 'clock', text: 'value.is.pending' },
   'is:trashed': { icon: 'trash', text: 'value.is.trashed' },
+  'is:portrait': { icon: 'photo', text: 'value.is.portrait' },
+  'is:landscape': { icon: 'photo', text: 'value.is.landscape' },
+  'is:square': { icon: 'photo', text: 'value.is.square' },
+  'is:panorama': { icon: 'photo', text: 'value.is.panorama' },
+  'day:easter': { icon: 'calendar', text: 'value.easter' },
   'type:photo': { icon: 'photo', text: 'kind.photo' },
   'type:raw': { icon: 'camera', text: 'kind.raw' },
   'type:video': { icon: 'play', text: 'kind.video' },
@@ -76,6 +86,18 @@ const TIMES: Record<Exclude<Compare, ''>, Key> = {
   '>': 'value.after',
   '>=': 'value.from',
 };
+
+const READERS = new Map<string, (value: string, texts: Texts) => string | null>([
+  ['taken', timesOf],
+  ['day', daysOf],
+  ['rating', starsOf],
+  ['iso', isoOf],
+  ['near', nearOf],
+  ['size', amountOf],
+  ['pixels', amountOf],
+  ['width', (value, texts) => texts.t('value.width', { value })],
+  ['height', (value, texts) => texts.t('value.height', { value })],
+]);
 
 /** Text that is not a term is displayed as it is. */
 export function chipOf(text: string, texts: Texts): Chip {
@@ -114,16 +136,7 @@ export function fieldName(name: string, texts: Texts): string {
 export function valueOf({ field, value }: Pick<Term, 'field' | 'value'>, texts: Texts): string {
   const flag = FLAGS[`${field}:${value.toLowerCase()}`];
   if (flag) return texts.t(flag.text);
-  const said =
-    field === 'taken'
-      ? timesOf(value, texts)
-      : field === 'rating'
-        ? starsOf(value, texts)
-        : field === 'iso'
-          ? isoOf(value, texts)
-          : field === 'near'
-            ? nearOf(value, texts)
-            : null;
+  const said = READERS.get(field)?.(value, texts) ?? null;
   if (said !== null) return said;
   if (field === 'in' && value.split(',').length === 4) return texts.t('value.in');
   if (field === 'type' && /^\w{2,4}$/.test(value)) return value.toUpperCase();
@@ -139,6 +152,14 @@ function timesOf(value: string, texts: Texts): string | null {
   const [from = '', to] = value.split('..');
   if (to !== undefined) {
     const ends = [period(from, texts), period(to, texts)];
+    // Days of one year are short enough for a chip: “Dec 24 – Dec 26, 2020”.
+    if (ends[0] && ends[1] && from.length === 10 && to.length === 10 && to.startsWith(from.slice(0, 4))) {
+      const day = { day: 'numeric', month: 'short' } as const;
+      return texts.t('value.range', {
+        from: texts.date(from, day),
+        to: texts.date(to, { ...day, year: 'numeric' }),
+      });
+    }
     return ends[0] && ends[1] ? texts.t('value.range', { from: ends[0], to: ends[1] }) : null;
   }
   const [compare, rest] = compared(value);
@@ -153,6 +174,25 @@ function period(text: string, texts: Texts): string | null {
   if (/^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/.test(text))
     return texts.date(text, { dateStyle: 'long' });
   return null;
+}
+
+/** Months or days of every year. */
+function daysOf(value: string, texts: Texts): string | null {
+  if (!/^\d\d(-\d\d)?(\.\.\d\d(-\d\d)?)?$/.test(value)) return null;
+  const [from = '', to] = value
+    .split('..')
+    .map((end) =>
+      texts.date(`2000-${end}`, end.includes('-') ? { day: 'numeric', month: 'short' } : { month: 'long' }),
+    );
+  return to === undefined ? from : texts.t('value.range', { from, to });
+}
+
+function amountOf(value: string, texts: Texts): string | null {
+  const [compare, rest] = compared(value);
+  const [, number, unit = ''] = /^([\d.]+)([a-z]+)$/i.exec(rest) ?? [];
+  if (number === undefined) return null;
+  const sign = { '': '', '<': '< ', '<=': '≤ ', '>': '> ', '>=': '≥ ' }[compare];
+  return `${sign}${texts.number(Number(number))} ${unit.toUpperCase()}`;
 }
 
 function starsOf(value: string, texts: Texts): string | null {

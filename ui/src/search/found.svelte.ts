@@ -1,6 +1,6 @@
 /** The results of a query: pages of rows in their own grid, and facets. Follows changes of the library. */
 import { isAbort, type Backend } from '../backend/backend';
-import type { BackendEvent, Facets, Row, SearchPage, Sort } from '../backend/types';
+import type { BackendEvent, Facets, Phrase, Row, SearchPage, Sort } from '../backend/types';
 import { GridState } from '../timeline/grid.svelte';
 
 const PAGE = 300;
@@ -12,6 +12,8 @@ export class Found {
   answered = $state<string | null>(null);
   total = $state(0);
   facets = $state.raw<Facets | null>(null);
+  /** The everyday words in that query. */
+  phrases = $state.raw<readonly Phrase[]>([]);
   busy = $state(false);
   /** The error instead of results. */
   fault = $state.raw<{ error: unknown } | null>(null);
@@ -62,6 +64,7 @@ export class Found {
     this.answered = null;
     this.total = 0;
     this.facets = null;
+    this.phrases = [];
     this.round += 1;
     this.rows = [];
     this.next = null;
@@ -107,6 +110,7 @@ export class Found {
     this.answered = query;
     this.total = page.total;
     this.facets = page.facets;
+    this.phrases = page.phrases ?? [];
     this.rows = page.photos;
     this.next = page.next;
     this.show();

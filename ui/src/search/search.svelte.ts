@@ -1,7 +1,8 @@
 /** Search as you type: the content of the search box, as chips and text, and the results. */
 import { BackendError, messageOf, type Backend } from '../backend/backend';
-import type { BackendEvent, Sort } from '../backend/types';
+import type { BackendEvent, Phrase, Sort } from '../backend/types';
 import { Found } from './found.svelte';
+import { switched } from './phrases';
 import { chipAt, markWrong, type Marked } from './query';
 import { RecentSearches } from './recent.svelte';
 import {
@@ -146,6 +147,15 @@ export class SearchState {
     this.chips = this.chips.filter((_, at) => at !== index);
     this.typed = joined([chip], this.typed);
     return chip.length;
+  }
+
+  /** Switches everyday words between their meaning and plain text. */
+  switchPhrase(phrase: Phrase): void {
+    const { answered } = this.found;
+    // While the user types, the phrases are those of an earlier query.
+    if (answered !== normalised(this.text)) return;
+    this.text = switched(answered, phrase);
+    this.follow(0);
   }
 
   clear(): void {

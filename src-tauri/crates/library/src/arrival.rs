@@ -173,7 +173,7 @@ pub(crate) fn undefined<'f>(
 
 /// The time zone for dates in UTC without a place: that of the browser that uploads them, or else of this device.
 /// Servers often run in UTC, so the household's time zone replaces that.
-fn zone(library: &Library, browser: Option<TimeZone>) -> TimeZone {
+pub(crate) fn zone(library: &Library, browser: Option<TimeZone>) -> TimeZone {
     browser.unwrap_or_else(|| {
         let here = TimeZone::system();
         match household_zone(library) {

@@ -1,10 +1,12 @@
 //! Searches for photos, and the data for the map.
 
+use jiff::Timestamp;
 use kinfolio_catalog::{FieldType, Part, Photo, PhotoId};
 pub use kinfolio_search::map::ZOOM_MAX;
-pub use kinfolio_search::{Cluster, Facets, Sort};
+pub use kinfolio_search::{Cluster, Facets, Meaning, Phrase, Sort};
 use kinfolio_search::{Named, Query, QueryError, folded};
 
+use crate::arrival;
 use crate::edit::too_many;
 use crate::error::LibraryError;
 use crate::household::settings;
@@ -44,6 +46,8 @@ pub struct Found {
     pub next: Option<String>,
     /// Facets of all matching photos. Only with the first page.
     pub facets: Option<Facets>,
+    /// The everyday words in the query, such as `june 2011`.
+    pub phrases: Vec<Phrase>,
 }
 
 /// Searches for photos.
@@ -76,6 +80,7 @@ pub async fn search(library: &Library, wanted: Wanted) -> Result<Found, LibraryE
                 parts: parts?,
                 next: page.next,
                 facets: page.facets,
+                phrases: query.phrases().to_vec(),
             })
         })
         .await
@@ -83,7 +88,10 @@ pub async fn search(library: &Library, wanted: Wanted) -> Result<Found, LibraryE
 
 /// Parses a query. Custom fields in it must be defined and have a matching type.
 pub(crate) fn parse(library: &Library, text: &str) -> Result<Query, LibraryError> {
-    let query = Query::parse(text).map_err(LibraryError::BadQuery)?;
+    let today = Timestamp::now()
+        .to_zoned(arrival::zone(library, None))
+        .date();
+    let query = Query::typed(text, today).map_err(LibraryError::BadQuery)?;
     let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
     let fields = settings(library).fields;
     for (at, key, asked) in query.own_fields() {

@@ -17,14 +17,19 @@ use tantivy::{DocId, Score, SegmentReader, Term};
 use crate::alike::Alike;
 use crate::fold;
 use crate::geo::{self, Rectangle};
+use crate::label_parts::{self, LabelNames};
 use crate::listed::Listed;
 use crate::own;
 use crate::page::Wanted;
-use crate::query::{FieldCondition, Flag, Node, Numbers, Own, Query, TextField, Words};
+use crate::parts::{self, ENDING_CHARS_MIN};
+use crate::query::{
+    FieldCondition, Flag, Label, Node, NumberField, Numbers, Own, Query, TextField, Words,
+};
 use crate::schema::{BEGINNING_CHARS_MAX, Fields, LAT, LON, PART};
 
 const SCORE_EXACT: Score = 4.0;
 const SCORE_PREFIX: Score = 2.0;
+const SCORE_PART: Score = 1.5;
 const SCORE_TYPO: Score = 1.0;
 /// Typos are allowed only in words with at least this length, because shorter ones easily match other words.
 const TYPO_CHARS_MIN: usize = 4;
@@ -39,6 +44,7 @@ pub(crate) struct Compiler<'a> {
     pub(crate) of_items: bool,
     /// Photos that look alike, if the query asks for them.
     pub(crate) alike: &'a Alike,
+    pub(crate) labels: &'a LabelNames,
 }
 
 impl Compiler<'_> {
@@ -95,11 +101,24 @@ impl Compiler<'_> {
                 };
                 fixed_box(self.words(field, words), 0.0)
             }
-            Node::Tag(path) => self.token(self.fields.tag, path),
-            Node::Album(name) => self.token(self.fields.album, name),
+            Node::Tag(tag) => self.label(self.fields.tag, tag, &self.labels.tags),
+            Node::Album(album) => self.label(self.fields.album, album, &self.labels.albums),
             Node::Own(own) => self.own(own),
-            Node::Iso(numbers) => range(self.fields.iso, *numbers),
-            Node::Rating(numbers) => range(self.fields.rating, *numbers),
+            Node::Number(field, numbers) => {
+                let field = match field {
+                    NumberField::Iso => self.fields.iso,
+                    NumberField::Rating => self.fields.rating,
+                    NumberField::Bytes => self.fields.bytes,
+                    NumberField::Pixels => self.fields.pixels,
+                    NumberField::Width => self.fields.width,
+                    NumberField::Height => self.fields.height,
+                };
+                range(field, *numbers)
+            }
+            Node::Days(first, last) if first > last => {
+                any(vec![self.days(*first, u64::MAX), self.days(0, *last)])
+            }
+            Node::Days(first, last) => self.days(*first, *last),
             Node::Taken(period) => {
                 // One bound for each field would be enough, but then each would match half of the library.
                 let within = [self.fields.taken, self.fields.taken_last].map(|field| {
@@ -159,6 +178,24 @@ impl Compiler<'_> {
         }
     }
 
+    fn label(&self, field: Field, label: &Label, names: &[String]) -> Boxed {
+        match &label_parts::meant(label, names)[..] {
+            [name] => self.token(field, name),
+            names => fixed(
+                TermSetQuery::new(names.iter().map(|name| Term::from_field_text(field, name))),
+                0.0,
+            ),
+        }
+    }
+
+    /// Photos that were surely taken on these days of some year.
+    fn days(&self, first: u64, last: u64) -> Boxed {
+        let days = (Bound::Included(first), Bound::Included(last));
+        let within =
+            [self.fields.day, self.fields.day_last].map(|field| (Occur::Must, range(field, days)));
+        fixed(BooleanQuery::new(within.into()), 0.0)
+    }
+
     fn own(&self, own: &Own) -> Boxed {
         let values = self.fields.own_values;
         match &own.holds {
@@ -207,7 +244,7 @@ impl Compiler<'_> {
             return Vec::new();
         };
         let term = |token: &String| Term::from_field_text(field, token);
-        let mut ways = vec![(SCORE_EXACT, row(field, &words.tokens))];
+        let mut ways = vec![(SCORE_EXACT, self.whole(field, &words.tokens))];
         if words.prefix {
             let beginning = self.beginning(field, last);
             let cut_short = if others.is_empty() {
@@ -219,11 +256,33 @@ impl Compiler<'_> {
             ways.push((SCORE_PREFIX, cut_short));
         }
         let letters = last.chars().all(char::is_alphabetic);
+        if words.typos || words.prefix {
+            let runs = parts::runs(&words.tokens);
+            let is_open = words.prefix
+                && letters
+                && others.is_empty()
+                && last.chars().count() >= ENDING_CHARS_MIN;
+            let part = match &runs[..] {
+                [run] if is_open => self.beginning(field, run),
+                runs => row(field, runs),
+            };
+            ways.push((SCORE_PART, part));
+        }
         if words.typos && others.is_empty() && letters && last.chars().count() >= TYPO_CHARS_MIN {
             let mistyped: Boxed = Box::new(FuzzyTermQuery::new(term(last), 1, true));
             ways.push((SCORE_TYPO, mistyped));
         }
         ways
+    }
+
+    /// Photos with these words, or taken in a place that is also called so.
+    fn whole(&self, field: Field, tokens: &[String]) -> Boxed {
+        let mut ways = vec![row(field, tokens)];
+        if field == self.fields.text || field == self.fields.place {
+            let names = kinfolio_places::usual_names(&tokens.join(" ")).flat_map(fold::spellings);
+            ways.extend(names.map(|name| row(self.fields.place, &name)));
+        }
+        best(ways)
     }
 
     /// Photos with a word that starts with this.

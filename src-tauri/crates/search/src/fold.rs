@@ -35,6 +35,20 @@ pub(crate) fn tokens(text: &str) -> Vec<String> {
     tokens
 }
 
+/// The [`tokens`] of a text, and if it has umlauts also those with `ae`, `oe` and `ue` in their place.
+pub(crate) fn spellings(text: &str) -> Vec<Vec<String>> {
+    let mut spellings = vec![tokens(text)];
+    if !text.is_ascii() {
+        let mut written_out: String = text.nfc().flat_map(char::to_lowercase).collect();
+        for (umlaut, letters) in [('ä', "ae"), ('ö', "oe"), ('ü', "ue")] {
+            written_out = written_out.replace(umlaut, letters);
+        }
+        spellings.push(tokens(&written_out));
+        spellings.dedup();
+    }
+    spellings
+}
+
 fn close(tokens: &mut Vec<String>, word: &mut String) {
     if !word.is_empty() {
         tokens.push(word.chars().take(TOKEN_CHARS_MAX).collect());

@@ -27,6 +27,7 @@ use tantivy::{IndexReader, ReloadPolicy, Searcher, TantivyError};
 use self::follow::Writer;
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
+use crate::label_parts::LabelNames;
 use crate::map::{Cluster, ClusterCollector};
 use crate::names::{Named, NamesCollector};
 use crate::own;
@@ -280,6 +281,7 @@ impl Index {
             devices: &view.devices()?,
             of_items: query.of_items,
             alike: &alike,
+            labels: &LabelNames::needed_for(query, view)?,
         };
         Ok(compile(&compiler))
     }

@@ -4,15 +4,19 @@
 //! but not on blocks, files, previews or the network.
 
 pub mod alike;
+mod calendar;
+mod cameras;
 mod compile;
 mod fold;
 mod geo;
 pub mod index;
+mod label_parts;
 mod listed;
 pub mod map;
 mod names;
 mod own;
 pub mod page;
+mod parts;
 pub mod query;
 mod rows;
 mod schema;
@@ -23,4 +27,4 @@ pub use index::{Index, IndexError};
 pub use map::Cluster;
 pub use names::Named;
 pub use page::{CursorError, Facets, Page};
-pub use query::{Query, QueryError, Sort, messages};
+pub use query::{Meaning, Phrase, Query, QueryError, Sort, messages};

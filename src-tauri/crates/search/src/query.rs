@@ -1,19 +1,23 @@
 //! The query language: parses a text to a tree, or reports an error with its position.
 //!
 //! This module contains the grammar (see `docs/searching.md`) and does not depend on photos or the index. The same
-//! text always gives the same tree.
+//! text on the same day always gives the same tree.
 
+mod amount;
 pub mod messages;
 mod parser;
+mod phrases;
 mod taken;
 mod value;
 
 use std::ops::{Bound, Range};
 
+use jiff::civil::Date;
 use kinfolio_messages::Message;
 
 use crate::geo::{Circle, Rectangle};
 use crate::own::Between;
+pub use phrases::Meaning;
 
 /// Maximum length of a query in characters.
 pub const QUERY_CHARS_MAX: usize = 4_000;
@@ -29,6 +33,20 @@ pub struct Query {
     pub(crate) root: Option<Node>,
     /// Whether files that belong together count as one.
     pub(crate) of_items: bool,
+    phrases: Vec<Phrase>,
+}
+
+/// Everyday words in a query that have a meaning, such as `june 2011` or `5 stars`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Phrase {
+    /// Position in the query in characters, starting at 0.
+    pub at: usize,
+    /// The words, without quotation marks.
+    pub text: String,
+    /// What they mean. Photos with these words in their texts match, too.
+    pub meaning: Meaning,
+    /// Whether they are in quotes, so that only texts match.
+    pub is_quoted: bool,
 }
 
 /// An error in a query, with its position.
@@ -64,14 +82,14 @@ pub(crate) enum Node {
     Words(Words),
     /// Words in the camera, lens, folder or place.
     Within(TextField, Words),
-    /// An album, normalised.
-    Album(String),
+    Album(Label),
     /// A condition for a custom field.
     Own(Own),
-    /// A tag or any tag nested in it, normalised.
-    Tag(String),
-    Iso(Numbers),
-    Rating(Numbers),
+    /// A tag or any tag nested in it.
+    Tag(Label),
+    Number(NumberField, Numbers),
+    /// The first and the last day in every year, see [`crate::calendar::day_number`].
+    Days(u64, u64),
     /// Local time in milliseconds.
     Taken(Range<i64>),
     Near(Circle),
@@ -81,6 +99,26 @@ pub(crate) enum Node {
     Type(String),
     /// A device's id or its prefix, or words of its name.
     Device(String),
+}
+
+/// The name of a tag or album.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Label {
+    /// The whole name, normalised.
+    pub(crate) path: String,
+    /// Its words in each spelling, if it may be a part of a name.
+    pub(crate) part: Vec<Vec<String>>,
+}
+
+/// A number of a photo.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NumberField {
+    Iso,
+    Rating,
+    Bytes,
+    Pixels,
+    Width,
+    Height,
 }
 
 /// A condition for a custom field.
@@ -149,6 +187,12 @@ pub(crate) enum Flag {
     People,
     Video,
     Pending,
+    Portrait,
+    Landscape,
+    Square,
+    Panorama,
+    /// Taken between Good Friday and Easter Monday.
+    Easter,
     /// The photo looks like another one. This is computed, not stored in its record.
     Duplicate,
 }
@@ -162,10 +206,35 @@ impl Query {
     /// # Errors
     /// [`QueryError`] with the position and the reason.
     pub fn parse(text: &str) -> Result<Query, QueryError> {
-        parser::parse(text).map(|root| Query {
+        Query::read(text, None)
+    }
+
+    /// Parses what a person has typed. Everyday words such as `last weekend` have their meaning.
+    ///
+    /// # Errors
+    /// [`QueryError`] with the position and the reason.
+    pub fn typed(text: &str, today: Date) -> Result<Query, QueryError> {
+        Query::read(text, Some(today))
+    }
+
+    fn read(text: &str, today: Option<Date>) -> Result<Query, QueryError> {
+        let (root, phrases) = parser::parse(text, today)?;
+        Ok(Query {
             root,
             of_items: false,
+            phrases,
         })
+    }
+
+    /// The everyday words in it, except those after a minus.
+    pub fn phrases(&self) -> &[Phrase] {
+        &self.phrases
+    }
+
+    /// Whether the name of a tag or album in it may be a part of one.
+    pub(crate) fn has_label_parts(&self) -> bool {
+        let is_part = |node: &Node| matches!(node, Node::Tag(label) | Node::Album(label) if !label.part.is_empty());
+        self.root.as_ref().is_some_and(|root| root.any(&is_part))
     }
 
     /// The empty query: every photo that is not in the trash.
@@ -173,6 +242,7 @@ impl Query {
         Query {
             root: None,
             of_items: false,
+            phrases: Vec::new(),
         }
     }
 

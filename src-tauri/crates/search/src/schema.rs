@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
 use kinfolio_catalog::{Kind, Photo};
 use tantivy::TantivyDocument;
 use tantivy::schema::{
@@ -11,10 +12,10 @@ use tantivy::schema::{
 
 use crate::query::Flag;
 use crate::rows::{self, rows};
-use crate::{fold, geo, own};
+use crate::{calendar, cameras, fold, geo, own, parts};
 
 /// Version of the schema and of [`fold`]. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 9;
+pub(crate) const FORMAT: u64 = 10;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -74,7 +75,14 @@ pub(crate) struct Fields {
     pub(crate) taken: Field,
     /// The last moment at which it may have been taken; later than `taken` if only the day, month or year is known.
     pub(crate) taken_last: Field,
+    /// The days of `taken` and `taken_last`, see [`calendar::day_number`].
+    pub(crate) day: Field,
+    pub(crate) day_last: Field,
     year: Field,
+    pub(crate) bytes: Field,
+    pub(crate) pixels: Field,
+    pub(crate) width: Field,
+    pub(crate) height: Field,
     pub(crate) iso: Field,
     pub(crate) rating: Field,
     lat: Field,
@@ -118,6 +126,12 @@ impl Fields {
             device: schema.add_text_field("device", STRING),
             taken: schema.add_i64_field(TAKEN, FAST),
             taken_last: schema.add_i64_field("taken_last", FAST),
+            day: schema.add_u64_field("day", FAST),
+            day_last: schema.add_u64_field("day_last", FAST),
+            bytes: schema.add_u64_field("bytes", FAST),
+            pixels: schema.add_u64_field("pixels", FAST),
+            width: schema.add_u64_field("width", FAST),
+            height: schema.add_u64_field("height", FAST),
             year: schema.add_i64_field(YEAR, FAST),
             iso: schema.add_u64_field("iso", FAST),
             rating: schema.add_u64_field("rating", FAST),
@@ -194,6 +208,16 @@ impl Fields {
         document.add_i64(self.taken, photo.taken_at.wall_ms);
         document.add_i64(self.taken_last, photo.taken_at.possible_ms().end - 1);
         document.add_i64(self.year, photo.taken_at.month().year.into());
+        let (first, last) = days(photo);
+        document.add_u64(self.day, calendar::day_number(first));
+        document.add_u64(self.day_last, calendar::day_number(last));
+        document.add_u64(self.bytes, photo.size);
+        let (width, height) = size(photo);
+        if width * height > 0 {
+            document.add_u64(self.width, width);
+            document.add_u64(self.height, height);
+            document.add_u64(self.pixels, width * height);
+        }
         document.add_u64(self.rating, photo.rating.into());
         if let Some(iso) = photo.metadata.exposure.iso {
             document.add_u64(self.iso, iso.into());
@@ -215,13 +239,10 @@ impl Fields {
         let make = photo.metadata.camera_make.as_str();
         let tags = photo.tags.iter().map(String::as_str);
         let camera = photo.metadata.camera_name();
-        let texts = [
-            &photo.name,
-            &photo.caption,
-            &camera,
-            make,
-            &photo.metadata.lens,
-        ];
+        let common_name =
+            cameras::common_name(make, &photo.metadata.camera_model).unwrap_or_default();
+        let cameras = [camera.as_str(), make, &common_name];
+        let texts = [photo.name.as_str(), &photo.caption, &photo.metadata.lens];
         let place = photo
             .position
             .and_then(|at| kinfolio_places::name(at.lat, at.lon));
@@ -239,22 +260,32 @@ impl Fields {
         let values = photo.fields.iter().map(|(_, value)| value.as_str());
         document.add_text(self.person, words(people.clone()));
         for (name, value) in &photo.fields {
-            let tokens = fold::tokens(value).into_iter();
-            let tokens = tokens.map(|token| own::word(name, &token));
-            document.add_text(self.own, rows([tokens.collect()]));
+            let named =
+                |tokens: Vec<String>| tokens.iter().map(|token| own::word(name, token)).collect();
+            document.add_text(
+                self.own,
+                rows(fold::spellings(value).into_iter().map(named)),
+            );
         }
-        let texts = texts.into_iter().chain(tags).chain(names);
-        let texts = texts.chain(people).chain(albums).chain(values);
-        let texts: Vec<_> = texts.map(fold::tokens).collect();
+        let texts = texts
+            .into_iter()
+            .chain(cameras)
+            .chain(tags)
+            .chain(albums)
+            .chain(values);
+        let mut texts: Vec<_> = texts.flat_map(fold::spellings).collect();
+        // Names of people and places have no parts: Johanna is not Anna.
+        let parts: Vec<_> = texts.iter().flat_map(|text| parts::rows(text)).collect();
+        texts.extend(names.chain(people).flat_map(fold::spellings));
         let beginnings = texts.iter().flatten().flat_map(|word| beginnings(word));
         let beginnings: BTreeSet<_> = beginnings.collect();
         for beginning in beginnings {
             document.add_text(self.beginning, beginning);
         }
-        document.add_text(self.text, rows(texts));
-        document.add_text(self.camera, words([camera.as_str(), make]));
-        document.add_text(self.lens, words([photo.metadata.lens.as_str()]));
-        document.add_text(self.folder, words([photo.folder.as_str()]));
+        document.add_text(self.text, rows(texts.into_iter().chain(parts)));
+        document.add_text(self.camera, words_and_parts(cameras));
+        document.add_text(self.lens, words_and_parts([photo.metadata.lens.as_str()]));
+        document.add_text(self.folder, words_and_parts([photo.folder.as_str()]));
         if !camera.is_empty() {
             document.add_text(self.camera_name, camera);
         }
@@ -275,6 +306,11 @@ impl Flag {
             Flag::Video => "video",
             Flag::Pending => "pending",
             Flag::Duplicate => "duplicate",
+            Flag::Portrait => "portrait",
+            Flag::Landscape => "landscape",
+            Flag::Square => "square",
+            Flag::Panorama => "panorama",
+            Flag::Easter => "easter",
         }
     }
 }
@@ -287,7 +323,22 @@ fn beginnings(word: &str) -> impl Iterator<Item = &str> {
     ends.take(BEGINNING_CHARS_MAX).map(|end| &word[..end])
 }
 
+/// The first and the last day on which it may have been taken.
+fn days(photo: &Photo) -> (Date, Date) {
+    let possible = photo.taken_at.possible_ms();
+    (
+        calendar::date_of(possible.start),
+        calendar::date_of(possible.end - 1),
+    )
+}
+
+fn size(photo: &Photo) -> (u64, u64) {
+    (photo.metadata.width.into(), photo.metadata.height.into())
+}
+
 fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
+    let ((width, height), (first, last)) = (size(photo), days(photo));
+    let easter = calendar::easter(first.year());
     let flags = [
         (Flag::Favorite, photo.favorite),
         (Flag::Trashed, photo.trashed),
@@ -299,6 +350,15 @@ fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
         (Flag::People, !photo.people.is_empty()),
         (Flag::Video, photo.metadata.kind == Kind::Video),
         (Flag::Pending, photo.pending),
+        (Flag::Portrait, width < height),
+        (Flag::Landscape, width > height),
+        (Flag::Square, width == height && width > 0),
+        // The screens of phones, and so their screenshots, are up to 21:9.
+        (Flag::Panorama, width * 5 >= height * 12 && height > 0),
+        (
+            Flag::Easter,
+            easter.is_some_and(|(friday, monday)| friday <= first && last <= monday),
+        ),
     ];
     flags
         .into_iter()
@@ -329,5 +389,10 @@ fn kinds(photo: &Photo) -> Vec<String> {
 
 /// The normalised words of some texts, with a gap between the texts.
 fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
-    rows(texts.into_iter().map(fold::tokens))
+    rows(texts.into_iter().flat_map(fold::spellings))
+}
+
+fn words_and_parts<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
+    let texts = texts.into_iter().flat_map(fold::spellings);
+    rows(texts.flat_map(|text| parts::rows(&text).into_iter().chain([text])))
 }

@@ -36,11 +36,15 @@ export const libraryMessages: Record<MessageText, string> = {
     '`{given}` ist weder Zahl noch Tag; schreiben Sie >12, 3..5, <2019-07 oder 2018..2019',
   'after `has:` stands gps, caption, conflict, tags, albums or people':
     'nach `has:` ist möglich: gps, caption, conflict, tags, albums oder people',
-  'after `is:` stands favorite, trashed, pending, video or duplicate':
-    'nach `is:` ist möglich: favorite, trashed, pending, video oder duplicate',
+  'after `is:` stands favorite, trashed, pending, video, duplicate, portrait, landscape, square or panorama':
+    'nach `is:` ist möglich: favorite, trashed, pending, video, duplicate, portrait, landscape, square oder panorama',
   '`{given}` is not between 0 and {max}': '`{given}` liegt nicht zwischen 0 und {max}',
   '`{given}` is not a whole number; write 400, >400, <=400 or 100..400':
     '`{given}` ist keine ganze Zahl; schreiben Sie 400, >400, <=400 oder 100..400',
+  '`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}':
+    '`{given}` ist keine Größenangabe; schreiben Sie 12{unit}, >12{unit} oder 5..12{unit}',
+  '`{given}` is not a day of the year; write 12-24, 06..08 or easter':
+    '`{given}` ist kein Tag im Jahr; schreiben Sie 12-24, 06..08 oder easter',
   'the range {given} runs backwards':
     'im Bereich {given} liegt das Ende vor dem Anfang; tauschen Sie die beiden Werte',
   'write it as near:48.85,2.35,10km (latitude, longitude, distance)':

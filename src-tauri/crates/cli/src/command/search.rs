@@ -109,6 +109,19 @@ fn describe(results: &SearchResults) -> String {
         // Writing to a String cannot fail.
         let _ = writeln!(text, "{}", line.trim_end());
     }
+    for phrase in results.phrases.iter().filter(|phrase| !phrase.quoted) {
+        let words = safe(&phrase.text);
+        let _ = match &phrase.term {
+            Some(term) => writeln!(
+                text,
+                "`{words}` also means {term}. Put it in quotes to search only texts."
+            ),
+            None => writeln!(
+                text,
+                "`{words}` is no day of the calendar, so only texts were searched."
+            ),
+        };
+    }
     let shown = results.photos.len() as u64;
     let _ = match results.total {
         0 => writeln!(text, "No photo matches."),

@@ -1,6 +1,6 @@
 //! A search and its results.
 
-use kinfolio_library::query::Facets;
+use kinfolio_library::query::{Facets, Meaning, Phrase};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
@@ -60,6 +60,36 @@ pub struct SearchResults {
     pub next: Option<String>,
     /// Counts over all matches; only on the first page.
     pub facets: Option<FacetsBody>,
+    /// Everyday words in the query that have a meaning, such as `june 2011` or `5 stars`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub phrases: Vec<PhraseBody>,
+}
+
+/// Everyday words in a query. Photos match by their meaning, and also by having them in a text.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PhraseBody {
+    /// The position in the query in characters, from 0.
+    pub at: usize,
+    /// The words, without quotation marks.
+    pub text: String,
+    /// The same in the query language, such as `taken:2011-06`. Null for a day that does not exist.
+    pub term: Option<String>,
+    /// Whether the words are in quotes, so that they match only texts.
+    pub quoted: bool,
+}
+
+impl From<Phrase> for PhraseBody {
+    fn from(phrase: Phrase) -> Self {
+        Self {
+            at: phrase.at,
+            text: phrase.text,
+            term: match phrase.meaning {
+                Meaning::Term(term) => Some(term),
+                Meaning::NoSuchDay => None,
+            },
+            quoted: phrase.is_quoted,
+        }
+    }
 }
 
 /// Common properties of the results, most frequent first.

@@ -56,6 +56,7 @@ pub(crate) async fn search(
         photos: cards,
         next: found.next,
         facets: found.facets.map(Into::into),
+        phrases: found.phrases.into_iter().map(Into::into).collect(),
     }))
 }
 

@@ -4,6 +4,7 @@ mod items;
 mod library;
 mod pending;
 mod random;
+mod typed;
 
 use std::fs;
 use std::path::Path;
@@ -170,8 +171,8 @@ fn fields_narrow_the_search() {
     let library = Library::of(family());
     check(&library, "tag:holiday", &["iceberg", "athens", "DSC_0001"]);
     check(&library, "tag:holiday/greece", &["athens", "DSC_0001"]);
-    check(&library, "tag:HOLIDAY/gree", &[]);
-    check(&library, "tag:greece", &[]);
+    check(&library, "tag:\"HOLIDAY/gree\"", &[]);
+    check(&library, "tag:\"greece\"", &[]);
     check(&library, "tag:cafe", &["athens"]);
     check(&library, "tag:🎂", &["iceberg"]);
     check(&library, "tag:\"say \\\"hi\\\" (twice)\"", &["iceberg"]);

@@ -21,9 +21,11 @@ kinfolio_messages::messages! {
     OWN_NAMELESS = "the field's name is missing between `field.` and `:`";
     OWN_NOT_COMPARED = "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019";
     HAS = "after `has:` stands gps, caption, conflict, tags, albums or people";
-    IS = "after `is:` stands favorite, trashed, pending, video or duplicate";
+    IS = "after `is:` stands favorite, trashed, pending, video, duplicate, portrait, landscape, square or panorama";
     OUT_OF_RANGE = "`{given}` is not between 0 and {max}";
     NO_NUMBER = "`{given}` is not a whole number; write 400, >400, <=400 or 100..400";
+    NO_AMOUNT = "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}";
+    NO_DAY = "`{given}` is not a day of the year; write 12-24, 06..08 or easter";
     BACKWARDS = "the range {given} runs backwards";
     NEAR = "write it as near:48.85,2.35,10km (latitude, longitude, distance)";
     IN = "write it as in:48,2,49,3 (south, west, north, east)";

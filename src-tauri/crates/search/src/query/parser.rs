@@ -3,17 +3,23 @@
 //! Each rule of the grammar in `docs/searching.md` has its own function. [`value`](super::value) parses what follows
 //! a colon.
 
+use jiff::civil::Date;
 use kinfolio_messages::Message;
 
-use super::{Node, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError, Words};
-use super::{messages, value};
+use super::{
+    Meaning, Node, Phrase, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError, Words,
+};
+use super::{messages, phrases, value};
 use crate::fold;
 
 /// Maximum length of the query text in error messages, in characters.
 const SHOWN_CHARS: usize = 40;
 
-/// Parses a whole query; `None` if it is empty.
-pub(super) fn parse(text: &str) -> Result<Option<Node>, QueryError> {
+/// Parses a whole query; `None` if it is empty. Everyday words have a meaning only if `today` is given.
+pub(super) fn parse(
+    text: &str,
+    today: Option<Date>,
+) -> Result<(Option<Node>, Vec<Phrase>), QueryError> {
     let chars: Vec<char> = text.chars().collect();
     if chars.len() > QUERY_CHARS_MAX {
         let said = messages::TOO_LONG.with("length", chars.len());
@@ -24,14 +30,16 @@ pub(super) fn parse(text: &str) -> Result<Option<Node>, QueryError> {
         at: 0,
         terms: 0,
         depth: 0,
+        today,
+        phrases: Vec::new(),
     };
     parser.skip_space();
     if parser.peek().is_none() {
-        return Ok(None);
+        return Ok((None, Vec::new()));
     }
     let root = parser.either()?;
     match parser.peek() {
-        None => Ok(Some(root)),
+        None => Ok((Some(root), parser.phrases)),
         Some(_) => Err(closes_nothing(parser.at)),
     }
 }
@@ -64,6 +72,8 @@ struct Parser<'a> {
     at: usize,
     terms: usize,
     depth: usize,
+    today: Option<Date>,
+    phrases: Vec<Phrase>,
 }
 
 impl Parser<'_> {
@@ -129,10 +139,75 @@ impl Parser<'_> {
             Some('(') => self.nested(start, |parser| parser.group(start)),
             Some(c) if is_quote(c) => {
                 let text = self.quoted()?;
+                self.note_quoted(start, &text);
                 self.words(start, &text, false, false)
             }
-            _ => self.field_or_word(),
+            _ => self.phrase().unwrap_or_else(|| self.field_or_word()),
         }
+    }
+
+    /// Everyday words match by their meaning, and as words like any others.
+    fn phrase(&mut self) -> Option<Result<Node, QueryError>> {
+        let start = self.at;
+        let is_excluded = self.follows_minus(start);
+        let words = self.words_ahead(if is_excluded { 1 } else { phrases::WORDS_MAX });
+        let (count, meaning) = phrases::read(&words, self.today?)?;
+        let word = |_| {
+            self.skip_space();
+            self.field_or_word()
+        };
+        let words: Result<Vec<_>, _> = (0..count).map(word).collect();
+        let mut ways = match &meaning {
+            Meaning::Term(term) => {
+                Vec::from_iter(parse(term, None).ok().and_then(|(root, _)| root))
+            }
+            Meaning::NoSuchDay => Vec::new(),
+        };
+        if !is_excluded {
+            let text = self.chars[start..self.at].iter().collect();
+            self.phrases.push(Phrase {
+                at: start,
+                text,
+                meaning,
+                is_quoted: false,
+            });
+        }
+        Some(words.map(|words| {
+            ways.push(joined(words, Node::And));
+            joined(ways, Node::Or)
+        }))
+    }
+
+    fn note_quoted(&mut self, at: usize, text: &str) {
+        let words: Vec<_> = text.split_whitespace().map(str::to_owned).collect();
+        if let Some((count, meaning)) = self.today.and_then(|today| phrases::read(&words, today))
+            && count == words.len()
+            && !self.follows_minus(at)
+        {
+            let text = text.to_owned();
+            self.phrases.push(Phrase {
+                at,
+                text,
+                meaning,
+                is_quoted: true,
+            });
+        }
+    }
+
+    fn follows_minus(&self, at: usize) -> bool {
+        self.chars[..at].ends_with(&['-'])
+    }
+
+    /// The next words, up to the first field, operator, parenthesis or quotation mark.
+    fn words_ahead(&self, most: usize) -> Vec<String> {
+        let rest = &self.chars[self.at..];
+        let end = rest
+            .iter()
+            .position(|&c| c == '(' || c == ')' || is_quote(c));
+        let words = rest[..end.unwrap_or(rest.len())].split(|c| c.is_whitespace());
+        let words = words.filter(|word| !word.is_empty()).map(String::from_iter);
+        let is_word = |word: &String| word != "OR" && !word.starts_with('-') && !word.contains(':');
+        words.take_while(is_word).take(most).collect()
     }
 
     fn nested(
@@ -249,7 +324,11 @@ impl Parser<'_> {
         typos: bool,
     ) -> Result<Node, QueryError> {
         self.count(at)?;
-        words(at, text, prefix, typos).map(Node::Words)
+        Ok(in_each_spelling(
+            text,
+            &words(at, text, prefix, typos)?,
+            Node::Words,
+        ))
     }
 
     fn count(&mut self, at: usize) -> Result<(), QueryError> {
@@ -276,6 +355,17 @@ pub(super) fn words(at: usize, text: &str, prefix: bool, typos: bool) -> Result<
         prefix,
         typos,
     })
+}
+
+/// A node for the words of `text`, which matches `müller` also as `mueller`.
+pub(super) fn in_each_spelling(text: &str, words: &Words, node: impl Fn(Words) -> Node) -> Node {
+    let spellings = fold::spellings(text).into_iter();
+    joined(
+        spellings
+            .map(|tokens| node(Words { tokens, ..*words }))
+            .collect(),
+        Node::Or,
+    )
 }
 
 fn joined(mut nodes: Vec<Node>, join: fn(Vec<Node>) -> Node) -> Node {

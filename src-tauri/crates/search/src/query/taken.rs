@@ -2,11 +2,13 @@
 
 use std::ops::Range;
 
+use jiff::civil::Date;
 use kinfolio_catalog::YearMonth;
 
 use super::parser::{Value, shown, wrong};
 use super::value::comparison;
-use super::{QueryError, messages};
+use super::{Flag, Node, QueryError, messages};
+use crate::calendar::{LEAP_YEAR, day_number};
 
 const DAY_MS: i64 = 86_400_000;
 
@@ -33,6 +35,28 @@ pub(super) fn range(value: &Value) -> Result<Range<i64>, QueryError> {
         ">=" => period.start..i64::MAX,
         _ => period,
     })
+}
+
+/// day = "easter" | yearly [ ".." yearly ], where yearly = mm | mm-dd
+pub(super) fn days(value: &Value) -> Result<Node, QueryError> {
+    let text = value.text.as_str();
+    if text.eq_ignore_ascii_case("easter") {
+        return Ok(Node::Flag(Flag::Easter));
+    }
+    let (from, to) = text.split_once("..").unwrap_or((text, text));
+    let fail = || wrong(value.at, messages::NO_DAY.with("given", shown(text)));
+    let ((first, _), (_, last)) = yearly(from).zip(yearly(to)).ok_or_else(fail)?;
+    Ok(Node::Days(day_number(first), day_number(last)))
+}
+
+/// The first and the last day of a month or day.
+fn yearly(text: &str) -> Option<(Date, Date)> {
+    let date =
+        |month: &str, day: &str| Date::new(LEAP_YEAR, month.parse().ok()?, day.parse().ok()?).ok();
+    match text.split_once('-') {
+        Some((month, day)) => date(month, day).map(|day| (day, day)),
+        None => date(text, "1").map(|first| (first, first.last_of_month())),
+    }
 }
 
 fn period(at: usize, text: &str) -> Result<Range<i64>, QueryError> {

@@ -41,7 +41,16 @@ fn quoted(text: &str) -> Node {
 }
 
 fn tag(path: &str) -> Node {
-    Node::Tag(path.to_owned())
+    let (path, part) = (path.to_owned(), crate::fold::spellings(path));
+    Node::Tag(Label { path, part })
+}
+
+fn iso(numbers: Numbers) -> Node {
+    Node::Number(NumberField::Iso, numbers)
+}
+
+fn rating(numbers: Numbers) -> Node {
+    Node::Number(NumberField::Rating, numbers)
 }
 
 fn not(node: Node) -> Node {
@@ -88,7 +97,11 @@ fn fields_take_values() {
     let check = |text: &str, expect: Node| assert_eq!(tree(text), Some(expect), "{text}");
     check("tag:Holiday/Grèce", tag("holiday/grece"));
     check("TAG:x", tag("x"));
-    check("tag:\"a (b) \\\"c\\\" \\\\\"", tag("a (b) \"c\" \\"));
+    let (path, part) = ("a (b) \"c\" \\".to_owned(), Vec::new());
+    check(
+        "tag:\"a (b) \\\"c\\\" \\\\\"",
+        Node::Tag(Label { path, part }),
+    );
     check("tag:12:30", tag("12:30"));
     check("-tag:🎂", not(tag("🎂")));
     check("has:GPS", Node::Flag(Flag::Gps));
@@ -106,18 +119,12 @@ fn fields_take_values() {
     check("camera:D70 ", camera(true));
     check("camera:\"D70\"", camera(false));
     let include = Bound::Included;
-    check("iso:400", Node::Iso((include(400), include(400))));
-    check(
-        "iso:>800",
-        Node::Iso((Bound::Excluded(800), Bound::Unbounded)),
-    );
-    check("iso:100..400", Node::Iso((include(100), include(400))));
-    check("rating:>=4", Node::Rating((include(4), Bound::Unbounded)));
-    check(
-        "rating:<1",
-        Node::Rating((Bound::Unbounded, Bound::Excluded(1))),
-    );
-    check("rating:<=0", Node::Rating((Bound::Unbounded, include(0))));
+    check("iso:400", iso((include(400), include(400))));
+    check("iso:>800", iso((Bound::Excluded(800), Bound::Unbounded)));
+    check("iso:100..400", iso((include(100), include(400))));
+    check("rating:>=4", rating((include(4), Bound::Unbounded)));
+    check("rating:<1", rating((Bound::Unbounded, Bound::Excluded(1))));
+    check("rating:<=0", rating((Bound::Unbounded, include(0))));
     let circle = |radius_m| {
         Node::Near(Circle {
             lat: 48.85,
@@ -206,7 +213,7 @@ fn wrong_queries_say_where_and_why() {
     check(
         "is:odd",
         3,
-        "favorite, trashed, pending, video or duplicate",
+        "favorite, trashed, pending, video, duplicate, portrait",
     );
     check("iso:high", 4, "`high` is not a whole number");
     check("iso:>", 5, "`` is not a whole number");
@@ -216,6 +223,15 @@ fn wrong_queries_say_where_and_why() {
     check("iso:5000000000", 4, "not a whole number");
     check("rating:6", 7, "not between 0 and 5");
     check("rating:>=9", 9, "not between 0 and 5");
+    check(
+        "size:big",
+        5,
+        "`big` is not an amount; write 12mb, >12mb or 5..12mb",
+    );
+    check("pixels:>3mb", 7, "write 12mp");
+    check("size:2gb..1mb", 5, "runs backwards");
+    check("day:02-30", 4, "`02-30` is not a day of the year");
+    check("day:06..13", 4, "is not a day of the year");
     check("taken:yesterday", 6, "`yesterday` is not a date");
     check("taken:2019-13", 6, "is not a date");
     check("taken:2019-02-30", 6, "is not a date");

@@ -5,16 +5,17 @@ use std::ops::Bound;
 use kinfolio_catalog::field;
 use kinfolio_messages::MessageText;
 
-use super::parser::{Value, shown, words, wrong};
+use super::parser::{Value, in_each_spelling, shown, words, wrong};
 use super::{
-    FieldCondition, FieldValueKind, Flag, Node, Numbers, Own, QueryError, TextField, messages,
-    taken,
+    FieldCondition, FieldValueKind, Flag, Label, Node, NumberField, Numbers, Own, QueryError,
+    TextField, amount, messages, taken,
 };
 use crate::fold;
 use crate::geo::{Circle, Rectangle};
 use crate::own::Between;
 
-const FIELDS: &str = "tag, album, person, place, camera, lens, iso, taken, near, in, has, is, rating, type, device, folder, field.NAME";
+const FIELDS: &str = "tag, album, person, place, camera, lens, iso, taken, day, near, in, has, is, rating, type, \
+    size, pixels, width, height, device, folder, field.NAME";
 
 /// Parses `name:value`; `start` is the position of the name.
 pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, QueryError> {
@@ -35,8 +36,13 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "lens" => |value: &Value| within(TextField::Lens, value),
         "folder" => |value: &Value| within(TextField::Folder, value),
         "place" => |value: &Value| within(TextField::Place, value),
-        "iso" => |value: &Value| numbers(value, u32::MAX.into()).map(Node::Iso),
-        "rating" => |value: &Value| numbers(value, 5).map(Node::Rating),
+        "iso" => |value: &Value| number(NumberField::Iso, value),
+        "rating" => |value: &Value| number(NumberField::Rating, value),
+        "size" => |value: &Value| number(NumberField::Bytes, value),
+        "pixels" => |value: &Value| number(NumberField::Pixels, value),
+        "width" => |value: &Value| number(NumberField::Width, value),
+        "height" => |value: &Value| number(NumberField::Height, value),
+        "day" => taken::days,
         "taken" => |value: &Value| taken::range(value).map(Node::Taken),
         "near" => near,
         "in" => rectangle,
@@ -56,15 +62,38 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
 }
 
 fn tag(value: &Value) -> Result<Node, QueryError> {
-    let path = fold::path(value.text.trim());
-    if path.split('/').any(str::is_empty) {
+    let label = label(value);
+    if label.path.split('/').any(str::is_empty) {
         return Err(wrong(value.at, messages::TAG_EMPTY_PART));
     }
-    Ok(Node::Tag(path))
+    Ok(Node::Tag(label))
 }
 
 fn album(value: &Value) -> Result<Node, QueryError> {
-    Ok(Node::Album(fold::path(value.text.trim())))
+    Ok(Node::Album(label(value)))
+}
+
+fn label(value: &Value) -> Label {
+    Label {
+        path: fold::path(value.text.trim()),
+        part: if value.quoted {
+            Vec::new()
+        } else {
+            fold::spellings(&value.text)
+        },
+    }
+}
+
+fn number(field: NumberField, value: &Value) -> Result<Node, QueryError> {
+    let numbers = match field {
+        NumberField::Rating => numbers(value, 5),
+        NumberField::Iso | NumberField::Width | NumberField::Height => {
+            numbers(value, u32::MAX.into())
+        }
+        NumberField::Bytes => amount::range(value, amount::BYTES),
+        NumberField::Pixels => amount::range(value, amount::PIXELS),
+    };
+    Ok(Node::Number(field, numbers?))
 }
 
 /// own = "*" | words | [ "<" | "<=" | ">" | ">=" ] bound | bound ".." bound
@@ -132,7 +161,9 @@ fn bounds(text: &str) -> Option<(Bound<f64>, Bound<f64>)> {
 
 fn within(field: TextField, value: &Value) -> Result<Node, QueryError> {
     let words = words(value.at, &value.text, !value.quoted, false)?;
-    Ok(Node::Within(field, words))
+    Ok(in_each_spelling(&value.text, &words, |words| {
+        Node::Within(field, words)
+    }))
 }
 
 fn has(value: &Value) -> Result<Node, QueryError> {
@@ -157,6 +188,10 @@ fn is(value: &Value) -> Result<Node, QueryError> {
         "pending" => Ok(Node::Flag(Flag::Pending)),
         "video" => Ok(Node::Flag(Flag::Video)),
         "duplicate" => Ok(Node::Flag(Flag::Duplicate)),
+        "portrait" => Ok(Node::Flag(Flag::Portrait)),
+        "landscape" => Ok(Node::Flag(Flag::Landscape)),
+        "square" => Ok(Node::Flag(Flag::Square)),
+        "panorama" => Ok(Node::Flag(Flag::Panorama)),
         _ => Err(wrong(value.at, messages::IS)),
     }
 }

@@ -18,6 +18,8 @@ use crate::index::Index;
 use crate::page::Page;
 use crate::query::{Query, Sort};
 
+const TODAY: jiff::civil::Date = jiff::civil::date(2021, 1, 6);
+
 pub(super) struct Library {
     pub(super) dir: TempDir,
     pub(super) blocks: Vec<Block>,
@@ -135,7 +137,7 @@ impl Library {
     }
 
     pub(super) fn page(&self, query: &str, sort: Sort, cursor: Option<&str>, limit: usize) -> Page {
-        let query = Query::parse(query).unwrap();
+        let query = Query::typed(query, TODAY).unwrap();
         self.index
             .search(&self.catalog.view().unwrap(), &query, sort, cursor, limit)
             .unwrap()
@@ -143,7 +145,7 @@ impl Library {
 
     /// The matches of a query in the default order, as file names without extensions.
     pub(super) fn find(&self, query: &str) -> Vec<String> {
-        let sort = Query::parse(query).unwrap().default_sort();
+        let sort = Query::typed(query, TODAY).unwrap().default_sort();
         let page = self.page(query, sort, None, 10_000);
         assert_eq!(
             (page.total, page.next),

@@ -545,6 +545,7 @@ fn scored(library: &Library, text: &str) -> Vec<PhotoId> {
         devices: &view.devices().unwrap(),
         of_items: false,
         alike: &library.index.alike(&view, false).unwrap(),
+        labels: &Default::default(),
     };
     let wanted = Wanted::Scored(compiler.query(&Query::parse(text).unwrap()));
     let searcher = inner.reader.searcher();

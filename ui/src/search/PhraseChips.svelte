@@ -1,0 +1,94 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import Icon from '../design/Icon.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import { chipOf } from './chips';
+
+  const { search } = getApp();
+
+  const phrases = $derived(search.fault ? [] : search.found.phrases);
+</script>
+
+<!-- What everyday words in the search mean. A click switches between that meaning and plain text. -->
+{#if phrases.length > 0}
+  <ul aria-label={t('phrase.list')}>
+    {#each phrases as phrase (phrase.at)}
+      {#if phrase.term}
+        {@const { icon, value, not } = chipOf(phrase.term, texts)}
+        {@const meaning = not ? `${t('chip.not')} ${value}` : value}
+        <li>
+          <button
+            class:text={phrase.quoted}
+            data-testid="search-phrase"
+            data-term={phrase.term}
+            aria-pressed={!phrase.quoted}
+            title={t(phrase.quoted ? 'phrase.text' : 'phrase.meant', { words: phrase.text, meaning })}
+            onclick={() => search.switchPhrase(phrase)}
+          >
+            <Icon name={icon} size={14} /><span>{meaning}</span>
+          </button>
+        </li>
+      {/if}
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    display: flex;
+    gap: 5px;
+    max-width: 55%;
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+
+  li {
+    min-width: 44px;
+  }
+
+  button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    max-width: 100%;
+    height: 28px;
+    padding: 0 10px;
+    border: 1px solid transparent;
+    border-radius: 14px;
+    background: var(--accent-soft);
+    font-size: 13px;
+  }
+
+  button:focus-visible {
+    outline-offset: -2px;
+  }
+
+  button :global(svg) {
+    flex: none;
+    color: var(--accent);
+  }
+
+  span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .text {
+    border: 1px dashed var(--line-strong);
+    background: none;
+    color: var(--ink-soft);
+    text-decoration: line-through;
+  }
+
+  .text :global(svg) {
+    color: inherit;
+  }
+
+  @media (pointer: coarse) {
+    button {
+      height: 42px;
+      border-radius: 21px;
+    }
+  }
+</style>
