@@ -56,6 +56,7 @@ mod scrub;
 mod serve;
 mod settings;
 mod sharing;
+mod shift;
 mod sidecars;
 mod status;
 mod storm;

@@ -109,6 +109,10 @@ export class HttpClient {
   editMany = (which: PhotoSelection, change: Change) =>
     data(api.POST('/api/v1/edits', { body: { ...which, group: change.separate === undefined, change } }));
 
+  /** Moves the capture times of photos by the same amount. One undo reverts it. */
+  shift = (which: PhotoSelection, seconds: number) =>
+    data(api.POST('/api/v1/shift', { body: { ...which, group, seconds } }));
+
   /**
    * Deletes the originals of photos in the trash on all devices. Photos in `last_copies` are deleted even without
    * another known copy.

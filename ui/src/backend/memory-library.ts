@@ -1,4 +1,5 @@
 /** The photos of the memory backend, with edits, labels and undo. */
+import { shifted } from '../selection/local-date-time';
 import { BackendError } from './backend';
 import {
   hash,
@@ -139,6 +140,13 @@ export class MemoryLibrary {
     this.remember(before, change);
     this.keep(before.map((photo) => applied(photo, change)));
     return { state: 'committed', height: this.height, photos: ids.length };
+  }
+
+  shift(ids: readonly string[], seconds: number): Bulk {
+    const before = ids.map((id) => this.photo(id)).filter((photo) => shifted(photo, seconds));
+    this.remember(before, {});
+    this.keep(before.map((photo) => ({ ...photo, taken_at: shifted(photo, seconds)?.taken_at ?? '' })));
+    return { state: 'committed', height: this.height, photos: before.length };
   }
 
   /** Merges the details of the others into one photo and moves the others to the trash, in one action. */

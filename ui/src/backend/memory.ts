@@ -195,6 +195,11 @@ export class MemoryBackend implements Backend {
     return this.library.change(this.named(which), change);
   }
 
+  async shift(which: PhotoSelection, seconds: number) {
+    await this.edits();
+    return this.library.shift(this.named(which), seconds);
+  }
+
   async purge(which: PhotoSelection, lastCopies: string[]) {
     await this.edits();
     return this.library.purge(this.named(which), lastCopies, (id) => this.recorded(id).replicas.length);

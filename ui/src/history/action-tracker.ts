@@ -8,6 +8,7 @@ import type { Backend } from '../backend/backend';
 const ACTING: ReadonlySet<keyof Backend> = new Set([
   'edit',
   'editMany',
+  'shift',
   'keepBest',
   'makeLabel',
   'renameLabel',

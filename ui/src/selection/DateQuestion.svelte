@@ -1,9 +1,11 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
+  import Choices from '../design/Choices.svelte';
   import FormDialog from '../design/FormDialog.svelte';
-  import { t } from '../i18n/i18n';
+  import { t, texts, type CaptureTime } from '../i18n/i18n';
   import { whyUnchanged, type Subject } from './actions.svelte';
-  import { takenAtOf, localDateTimeOf } from './local-date-time';
+  import DatePreview from './DatePreview.svelte';
+  import { localDateTimeOf, shifted, takenAtOf } from './local-date-time';
 
   interface Props {
     subject: Subject;
@@ -19,7 +21,35 @@
   let time = $state(begun.time);
   let offset = $state(begun.offset);
 
-  const taken = $derived(takenAtOf({ day, time, offset }));
+  const MODES = ['exact', 'period', 'shift'] as const;
+  const MONTHS = Array.from({ length: 12 }, (_, n) => String(n + 1).padStart(2, '0'));
+  const UNITS = [
+    { name: 'days', seconds: 86_400, max: 20_000 },
+    { name: 'hours', seconds: 3600, max: 999 },
+    { name: 'minutes', seconds: 60, max: 999 },
+  ] as const;
+
+  let mode = $state<(typeof MODES)[number]>('exact');
+  let year = $state(begun.day.slice(0, 4));
+  let month = $state('');
+  let sign = $state(1);
+  const amounts = $state<Record<string, number | null>>({});
+
+  const period = $derived(/^\d{4}$/.test(year) ? (month === '' ? year : `${year}-${month}`) : null);
+  const taken = $derived(mode === 'period' ? period : takenAtOf({ day, time, offset }));
+  const seconds = $derived.by(() => {
+    const parts = UNITS.map((unit) => ({ ...unit, amount: amounts[unit.name] ?? 0 }));
+    if (!parts.every(({ amount, max }) => Number.isInteger(amount) && amount >= 0 && amount <= max)) return 0;
+    return sign * parts.reduce((sum, part) => sum + part.amount * part.seconds, 0);
+  });
+  const ready = $derived(mode === 'shift' ? seconds !== 0 : taken !== null);
+
+  function result(before: CaptureTime): CaptureTime | null {
+    if (!ready) return null;
+    if (mode === 'shift') return shifted(before, seconds);
+    if (mode === 'exact') return { taken_at: taken ?? '', taken_precision: time === '' ? 'day' : 'time' };
+    return { taken_at: `${year}-${month || '01'}`, taken_precision: month === '' ? 'year' : 'month' };
+  }
 </script>
 
 <FormDialog
@@ -28,33 +58,85 @@
   title={t('ask.date', { count: subject.count })}
   go={t('ask.date.go')}
   going={t('bulk.changing', { count: subject.count })}
-  disabled={!taken}
-  act={() => actions.answer({ taken_at: taken })}
+  disabled={!ready}
+  act={() => (mode === 'shift' ? actions.shift(seconds) : actions.answer({ taken_at: taken }))}
   why={whyUnchanged}
   onclose={() => actions.dismiss()}
 >
-  <p>{t('ask.date.lead', { count: subject.count })}</p>
-  <div class="fields">
-    <label class="field">
-      <span>{t('ask.date.day')}</span>
-      <input class="input" data-testid="ask-day" type="date" required bind:value={day} />
-    </label>
-    <label class="field">
-      <span>{t('ask.date.time')}</span>
-      <input class="input" data-testid="ask-time" type="time" step="1" bind:value={time} />
-    </label>
-    <label class="field">
-      <span>{t('ask.date.offset')}</span>
-      <input
-        class="input"
-        data-testid="ask-offset"
-        placeholder={t('ask.date.offset.unknown')}
-        pattern="[+\-]\d\d:\d\d"
-        title={t('ask.date.offset.hint')}
-        bind:value={offset}
-      />
-    </label>
-  </div>
+  <Choices
+    testid="ask-mode"
+    label={t('ask.date.mode')}
+    options={MODES.map((value) => ({ value, text: t(`ask.date.mode.${value}`) }))}
+    chosen={mode}
+    onchoose={(value) => (mode = value)}
+  />
+  {#if mode === 'shift'}
+    <p>{t('ask.shift.lead')}</p>
+    <div class="fields three">
+      {#each UNITS as { name, max } (name)}
+        <label class="field">
+          <span>{t(`ask.shift.${name}`)}</span>
+          <input
+            class="input"
+            data-testid="ask-{name}"
+            type="number"
+            min="0"
+            {max}
+            placeholder="0"
+            bind:value={amounts[name]}
+          />
+        </label>
+      {/each}
+      <label class="field wide">
+        <span>{t('ask.shift.direction')}</span>
+        <select class="input" data-testid="ask-direction" bind:value={sign}>
+          <option value={1}>{t('ask.shift.later')}</option>
+          <option value={-1}>{t('ask.shift.earlier')}</option>
+        </select>
+      </label>
+    </div>
+  {:else if mode === 'period'}
+    <p>{t('ask.period.lead')}</p>
+    <div class="fields">
+      <label class="field">
+        <span>{t('ask.period.year')}</span>
+        <input class="input" data-testid="ask-year" inputmode="numeric" maxlength="4" bind:value={year} />
+      </label>
+      <label class="field">
+        <span>{t('ask.period.month')}</span>
+        <select class="input" data-testid="ask-month" bind:value={month}>
+          <option value="">{t('ask.period.month.unknown')}</option>
+          {#each MONTHS as one (one)}<option value={one}
+              >{texts.date(`2000-${one}`, { month: 'long' })}</option
+            >{/each}
+        </select>
+      </label>
+    </div>
+  {:else}
+    <p>{t('ask.date.lead', { count: subject.count })}</p>
+    <div class="fields">
+      <label class="field">
+        <span>{t('ask.date.day')}</span>
+        <input class="input" data-testid="ask-day" type="date" required bind:value={day} />
+      </label>
+      <label class="field">
+        <span>{t('ask.date.time')}</span>
+        <input class="input" data-testid="ask-time" type="time" step="1" bind:value={time} />
+      </label>
+      <label class="field wide">
+        <span>{t('ask.date.offset')}</span>
+        <input
+          class="input"
+          data-testid="ask-offset"
+          placeholder={t('ask.date.offset.unknown')}
+          pattern="[+\-]\d\d:\d\d"
+          title={t('ask.date.offset.hint')}
+          bind:value={offset}
+        />
+      </label>
+    </div>
+  {/if}
+  <DatePreview {subject} {result} />
 </FormDialog>
 
 <style>
@@ -74,7 +156,11 @@
     height: 40px;
   }
 
-  .fields :last-child {
+  .three {
+    grid-template-columns: repeat(3, 1fr);
+  }
+
+  .wide {
     grid-column: 1 / -1;
   }
 </style>

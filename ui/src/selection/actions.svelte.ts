@@ -112,6 +112,17 @@ export class PhotoActions {
     if (this.asked) await this.carryOut(this.asked, change);
   }
 
+  /** Moves the capture times of the photos of the dialog. Throws on failure. */
+  async shift(seconds: number): Promise<void> {
+    if (!this.asked) return;
+    const { which, count } = this.asked;
+    const done = await this.once(JSON.stringify([which, seconds]), count, () =>
+      this.backend.shift(which, seconds),
+    );
+    if (done?.photos === 0) this.around.notify(t('ask.shift.none'), 'warning');
+    else if (done) this.around.undoable(t('did.taken_at', { count: done.photos }), done.state);
+  }
+
   /** Moves photos to the trash. If they are already there, opens the dialog for deleting them permanently. */
   async trash(): Promise<void> {
     if (this.around.inTrash()) {
@@ -206,13 +217,16 @@ export class PhotoActions {
     }
   }
 
-  private async attempt({ which, count }: Subject, change: Change): Promise<Bulk | null> {
-    const name = JSON.stringify([which, change]);
+  private attempt({ which, count }: Subject, change: Change): Promise<Bulk | null> {
+    return this.once(JSON.stringify([which, change]), count, () => this.backend.editMany(which, change));
+  }
+
+  private async once(name: string, count: number, act: () => Promise<Bulk>): Promise<Bulk | null> {
     if (this.underWay.has(name)) return null;
     this.underWay.add(name);
     this.changing += count;
     try {
-      return await this.backend.editMany(which, change);
+      return await act();
     } catch (error) {
       this.around.trouble(error);
       throw error;

@@ -26,3 +26,13 @@ export function takenAtOf({ day, time, offset }: LocalDateTime): string | null {
   if (offset !== '' && !/^[+-](0\d|1[0-4]):[0-5]\d$/.test(offset)) return null;
   return `${day}T${clock}${offset === '' ? '-00:00' : offset}`;
 }
+
+const DAY_SECONDS = 86_400;
+
+/** The capture time after a shift. Null if it is not known exactly enough for that amount. */
+export function shifted(time: CaptureTime, seconds: number): CaptureTime | null {
+  const { taken_at, taken_precision = 'time' } = time;
+  if (taken_precision !== 'time' && (taken_precision !== 'day' || seconds % DAY_SECONDS !== 0)) return null;
+  const moved = new Date(Date.parse(`${taken_at.slice(0, 19)}Z`) + seconds * 1000);
+  return { taken_at: moved.toISOString().slice(0, 19) + taken_at.slice(19), taken_precision };
+}

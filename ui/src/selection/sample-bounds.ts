@@ -1,18 +1,23 @@
-/** Where photos were taken, judged by a sample. */
+/** A sample of a selection, and where its photos were taken. */
 import type { Backend } from '../backend/backend';
-import type { Bounds, PhotoSelection } from '../backend/types';
+import type { Bounds, Photo, PhotoSelection } from '../backend/types';
 
 /** Maximum number of records to read. */
 const ASKED_MAX = 8;
 
-/** A box for each photo of a sample that has a position. */
-export async function sampleBounds(backend: Backend, which: PhotoSelection): Promise<Bounds[]> {
+/** The records of some photos of a selection. */
+export async function sample(backend: Backend, which: PhotoSelection): Promise<Photo[]> {
   const ids =
     'ids' in which
       ? spread(which.ids)
       : (await backend.search(which.query, { limit: ASKED_MAX })).photos.map(({ id }) => id);
-  const records = await Promise.all(ids.map((id) => backend.photo(id)));
-  return records.flatMap(({ position }) => {
+  const except = 'ids' in which ? [] : (which.except ?? []);
+  return Promise.all(ids.filter((id) => !except.includes(id)).map((id) => backend.photo(id)));
+}
+
+/** A box for each photo of a sample that has a position. */
+export async function sampleBounds(backend: Backend, which: PhotoSelection): Promise<Bounds[]> {
+  return (await sample(backend, which)).flatMap(({ position }) => {
     const [lat, lon] = position ?? [];
     return lat === undefined || lon === undefined ? [] : [[lat, lon, lat, lon] as Bounds];
   });

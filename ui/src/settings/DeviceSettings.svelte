@@ -1,9 +1,10 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
+  import Choices from '../design/Choices.svelte';
   import { isTooLong, NAME_CHARS_MAX, NAME_TYPED_MAX } from '../household/device';
   import { mayChange, whyNot } from '../household/household.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { LANGUAGES, THEMES, type LanguagePreference, type Theme } from './preferences.svelte';
+  import { LANGUAGES, THEMES, type LanguagePreference } from './preferences.svelte';
   import Row from './Row.svelte';
   import Section from './Section.svelte';
 
@@ -75,21 +76,13 @@
     </form>
   </Row>
   <Row title={t('prefs.theme')} id="{id}-theme">
-    <div class="choices" role="radiogroup" aria-labelledby="{id}-theme">
-      {#each THEMES as theme (theme)}
-        <label>
-          <input
-            type="radio"
-            name="{id}-theme"
-            data-testid="theme-{theme}"
-            value={theme}
-            checked={preferences.theme === theme}
-            onchange={() => preferences.chooseTheme(theme satisfies Theme)}
-          />
-          <span>{t(`prefs.theme.${theme}`)}</span>
-        </label>
-      {/each}
-    </div>
+    <Choices
+      testid="theme"
+      label={t('prefs.theme')}
+      options={THEMES.map((value) => ({ value, text: t(`prefs.theme.${value}`) }))}
+      chosen={preferences.theme}
+      onchoose={(theme) => preferences.chooseTheme(theme)}
+    />
   </Row>
   <Row title={t('prefs.language')} id="{id}-language" lead={t('prefs.language.lead')}>
     <select
@@ -130,51 +123,6 @@
     min-width: 0;
     min-height: 36px;
     text-overflow: ellipsis;
-  }
-
-  .choices {
-    display: flex;
-    padding: 3px;
-    border-radius: calc(var(--radius-control) + 3px);
-    background: var(--paper-sunken);
-  }
-
-  .choices label {
-    position: relative;
-  }
-
-  .choices input {
-    position: absolute;
-    inset: 0;
-    margin: 0;
-    opacity: 0;
-  }
-
-  .choices span {
-    display: grid;
-    place-items: center;
-    min-height: 30px;
-    padding: 0 var(--space-3);
-    border-radius: var(--radius-control);
-    color: var(--ink-soft);
-    white-space: nowrap;
-    transition: background var(--quick);
-  }
-
-  .choices input:hover + span {
-    color: var(--ink);
-  }
-
-  .choices input:checked + span {
-    background: var(--paper-raised);
-    box-shadow: 0 1px 3px light-dark(rgb(60 40 20 / 20%), rgb(0 0 0 / 60%));
-    color: var(--ink);
-    font-weight: 600;
-  }
-
-  .choices input:focus-visible + span {
-    outline: 2px solid var(--accent);
-    outline-offset: 1px;
   }
 
   [type='range'] {

@@ -56,6 +56,7 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(videos::video, videos::prepare))
         .routes(routes!(photos::history))
         .routes(routes!(edits::apply))
+        .routes(routes!(edits::shift))
         .routes(routes!(edits::purge))
         .routes(routes!(edits::foresee_purge))
         .routes(routes!(edits::names))

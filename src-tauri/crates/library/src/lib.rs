@@ -55,6 +55,7 @@ mod reread;
 pub mod restore;
 pub mod scrub;
 pub mod secrets;
+pub mod shift;
 mod shown;
 pub mod suggest;
 mod takeout_parts;

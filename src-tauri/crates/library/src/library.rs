@@ -322,7 +322,7 @@ impl Library {
         &self.inner.download_progress
     }
 
-    /// Locked during an undo.
+    /// Locked during an undo or a shift, whose edits depend on what is shown.
     pub(crate) fn undoing(&self) -> &Mutex<()> {
         &self.inner.undoing
     }

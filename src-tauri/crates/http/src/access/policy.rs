@@ -36,6 +36,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
         &[
             "photos/{id}",
             "edits",
+            "shift",
             "undo",
             "alike/keep",
             "tags",

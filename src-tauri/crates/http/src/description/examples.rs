@@ -60,6 +60,7 @@ fn body(schema: &str) -> Option<Value> {
         "KeepBody" => json!({ "keep": PHOTO, "others": [OTHER_PHOTO] }),
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
+        "ShiftBody" => json!({ "query": "camera:nikon taken:2019-07", "seconds": -3600 }),
         "EditsBody" => {
             json!({ "query": "taken:2019-07", "change": { "add_albums": ["Holidays"] } })
         }

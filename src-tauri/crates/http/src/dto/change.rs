@@ -149,6 +149,28 @@ pub struct EditsBody {
     pub change: ChangeBody,
 }
 
+/// The photos whose capture times move, selected by ids or by a query.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ShiftBody {
+    /// Photo ids; either these or `query`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub ids: Option<Vec<PhotoId>>,
+    /// A search; either this or `ids`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub query: Option<String>,
+    /// Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub except: Option<Vec<PhotoId>>,
+    /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub group: bool,
+    /// What is added to the local time of each photo. Negative for earlier.
+    pub seconds: i32,
+}
+
 /// The photos to purge, selected by ids or by a query.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -11,7 +11,7 @@ use kinfolio_library::{file_names, purge};
 
 use crate::App;
 use crate::dto;
-use crate::dto::change::{EditsBody, EditsDone, PurgeBody};
+use crate::dto::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
 use crate::dto::foreseen::PurgeForeseen;
 use crate::dto::names::{NamesBody, NamesFound};
 use crate::extract;
@@ -22,6 +22,16 @@ impl From<CommitState> for dto::State {
         match settled {
             CommitState::Committed => Self::Committed,
             CommitState::Pending => Self::Pending,
+        }
+    }
+}
+
+impl From<edit::Done> for EditsDone {
+    fn from(done: edit::Done) -> Self {
+        Self {
+            state: done.settled.into(),
+            height: done.height,
+            photos: done.photos,
         }
     }
 }
@@ -40,11 +50,29 @@ pub(crate) async fn apply(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let done = edit::apply(&app.library, selection, body.change.try_into()?).await?;
-    Ok(Json(EditsDone {
-        state: done.settled.into(),
-        height: done.height,
-        photos: done.photos,
-    }))
+    Ok(Json(done.into()))
+}
+
+/// Moves the capture times of many photos by the same amount
+///
+/// Corrects a camera clock that was wrong, for up to 30,000 files. One undo reverts it. Photos of which only the month
+/// or year is known stay as they are, and so do those with only a day, unless the amount is whole days.
+#[utoipa::path(
+    post,
+    path = "/api/v1/shift",
+    tag = "photos",
+    request_body = ShiftBody,
+    responses((status = 200, body = EditsDone))
+)]
+pub(crate) async fn shift(
+    State(app): State<Arc<App>>,
+    extract::Json(body): extract::Json<ShiftBody>,
+) -> Result<Json<EditsDone>, Problem> {
+    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let done =
+        kinfolio_library::shift::apply(&app.library, selection, i64::from(body.seconds) * 1000)
+            .await?;
+    Ok(Json(done.into()))
 }
 
 /// Purges photos
@@ -65,11 +93,7 @@ pub(crate) async fn purge(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let done = purge::purge(&app.library, selection, body.last_copies).await?;
-    Ok(Json(EditsDone {
-        state: done.settled.into(),
-        height: done.height,
-        photos: done.photos,
-    }))
+    Ok(Json(done.into()))
 }
 
 /// Previews the effect of a purge

@@ -1,0 +1,125 @@
+//! Corrects a camera clock that was wrong: moves the capture times of many photos by the same amount.
+//!
+//! The ledger stores each new time, not the amount. If two devices correct the same photos without knowing of each
+//! other, the photos move once.
+
+use bytes::Bytes;
+use kinfolio_catalog::{Change, LibraryEdit, Photo, Precision, WallTime};
+
+use crate::edit::{CommitState, Done, Selection, resolve, send, undoable_context};
+use crate::error::LibraryError;
+use crate::library::Library;
+
+/// Most files in one shift. Each needs an edit of its own, and all have to fit one batch of 4 MiB.
+pub const FILES_MAX: usize = 30_000;
+
+const DAY_MS: i64 = 86_400_000;
+
+/// Moves the capture times of `selection`, all or none, as one action. Photos whose time is not known exactly enough
+/// for this amount stay as they are, and are not counted.
+///
+/// # Errors
+/// A photo is unknown, there are more than [`FILES_MAX`], the query is invalid, or the ledger cannot write.
+pub async fn apply(
+    library: &Library,
+    selection: Selection,
+    by_ms: i64,
+) -> Result<Done, LibraryError> {
+    // Two shifts at the same time would begin from the same times.
+    let _alone = library.undoing().lock().await;
+    let items = resolve(library, selection).await?;
+    if items.files.len() > FILES_MAX {
+        let (given, max) = (items.files.len() as u64, FILES_MAX as u64);
+        return Err(LibraryError::TooManyPhotos { given, max });
+    }
+    let context = undoable_context();
+    let edits = library.read(move |view| {
+        let mut payloads = Vec::<Bytes>::new();
+        for id in &items.files {
+            let Some(taken_at) = view.photo(id)?.and_then(|photo| shifted(&photo, by_ms)) else {
+                continue;
+            };
+            let change = Change {
+                taken_at: Some(taken_at),
+                ..Change::default()
+            };
+            payloads.push(
+                LibraryEdit::Change {
+                    photos: vec![*id],
+                    change,
+                }
+                .encode_on(context),
+            );
+        }
+        let stay = (items.files.len() - payloads.len()) as u64;
+        let photos = items
+            .count
+            .saturating_sub(stay)
+            .max(u64::from(!payloads.is_empty()));
+        Ok((payloads, photos))
+    });
+    let (payloads, photos) = edits.await?.value;
+    if payloads.is_empty() {
+        return Ok(Done {
+            settled: CommitState::Committed,
+            height: library.height(),
+            photos,
+        });
+    }
+    let sent = send(library, payloads).await?;
+    Ok(Done {
+        settled: sent.settled,
+        height: sent.height,
+        photos,
+    })
+}
+
+/// The new time. With a position, it gets the UTC offset that was in force there, which daylight saving may change.
+fn shifted(photo: &Photo, by_ms: i64) -> Option<WallTime> {
+    let old = photo.taken_at;
+    let wall_ms = old.wall_ms.saturating_add(by_ms);
+    let offset_minutes = match old.precision {
+        _ if by_ms == 0 => return None,
+        Precision::Time => {
+            let local = photo
+                .position
+                .and_then(|at| kinfolio_places::offset_of_wall(at.lat, at.lon, wall_ms));
+            local.or(old.offset_minutes)
+        }
+        Precision::Day if by_ms % DAY_MS == 0 => None,
+        Precision::Day | Precision::Month | Precision::Year => return None,
+    };
+    Some(
+        WallTime {
+            wall_ms,
+            offset_minutes,
+            ..old
+        }
+        .clamped(),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use kinfolio_catalog::PhotoId;
+
+    use super::*;
+
+    #[test]
+    fn the_most_files_fit_one_batch() {
+        let taken_at = Some("0001-01-01T00:00:00.001-11:30".parse().unwrap());
+        let (photos, change) = (
+            vec![PhotoId([9; 32])],
+            Change {
+                taken_at,
+                ..Change::default()
+            },
+        );
+        let payload = LibraryEdit::Change { photos, change }.encode_on(undoable_context());
+        assert!(
+            (payload.len() + 8) * FILES_MAX < 4 << 20,
+            "{}",
+            payload.len()
+        );
+    }
+}
