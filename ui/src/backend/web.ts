@@ -1,35 +1,25 @@
 /** The browser backend: HTTP with a session cookie, and server-sent events. */
 import type { Backend } from './backend';
+import { openEvents } from './event-stream';
 import { HttpClient } from './http';
 import type { BackendEvent } from './types';
-
-const KINDS = ['block', 'import', 'export', 'photos', 'devices'] as const;
-const REOPEN_MS = 3000;
 
 export class WebBackend extends HttpClient implements Backend {
   readonly desktop = null;
 
   subscribe(listener: (event: BackendEvent) => void): () => void {
-    let source: EventSource;
-    let reopen: ReturnType<typeof setTimeout> | undefined;
-    const connect = () => {
-      source = new EventSource('/api/v1/events');
-      for (const type of KINDS) {
-        source.addEventListener(type, (message: MessageEvent<string>) => {
-          listener({ ...(JSON.parse(message.data) as object), type } as BackendEvent);
-        });
-      }
-      source.onopen = () => listener({ type: 'connection', open: true });
-      source.onerror = () => {
-        listener({ type: 'connection', open: false });
-        // A browser reconnects by itself after a lost connection, but not after an error response.
-        if (source.readyState === EventSource.CLOSED) reopen = setTimeout(connect, REOPEN_MS);
-      };
+    if (typeof SharedWorker === 'undefined') return openEvents(listener);
+    const worker = new SharedWorker(new URL('./event-worker.ts', import.meta.url), { type: 'module' });
+    let stop = () => {
+      worker.port.postMessage('leave');
+      worker.port.close();
     };
-    connect();
+    worker.port.onmessage = ({ data }: MessageEvent<BackendEvent>) => listener(data);
+    // After an update of Kinfolio, the worker's script has another name.
+    worker.onerror = () => (stop = openEvents(listener));
     return () => {
-      clearTimeout(reopen);
-      source.close();
+      worker.onerror = null;
+      stop();
     };
   }
 }
