@@ -17,6 +17,7 @@ const api = `http://${process.env['KINFOLIO_API'] ?? '127.0.0.1:8787'}`;
 // The node takes requests from pages of its own host only: the one that the browser sees.
 const proxied = { target: api, changeOrigin: false };
 const mark = new URL('../icons/kinfolio.svg', import.meta.url);
+const icon = new URL('../icons/icon.png', import.meta.url);
 
 /** Serves and emits the product's mark from `icons/`, its only home. */
 function sharedMark(): Plugin {
@@ -30,6 +31,7 @@ function sharedMark(): Plugin {
     },
     generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'kinfolio.svg', source: readFileSync(mark) });
+      this.emitFile({ type: 'asset', fileName: 'icon.png', source: readFileSync(icon) });
     },
   };
 }

@@ -247,6 +247,31 @@ pub fn resize(page: &Page, width: u32, height: u32) -> Result<(), Failure> {
     devtools(page, "Emulation.setDeviceMetricsOverride", &metrics).map(|_| ())
 }
 
+/// Gives the browser a touch screen of this size.
+///
+/// # Errors
+/// It is no Chromium.
+pub fn touch_screen(page: &Page, width: u32, height: u32) -> Result<(), Failure> {
+    let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
+    devtools(page, "Emulation.setTouchEmulationEnabled", &touch)?;
+    let metrics =
+        json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
+    devtools(page, "Emulation.setDeviceMetricsOverride", &metrics).map(drop)
+}
+
+/// What keeps the browser from installing the page as an app.
+///
+/// # Errors
+/// It is no Chromium.
+pub fn installation_errors(page: &Page) -> Result<Vec<String>, Failure> {
+    let found = devtools(page, "Page.getInstallabilityErrors", &json!({}))?;
+    let errors = found["installabilityErrors"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    Ok(errors.map(|error| error["errorId"].to_string()).collect())
+}
+
 /// A command of the DevTools protocol.
 fn devtools(
     page: &Page,

@@ -16,7 +16,7 @@ const CHOOSE_GERMAN: &str = "
     list.dispatchEvent(new Event('change', { bubbles: true }));
 ";
 
-const SIZES: [(u32, u32); 2] = [(1280, 800), (1920, 1080)];
+const SIZES: [(u32, u32); 2] = [(1440, 900), (1920, 1080)];
 
 /// The page's background by day and by night.
 const LIGHT: &str = "rgb(253, 252, 250)";
@@ -138,19 +138,25 @@ pub(crate) fn for_each_page(
         let id = page.attribute(&link, "data-testid")?;
         let name = id.trim_start_matches("page-");
         page.click(&link)?;
-        page.wait(match name {
-            "photos" => "[data-testid=timeline] img[data-loaded=true]",
-            "map" => "[data-testid=map] canvas",
-            "household" => "[data-testid=household] [data-testid=device-card]",
-            _ => "main h2",
-        })?;
+        until_shown(page, name)?;
         then(name)?;
     }
     Ok(())
 }
 
+/// Waits for the content of the page with this name.
+pub(crate) fn until_shown(page: &Page, name: &str) -> Result<(), Failure> {
+    let content = match name {
+        "photos" => "[data-testid=timeline] img[data-loaded=true]",
+        "map" => "[data-testid=map] canvas",
+        "household" => "[data-testid=household] [data-testid=device-card]",
+        _ => "main h2",
+    };
+    page.wait(content).map(drop)
+}
+
 /// What axe-core, the UI's own copy of it, objects to.
-fn faults(page: &Page) -> Result<Vec<String>, Failure> {
+pub(crate) fn faults(page: &Page) -> Result<Vec<String>, Failure> {
     let folder = shots()?;
     let axe = folder.join("../../ui/node_modules/axe-core/axe.min.js");
     page.eval(&fs::read_to_string(axe)?)?;

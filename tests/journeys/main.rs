@@ -5,15 +5,18 @@
 
 mod access;
 mod alone;
+mod clock;
 mod first_day;
 mod household;
 mod keyboard;
 mod looks;
 mod many;
 mod organise;
+mod phone;
 mod steps;
 mod trouble;
 mod videos;
+mod words;
 
 /// Runs each journey in the window and in the browser.
 macro_rules! in_window_and_browser {

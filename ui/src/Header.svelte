@@ -48,7 +48,7 @@
     align-items: center;
     gap: var(--space-3);
     max-width: 100%;
-    min-height: 42px;
+    min-height: 44px;
     padding: 0 var(--space-2);
     border-radius: var(--radius-control);
     letter-spacing: inherit;

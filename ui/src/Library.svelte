@@ -2,11 +2,13 @@
   import { getApp } from './app.svelte';
   import Lazy from './design/Lazy.svelte';
   import { preloadWhenIdle } from './design/lazy-component';
+  import { phone } from './design/screen';
   import DropOverlay from './import/DropOverlay.svelte';
   import EmptyLibrary from './import/EmptyLibrary.svelte';
   import ImportPanel from './import/ImportPanel.svelte';
   import Header from './Header.svelte';
   import StatusLine from './household/StatusLine.svelte';
+  import BottomBar from './navigation/BottomBar.svelte';
   import { addressOf, PAGES } from './navigation/pages';
   import Sidebar from './navigation/Sidebar.svelte';
   import { lazyPages, preloaded } from './lazy-pages';
@@ -50,7 +52,11 @@
   {:else}
     <Header />
   {/if}
-  <Sidebar />
+  {#if phone.current}
+    <BottomBar />
+  {:else}
+    <Sidebar />
+  {/if}
   <!-- Takes the focus when no element on the page has it. -->
   <main tabindex="-1">
     {#if !ready && page.name !== 'photos'}
@@ -109,5 +115,15 @@
 
   .library > :global(footer) {
     grid-area: footer;
+  }
+
+  @media (max-width: 699px) {
+    .library {
+      grid-template: minmax(var(--header), auto) minmax(0, 1fr) var(--footer) var(--bottom-bar) / minmax(
+          0,
+          1fr
+        );
+      grid-template-areas: 'header' 'main' 'footer' 'sidebar';
+    }
   }
 </style>

@@ -107,6 +107,37 @@ impl Page {
         self.mouse(&[at], false)
     }
 
+    /// Puts fingers on the page at the same time, moves each along its points, and lifts them.
+    ///
+    /// # Errors
+    /// The driver refuses.
+    pub fn touch(&self, fingers: &[&[(f64, f64)]]) -> Result<(), Failure> {
+        let finger = |(n, points): (usize, &&[(f64, f64)])| {
+            let moves = points.iter().map(|(x, y)| {
+                json!({ "type": "pointerMove", "x": x.round(), "y": y.round(), "duration": MOVE_MS })
+            });
+            let mut steps: Vec<_> = moves.collect();
+            steps.insert(1, json!({ "type": "pointerDown", "button": 0 }));
+            steps.push(json!({ "type": "pointerUp", "button": 0 }));
+            let id = format!("finger-{n}");
+            json!({ "type": "pointer", "id": id, "parameters": { "pointerType": "touch" }, "actions": steps })
+        };
+        let actions: Vec<_> = fingers.iter().enumerate().map(finger).collect();
+        self.call("POST", "/actions", Some(&json!({ "actions": actions })))
+            .map(drop)
+    }
+
+    /// Opens the same address in a new tab, and goes on there.
+    ///
+    /// # Errors
+    /// The driver refuses.
+    pub fn open_again_in_new_tab(&self) -> Result<(), Failure> {
+        let url = self.call("GET", "/url", None)?;
+        let tab = self.call("POST", "/window/new", Some(&json!({ "type": "tab" })))?;
+        self.call("POST", "/window", Some(&json!({ "handle": tab["handle"] })))?;
+        self.go(url.as_str().unwrap_or_default())
+    }
+
     fn mouse(&self, points: &[(f64, f64)], held: bool) -> Result<(), Failure> {
         let mut steps = Vec::new();
         for (index, (x, y)) in points.iter().enumerate() {

@@ -41,6 +41,7 @@
     if (above && menu) lift(menu);
     // Scroll to the last entry of a long menu at the end of a page.
     else menu?.scrollIntoView({ block: 'nearest' });
+    if (menu) keepOnScreen(menu);
     if (open) menu?.querySelector<HTMLElement>('[role=menuitem]')?.focus();
   }
 
@@ -50,6 +51,11 @@
     const fits = bottom + 6 + sheet.offsetHeight <= innerHeight;
     sheet.style.insetInlineStart = `${left}px`;
     sheet.style.top = `${fits ? bottom + 6 : Math.max(6, top - 6 - sheet.offsetHeight)}px`;
+  }
+
+  function keepOnScreen(sheet: HTMLElement) {
+    const { left, right } = sheet.getBoundingClientRect();
+    sheet.style.translate = `${Math.max(6 - left, Math.min(0, innerWidth - 6 - right))}px`;
   }
 
   function close() {
@@ -147,7 +153,9 @@
     inset-inline-end: 0;
     width: max-content;
     min-width: 210px;
-    max-width: 320px;
+    max-width: min(320px, 100vw - 12px);
+    max-height: calc(100dvh - 72px);
+    overflow-y: auto;
     padding: 6px;
     border-radius: 13px;
     border: 1px solid var(--line);
@@ -193,6 +201,12 @@
 
   .menu .danger :global(svg) {
     color: inherit;
+  }
+
+  @media (pointer: coarse) {
+    .menu button {
+      min-height: 44px;
+    }
   }
 
   small {

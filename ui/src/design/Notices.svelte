@@ -57,7 +57,7 @@
   .notices {
     position: fixed;
     left: 50%;
-    bottom: calc(var(--footer) + var(--space-4));
+    bottom: calc(var(--footer) + var(--bottom-bar) + var(--space-4));
     translate: -50% 0;
     display: grid;
     gap: var(--space-2);

@@ -4,14 +4,11 @@
   import { dropTarget } from '../selection/drag.svelte';
   import { t, texts } from '../i18n/i18n';
   import SavedList from '../search/SavedList.svelte';
-  import { addressOf, PAGES } from './pages';
+  import { addressOf, linkOf, PAGES } from './pages';
 
   const app = getApp();
 
-  const here = $derived.by(() => {
-    const { name } = app.navigation.page;
-    return name === 'album' || name === 'tag' ? 'albums' : name;
-  });
+  const here = $derived(linkOf(app.navigation.page));
 </script>
 
 {#snippet entry({ name, icon, drop }: (typeof PAGES)[number])}
@@ -122,6 +119,12 @@
   a:global(.drop-over) {
     outline: 2px solid var(--accent);
     outline-offset: -2px;
+  }
+
+  @media (pointer: coarse) {
+    a {
+      min-height: 44px;
+    }
   }
 
   @media (max-width: 1000px) {

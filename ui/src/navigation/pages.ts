@@ -15,6 +15,8 @@ interface Entry<Name extends string> {
   needsPhotos?: true;
   /** Whether the link is at the bottom of the sidebar. */
   below?: true;
+  /** Whether a phone has the link in its bottom bar. The others are in a menu. */
+  inBar?: true;
   /** The action on photos that are dropped on the link. */
   drop?: (actions: PhotoActions) => unknown;
 }
@@ -24,13 +26,14 @@ const table = <Name extends string>(pages: readonly Entry<Name>[]) =>
 
 /** In the order of the sidebar, the menu and the list of shortcuts. */
 export const PAGES = table([
-  { name: 'photos', icon: 'photo', keys: 'g p', needsPhotos: true },
+  { name: 'photos', icon: 'photo', keys: 'g p', needsPhotos: true, inBar: true },
   {
     name: 'map',
     icon: 'map',
     keys: 'g m',
     load: () => import('../map/MapPage.svelte'),
     needsPhotos: true,
+    inBar: true,
     drop: (actions) => actions.ask('place'),
   },
   {
@@ -39,9 +42,23 @@ export const PAGES = table([
     keys: 'g f',
     load: () => import('../organise/Favorites.svelte'),
     needsPhotos: true,
+    inBar: true,
     drop: (actions) => actions.change({ favorite: true }),
   },
-  { name: 'albums', icon: 'album', keys: 'g a', load: () => import('../organise/OrganisePage.svelte') },
+  {
+    name: 'videos',
+    icon: 'play',
+    keys: 'g v',
+    load: () => import('../organise/Videos.svelte'),
+    needsPhotos: true,
+  },
+  {
+    name: 'albums',
+    icon: 'album',
+    keys: 'g a',
+    inBar: true,
+    load: () => import('../organise/OrganisePage.svelte'),
+  },
   { name: 'alike', icon: 'alike', keys: 'g l', load: () => import('../alike/Alike.svelte') },
   {
     name: 'trash',
@@ -103,6 +120,11 @@ export function addressOf(page: Page, searched = '', photo = ''): string {
   const over = Object.entries({ q: searched, photo }).filter(([, value]) => value !== '');
   if (over.length === 0) return place;
   return `${place}?${over.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`;
+}
+
+/** The link that is marked while a page is open. */
+export function linkOf(page: Page): PlainName {
+  return 'label' in page ? 'albums' : page.name;
 }
 
 export function samePage(a: Page, b: Page): boolean {

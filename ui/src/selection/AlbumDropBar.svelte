@@ -42,7 +42,7 @@
   ul {
     position: fixed;
     left: calc(var(--sidebar) + var(--space-4));
-    bottom: calc(var(--footer) + var(--space-4));
+    bottom: calc(var(--footer) + var(--bottom-bar) + var(--space-4));
     display: flex;
     gap: var(--space-2);
     max-width: calc(100vw - var(--sidebar) - 2 * var(--space-4) - 24px);

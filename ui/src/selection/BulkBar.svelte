@@ -202,25 +202,27 @@
     }
   }
 
-  /* In a narrow window, hide the texts and keep the icons. */
-  @media (max-width: 600px) {
-    header {
-      gap: var(--space-1);
-      padding: 0 var(--space-2);
-    }
-
+  @media (pointer: coarse) {
     header :global(.tool) {
-      padding: 0 6px;
+      justify-content: center;
+      min-width: 44px;
+      min-height: 44px;
     }
+  }
 
-    p {
-      min-width: 0;
-      overflow: hidden;
-      text-overflow: ellipsis;
+  /* A phone has the tools in a row of their own. */
+  @media (max-width: 699px) {
+    header {
+      flex-wrap: wrap;
+      gap: 0 var(--space-1);
+      padding: var(--space-1);
     }
 
     .tools {
-      flex: 1 0 auto;
+      flex: 1 0 100%;
+      flex-wrap: wrap;
+      justify-content: space-around;
+      gap: 0;
     }
   }
 </style>

@@ -322,6 +322,16 @@
     margin-right: 72px;
   }
 
+  @media (max-width: 699px) {
+    .space {
+      margin-right: var(--gutter);
+    }
+
+    .dated .space {
+      margin-right: 44px;
+    }
+  }
+
   section {
     position: absolute;
     left: 0;

@@ -190,6 +190,25 @@
     box-shadow: var(--shadow-raised);
   }
 
+  @media (max-width: 699px) {
+    .scrubber {
+      width: 44px;
+    }
+
+    .year {
+      right: 10px;
+    }
+
+    i {
+      right: 6px;
+    }
+
+    .thumb {
+      right: 2px;
+      width: 10px;
+    }
+  }
+
   .scrubber.dragging .label {
     font-size: var(--text-large);
     padding: 6px 14px;

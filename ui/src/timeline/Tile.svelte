@@ -224,6 +224,7 @@
     border-radius: var(--radius-tile);
     background: var(--placeholder) center / 100% 100% no-repeat;
     contain: strict;
+    -webkit-touch-callout: none;
   }
 
   .photo:focus-visible {
@@ -381,6 +382,19 @@
   .previewed .tick,
   :global(.selecting) .tick {
     opacity: 1;
+  }
+
+  /* A finger cannot hover, so a tick that it does not see must not take its tap. */
+  @media (hover: none) {
+    .tick {
+      width: 44px;
+      height: 44px;
+      visibility: hidden;
+    }
+
+    :global(.selecting) .tick {
+      visibility: visible;
+    }
   }
 
   .selected .tick span {

@@ -240,7 +240,8 @@ export class GridState {
       const row = entryOf(await this.loaded(index), walk, step);
       if (row) return row;
     }
-    return this.beyond(id, step, walk);
+    const now = step === 1 && (await this.loadMore()) ? this.find(id) : null;
+    return now && rowAt(this.sections[now.section], walk, now[walk] + 1);
   }
 
   /** The first photo (-1) or the last one known (1). */
@@ -332,13 +333,11 @@ export class GridState {
     });
   }
 
-  private async beyond(id: string, step: -1 | 1, walk: StepUnit): Promise<Row | null> {
+  /** Loads the next page of results. False if all are loaded. */
+  async loadMore(): Promise<boolean> {
     const last = this.sections.at(-1);
-    const before = last?.rows?.length ?? 0;
-    if (step === -1 || !last || last.count <= before) return null;
-    await this.options.load(last.key);
-    const at = this.find(id);
-    return at && rowAt(this.sections[at.section], walk, at[walk] + 1);
+    if (!last?.rows || last.count <= last.rows.length) return false;
+    return this.options.load(last.key).then(() => true);
   }
 
   private async loaded(index: number): Promise<Placed | undefined> {

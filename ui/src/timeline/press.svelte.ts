@@ -1,7 +1,7 @@
 /**
  * Interprets mouse presses in a grid: a click, a selection rectangle, or dragging photos. Dragging starts on a selected
  * photo, and a rectangle starts anywhere else. In a grid made for dragging, an unselected photo can be dragged too, on
- * its own.
+ * its own. A finger that rests on a photo selects it.
  */
 import type { Row } from '../backend/types';
 import { DRAG_MIN, type DragState } from '../selection/drag.svelte';
@@ -12,6 +12,7 @@ import type { Rect } from './layout';
 /** The scroll speed while the mouse is outside the grid, in pixels per frame for each pixel outside. */
 const PULL = 0.25;
 const PULL_MAX = 40;
+const LONG_PRESS_MS = 450;
 
 /** The scrolling element and its content. */
 export interface Elements {
@@ -47,9 +48,13 @@ export class Press {
 
   down(event: PointerEvent, { scroller, space }: Elements): void {
     this.dragged = false;
-    if (event.button !== 0 || event.pointerType === 'touch') return;
+    if (event.button !== 0) return;
     const begun = { x: event.clientX, y: event.clientY };
     const photo = (event.target as Element).closest<HTMLElement>('[data-photo-id]')?.dataset['photoId'];
+    if (event.pointerType === 'touch') {
+      if (photo !== undefined) this.hold(photo);
+      return;
+    }
     const carries = photo !== undefined && (this.selection.has(photo) || this.carriesAny());
     const drawing = carries ? null : new Rubber(this, begun, { scroller, space });
     const move = (moved: PointerEvent) => {
@@ -86,6 +91,27 @@ export class Press {
       this.rubber = null;
       this.stop = null;
     };
+  }
+
+  /** The browser cancels the pointer once the finger scrolls. */
+  private hold(photo: string): void {
+    this.stop?.();
+    const held = setTimeout(() => {
+      this.dragged = true;
+      this.selection.toggle(this.grid, this.grid.photosOf(photo));
+    }, LONG_PRESS_MS);
+    const listening = new AbortController();
+    const stop = () => {
+      clearTimeout(held);
+      listening.abort();
+      this.stop = null;
+    };
+    const { signal } = listening;
+    addEventListener('pointerup', stop, { signal });
+    addEventListener('pointercancel', stop, { signal });
+    // Otherwise the browser offers to save the preview.
+    addEventListener('contextmenu', (event) => event.preventDefault(), { signal });
+    this.stop = stop;
   }
 
   private carry(photo: string): void {

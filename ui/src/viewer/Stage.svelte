@@ -11,6 +11,7 @@
   import type { OriginalState } from './original.svelte';
   import type { PhotoRecord } from './record.svelte';
   import SaveOriginal from './SaveOriginal.svelte';
+  import { Touches } from './touches';
   import Video from './Video.svelte';
   import { clamp, fit, FITTED, pixelScale, scaleMax, zoomAt, type Size } from './zoom';
 
@@ -28,6 +29,7 @@
   const LINGER_MS = 250;
   /** The longest edge of the large preview. */
   const PREVIEW = 1080;
+  const CONTROLS_PX = 72;
 
   let width = $state(0);
   let height = $state(0);
@@ -40,6 +42,9 @@
   let kept = $state(false);
   let element: HTMLElement;
   let last = { x: 0, y: 0 };
+  /** How far the photo has followed a finger that swipes. */
+  let pull = $state.raw({ x: 0, y: 0 });
+  const touches = new Touches();
 
   const photo = $derived(record.photo);
   const stage = $derived<Size>({ width, height });
@@ -109,13 +114,40 @@
   }
 
   function onDown(event: PointerEvent) {
+    if (event.pointerType === 'touch') {
+      // A video has its controls at its lower edge.
+      const video = event.target instanceof HTMLVideoElement ? event.target.getBoundingClientRect() : null;
+      if (video && event.clientY > video.bottom - CONTROLS_PX) return;
+      touches.down(event.pointerId, point(event), view.scale > 1.01);
+      moving = true;
+      return;
+    }
     if (event.button !== 0 || view.scale <= 1) return;
     element.setPointerCapture(event.pointerId);
     moving = true;
     last = { x: event.clientX, y: event.clientY };
   }
 
+  function onFinger(event: PointerEvent) {
+    const movement = touches.move(event.pointerId, point(event));
+    if (!movement) return;
+    pull = 'pull' in movement ? movement.pull : { x: 0, y: 0 };
+    if ('pull' in movement || row.kind === 'video') return;
+    const { scale, x, y } = zoomAt(view, movement.factor, movement.at, limit);
+    view = clamp({ scale, x: x + movement.by.x, y: y + movement.by.y }, fitted, stage);
+  }
+
+  function onEnd(event: PointerEvent) {
+    const swipe = touches.up(event.pointerId);
+    moving = false;
+    pull = { x: 0, y: 0 };
+    if (swipe === null || event.type === 'pointercancel') return;
+    if (swipe === 'close') viewer.close();
+    else viewer.step(swipe === 'next' ? 1 : -1);
+  }
+
   function onMove(event: PointerEvent) {
+    if (event.pointerType === 'touch') return onFinger(event);
     if (!moving) return;
     const moved = { ...view, x: view.x + event.clientX - last.x, y: view.y + event.clientY - last.y };
     view = clamp(moved, fitted, stage);
@@ -129,7 +161,7 @@
   });
 </script>
 
-<!-- The wheel, double click and drag have equivalent keys and buttons: + − 0 in the viewer. -->
+<!-- The wheel, double click, drag and gestures have equivalent keys and buttons in the viewer. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
   bind:this={element}
@@ -141,8 +173,8 @@
   ondblclick={onDouble}
   onpointerdown={onDown}
   onpointermove={onMove}
-  onpointerup={() => (moving = false)}
-  onpointercancel={() => (moving = false)}
+  onpointerup={onEnd}
+  onpointercancel={onEnd}
 >
   {#if gone}
     <div class="message" role="alert" data-testid="viewer-gone">
@@ -163,7 +195,7 @@
       class="picture"
       style:width="{fitted.width}px"
       style:height="{fitted.height}px"
-      style:transform="translate({view.x}px, {view.y}px) scale({view.scale})"
+      style:transform="translate({view.x + pull.x}px, {view.y + pull.y}px) scale({view.scale})"
       style:background-image={blurred && !previewLoaded ? `url("${blurred}")` : undefined}
     >
       <img

@@ -204,6 +204,14 @@
     }
   }
 
+  /* Fingers zoom by pinching. */
+  @media (max-width: 560px) and (pointer: coarse) {
+    [data-testid^='viewer-zoom'],
+    .gap {
+      display: none;
+    }
+  }
+
   /* Too narrow for the date. It appears below the photo instead. */
   @media (max-width: 560px) {
     h2 {

@@ -216,6 +216,17 @@
     opacity: 0.85;
   }
 
+  /* Fingers swipe. */
+  @media (hover: none) {
+    .arrow:not(:focus-visible) {
+      pointer-events: none;
+    }
+
+    .viewer:hover .arrow:not(:disabled, :focus-visible) {
+      opacity: 0;
+    }
+  }
+
   .viewer .arrow:hover:not(:disabled) {
     opacity: 1;
   }

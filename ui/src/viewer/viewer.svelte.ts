@@ -2,6 +2,7 @@
 import type { Backend } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { BackendEvent, OwnField, Row } from '../backend/types';
+import { phone } from '../design/screen';
 import type { GridState } from '../timeline/grid.svelte';
 import { OriginalState } from './original.svelte';
 import { PhotoRecord } from './record.svelte';
@@ -10,6 +11,8 @@ import { SlideshowState } from './slideshow.svelte';
 const INFO_KEY = 'kinfolio.viewer.info';
 /** Minimum time between updates. Fields rarely change, and there may be many blocks per second. */
 const FIELDS_SOON_MS = 2000;
+/** The photo from the URL may not be among the results at all. */
+const SEARCHED_ROWS_MAX = 20_000;
 
 export class ViewerState {
   record = $state.raw<PhotoRecord | null>(null);
@@ -76,7 +79,12 @@ export class ViewerState {
   /** Looks for the photo from the URL in a new grid, to find its neighbours. */
   findIn(grid: GridState): void {
     const row = this.opened;
-    if (!row || grid === this.grid || !grid.has(row.id)) return;
+    if (!row || grid === this.grid) return;
+    if (!grid.has(row.id)) {
+      // The grid calls again when it has more photos.
+      if (grid.known().length < SEARCHED_ROWS_MAX) void grid.loadMore();
+      return;
+    }
     this.grid = grid;
     void this.findNeighbours(row);
   }
@@ -210,7 +218,9 @@ export class ViewerState {
 
 function remembered(): boolean {
   try {
-    return localStorage.getItem(INFO_KEY) !== 'closed';
+    const kept = localStorage.getItem(INFO_KEY);
+    // On a phone, the panel takes half of the photo's space.
+    return kept === null ? !phone.current : kept !== 'closed';
   } catch {
     return true;
   }

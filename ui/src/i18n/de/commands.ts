@@ -9,6 +9,11 @@ export const commands: In<typeof english> = {
   'page.favorites.empty': 'Noch keine Favoriten',
   'page.favorites.how':
     'Um Fotos hinzuzufügen, wählen Sie sie aus, und klicken Sie auf das Herz, oder drücken Sie F.',
+  'page.videos': 'Videos',
+  'page.videos.count': { one: '{count} Video', other: '{count} Videos' },
+  'page.videos.empty': 'Noch keine Videos',
+  'page.videos.how': 'Videos, die Sie importieren, erscheinen hier und zwischen Ihren Fotos.',
+  'page.more': 'Mehr',
   'page.albums': 'Alben & Tags',
   'page.alike': 'Ähnliche',
   'page.trash': 'Papierkorb',

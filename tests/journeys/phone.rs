@@ -1,0 +1,153 @@
+//! Kinfolio on a phone and a tablet, with fingers.
+
+use harness::desktop::{Failure, Page};
+use harness::session::{Kind, Preferences, UiSession, touch_screen};
+
+use crate::looks::{faults, organised, until_shown};
+use crate::steps::{TILES, click, library_of, named, until_attribute, until_drawn, until_found};
+
+const PHONE: (u32, u32) = (390, 844);
+const TABLET: (u32, u32) = (820, 1180);
+const PAGES: [&str; 9] = [
+    "map",
+    "favorites",
+    "videos",
+    "albums",
+    "alike",
+    "trash",
+    "household",
+    "settings",
+    "photos",
+];
+
+/// Controls of the frame that are too small for a finger, or not on the screen.
+const OUT_OF_REACH: &str = "
+    const controls = document.querySelectorAll('nav a, nav button, header button, [role=toolbar] button, [role=menuitem]');
+    return [...controls].filter((control) => {
+        const { width, height, left, right, top, bottom } = control.getBoundingClientRect();
+        if (width === 0 || control.closest('[inert], main')) return false;
+        return Math.min(width, height) < 43.5 || left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
+    }).map((control) => control.dataset.testid ?? control.outerHTML);
+";
+
+fn expect_in_reach(page: &Page, name: &str) -> Result<(), Failure> {
+    page.picture(name)?;
+    assert_eq!(page.eval(OUT_OF_REACH)?, serde_json::json!([]), "{name}");
+    Ok(())
+}
+
+fn until_gone(page: &Page, testid: &str) -> Result<(), Failure> {
+    page.until(&format!("no {testid}"), || {
+        Ok(page.all(&named(testid))?.is_empty().then_some(()))
+    })
+}
+
+#[test]
+fn every_page_is_in_reach_of_a_finger() -> Result<(), Failure> {
+    for dark in [false, true] {
+        let session = UiSession::at(
+            Kind::Browser,
+            organised(),
+            Preferences { german: dark, dark },
+        )?;
+        let page = &session.page;
+        let light = if dark { "dark" } else { "light" };
+        for (width, height) in [PHONE, TABLET] {
+            touch_screen(page, width, height)?;
+            page.wait(&named(if width == PHONE.0 {
+                "more-pages"
+            } else {
+                "page-trash"
+            }))?;
+            for name in PAGES {
+                if page.all(&named(&format!("page-{name}")))?.is_empty() {
+                    click(page, "more-pages")?;
+                    assert_eq!(page.eval(OUT_OF_REACH)?, serde_json::json!([]));
+                }
+                click(page, &format!("page-{name}"))?;
+                until_shown(page, name)?;
+                expect_in_reach(page, &format!("{name}-{light}-{width}"))?;
+                assert_eq!(faults(page)?, [""; 0], "{name}, {light}, {width}");
+            }
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn fingers_swipe_pinch_and_select() -> Result<(), Failure> {
+    let session = UiSession::at(
+        Kind::Browser,
+        library_of(12),
+        Preferences {
+            german: false,
+            dark: false,
+        },
+    )?;
+    let page = &session.page;
+    touch_screen(page, PHONE.0, PHONE.1)?;
+    page.wait(&named("more-pages"))?;
+    until_drawn(page)?;
+    let tile = |n: usize| page.middle(&page.all(TILES)?[n]);
+    let first = page.attribute(&page.wait(TILES)?, "data-photo-id")?;
+
+    page.touch(&[&[tile(0)?]])?;
+    page.wait("[data-testid=viewer-image][data-loaded=true]")?;
+    expect_in_reach(page, "viewer-light-390")?;
+    page.touch(&[&[(300.0, 400.0), (200.0, 405.0), (80.0, 410.0)]])?;
+    page.wait(&format!(
+        "[data-testid=viewer]:not([data-photo-id='{first}'])"
+    ))?;
+    page.wait("[data-testid=viewer-previous]:enabled")?;
+    page.touch(&[&[(80.0, 400.0), (200.0, 405.0), (300.0, 410.0)]])?;
+    until_attribute(page, &named("viewer"), "data-photo-id", &first)?;
+
+    let (left, right) = (
+        [(170.0, 400.0), (120.0, 400.0)],
+        [(220.0, 400.0), (270.0, 400.0)],
+    );
+    page.touch(&[&left, &right])?;
+    page.wait(".stage.zoomed")?;
+    // A zoomed photo moves, and stays.
+    page.touch(&[&[(300.0, 400.0), (200.0, 400.0), (80.0, 400.0)]])?;
+    page.touch(&[
+        &[(60.0, 400.0), (190.0, 400.0)],
+        &[(330.0, 400.0), (205.0, 400.0)],
+    ])?;
+    page.wait(&format!("[data-photo-id='{first}'] .stage:not(.zoomed)"))?;
+    page.touch(&[&[(200.0, 300.0), (200.0, 400.0), (205.0, 550.0)]])?;
+    until_gone(page, "viewer")?;
+
+    page.touch(&[&[tile(0)?; 16]])?;
+    until_attribute(page, &named("bulk-count"), "data-count", "1")?;
+    page.touch(&[&[tile(1)?]])?;
+    until_attribute(page, &named("bulk-count"), "data-count", "2")?;
+    click(page, "bulk-favorite")?;
+    expect_in_reach(page, "selection-light-390")?;
+    click(page, "bulk-favorite-give")?;
+    until_found(&session, "is:favorite", 2)
+}
+
+#[test]
+fn the_page_can_be_installed_and_eight_tabs_follow_the_library() -> Result<(), Failure> {
+    let session = UiSession::at(
+        Kind::Browser,
+        library_of(3),
+        Preferences {
+            german: false,
+            dark: false,
+        },
+    )?;
+    let page = &session.page;
+    until_drawn(page)?;
+    assert_eq!(harness::session::installation_errors(page)?, [""; 0]);
+    for _ in 1..8 {
+        page.open_again_in_new_tab()?;
+        until_drawn(page)?;
+    }
+    session
+        .household
+        .run(["edit", "type:photo", "--trash", "on"])
+        .succeeded();
+    until_attribute(page, &named("photo-count"), "data-count", "0").map(drop)
+}

@@ -1,0 +1,104 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import Icon from '../design/Icon.svelte';
+  import Menu, { type MenuItem } from '../design/Menu.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import { addressOf, linkOf, PAGES } from './pages';
+
+  const app = getApp();
+  const { search, saved, selection, conflicts } = app;
+
+  const shown = PAGES.filter(({ inBar }) => inBar);
+  const others = PAGES.filter(({ inBar }) => !inBar);
+  const here = $derived(search.active ? null : linkOf(app.navigation.page));
+
+  const more = $derived<MenuItem[]>([
+    ...others.map(({ name, icon }) => ({
+      label: t(`page.${name}`),
+      ...(name === 'household' && conflicts.count
+        ? { hint: t('household.conflicts.badge', { count: conflicts.count }) }
+        : {}),
+      icon,
+      testid: `page-${name}`,
+      choose: () => app.show({ name }),
+    })),
+    ...saved.list.map(({ name, query }) => ({
+      label: name,
+      icon: 'bookmark' as const,
+      testid: `saved-${name}`,
+      choose: () => {
+        selection.clear();
+        search.type(query);
+        search.enter();
+      },
+    })),
+  ]);
+</script>
+
+<!-- The pages on a phone, in place of the sidebar. -->
+<nav aria-label={t('page.navigation')} class:other={others.some(({ name }) => name === here)}>
+  {#each shown as { name, icon } (name)}
+    <a
+      class="tool"
+      href={addressOf({ name })}
+      data-testid="page-{name}"
+      aria-current={here === name ? 'page' : undefined}
+      onclick={(event) => app.follow(event, { name })}
+    >
+      <Icon name={icon} size={22} />
+      <span>{t(name === 'albums' ? 'organise.albums' : `page.${name}`)}</span>
+    </a>
+  {/each}
+  <Menu testid="more-pages" label={t('page.more')} look="tool" items={more} above>
+    <Icon name="more" size={22} />
+    <span>{t('page.more')}</span>
+    {#if conflicts.count}<b data-testid="conflicts-badge">{texts.number(conflicts.count)}</b>{/if}
+  </Menu>
+</nav>
+
+<style>
+  nav {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    border-top: 1px solid var(--line);
+    background: var(--paper-sunken);
+  }
+
+  nav :global(.tool) {
+    display: grid;
+    align-content: center;
+    justify-items: center;
+    gap: 2px;
+    width: 100%;
+    height: 100%;
+    outline-offset: -2px;
+    color: var(--ink-soft);
+    font-size: 11px;
+    text-decoration: none;
+  }
+
+  nav a[aria-current='page'],
+  .other :global(button.tool) {
+    color: var(--accent);
+    font-weight: 600;
+  }
+
+  span {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  b {
+    position: absolute;
+    inset-block-start: 4px;
+    inset-inline-start: 56%;
+    padding: 0 5px;
+    border-radius: 8px;
+    background: var(--accent);
+    color: var(--accent-ink);
+    line-height: 16px;
+  }
+</style>
