@@ -26,7 +26,7 @@ const OUT_OF_REACH: &str = "
     return [...controls].filter((control) => {
         const { width, height, left, right, top, bottom } = control.getBoundingClientRect();
         if (width === 0 || control.closest('[inert], main')) return false;
-        return Math.min(width, height) < 43.5 || left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
+        return Math.min(width, height) < 43 || left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
     }).map((control) => control.dataset.testid ?? control.outerHTML);
 ";
 

@@ -14,6 +14,7 @@
   const QUESTIONS: { question: Question; icon: IconName; label: string }[] = [
     { question: 'tag', icon: 'tag', label: t('bulk.tag') },
     { question: 'album', icon: 'album', label: t('bulk.album') },
+    { question: 'person', icon: 'person', label: t('bulk.person') },
   ];
   const LATER: typeof QUESTIONS = [
     { question: 'date', icon: 'calendar', label: t('bulk.date') },
@@ -192,7 +193,7 @@
     }
   }
 
-  @media (max-width: 1180px) {
+  @media (max-width: 1270px) {
     header :global(.tool span) {
       position: absolute;
       width: 1px;
@@ -215,7 +216,7 @@
     header {
       flex-wrap: wrap;
       gap: 0 var(--space-1);
-      padding: var(--space-1);
+      padding: var(--space-1) 0;
     }
 
     .tools {
@@ -223,6 +224,11 @@
       flex-wrap: wrap;
       justify-content: space-around;
       gap: 0;
+    }
+
+    /* Nine tools fit 390 px. */
+    header :global(.tool) {
+      min-width: min(44px, 100vw / 9 - 0.1px);
     }
   }
 </style>

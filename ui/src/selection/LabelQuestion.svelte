@@ -1,18 +1,17 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { getApp } from '../app.svelte';
-  import type { Counted } from '../backend/types';
+  import type { Counted, LabelList } from '../backend/types';
   import Combobox from '../design/Combobox.svelte';
   import FormDialog from '../design/FormDialog.svelte';
   import Icon from '../design/Icon.svelte';
   import { OFFERED_MAX } from '../design/offers';
   import { t } from '../i18n/i18n';
-  import type { NameList } from '../organise/names';
   import { whyUnchanged, type Subject } from './actions.svelte';
   import { sharedLabelsOf, UNKNOWN, type SharedLabels } from './shared-labels';
 
   interface Props {
-    list: NameList;
+    list: LabelList;
     subject: Subject;
   }
 

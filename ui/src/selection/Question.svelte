@@ -17,6 +17,8 @@
   <LabelQuestion list="tags" {subject} />
 {:else if question === 'album'}
   <LabelQuestion list="albums" {subject} />
+{:else if question === 'person'}
+  <LabelQuestion list="people" {subject} />
 {:else if question === 'date'}
   <DateQuestion {subject} />
 {:else if question === 'export'}

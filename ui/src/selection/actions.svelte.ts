@@ -8,7 +8,7 @@ import { RecentAlbums } from './recent.svelte';
 import type { SelectionState } from './selection.svelte';
 
 /** An action that opens a dialog first. */
-export type Question = 'tag' | 'album' | 'date' | 'place' | 'export' | 'purge';
+export type Question = 'tag' | 'album' | 'person' | 'date' | 'place' | 'export' | 'purge';
 
 /** The photos of an action. */
 export interface Subject {

@@ -1,7 +1,6 @@
 /** Finds the labels of the selected photos without reading thousands of records. */
 import type { Backend } from '../backend/backend';
-import type { Counted } from '../backend/types';
-import type { NameList } from '../organise/names';
+import type { Counted, LabelList } from '../backend/types';
 import type { Subject } from './actions.svelte';
 
 export interface SharedLabels {
@@ -22,7 +21,7 @@ const READ_MAX = 50;
  */
 export async function sharedLabelsOf(
   backend: Backend,
-  list: NameList,
+  list: LabelList,
   { which }: Subject,
 ): Promise<SharedLabels> {
   const named = 'ids' in which ? which.ids : (which.except ?? []);

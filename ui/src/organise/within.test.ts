@@ -1,0 +1,45 @@
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { afterEach, expect, it } from 'vitest';
+import { App } from '../app.svelte';
+import { MemoryBackend } from '../backend/memory';
+import { Root } from '../test-app';
+
+let app: App;
+
+afterEach(() => {
+  app.stop();
+  cleanup();
+});
+
+/** Opens an album of 700 photos, or one of them. Returns their ids in the album's order. */
+async function openAlbum(photo?: number): Promise<{ backend: MemoryBackend; ids: string[] }> {
+  const backend = new MemoryBackend({ photos: 700 });
+  await backend.editMany({ query: '' }, { add_albums: ['All'] });
+  const ids = (await backend.search('album:All', { limit: 1000 })).photos.map(({ id }) => id);
+  history.replaceState(null, '', `#/album/All${photo === undefined ? '' : `?photo=${ids[photo]}`}`);
+  app = new App(backend);
+  render(Root, { app });
+  await app.check();
+  await screen.findAllByTestId('photo-tile');
+  return { backend, ids };
+}
+
+it('a photo beyond the first page has its neighbours after a reload', async () => {
+  const { ids } = await openAlbum(650);
+  await waitFor(() => expect([app.viewer.previous?.id, app.viewer.next?.id]).toEqual([ids[649], ids[651]]));
+});
+
+it('a search stays within the album', async () => {
+  await openAlbum();
+  await fireEvent.input(screen.getByTestId('search-input'), { target: { value: 'sea' } });
+  expect(app.search.text).toBe('album:"All" sea');
+});
+
+it('selected photos get a person', async () => {
+  const { backend } = await openAlbum();
+  for (const tick of screen.getAllByTestId('tile-tick').slice(0, 2)) await fireEvent.click(tick);
+  await fireEvent.click(screen.getByTestId('bulk-person'));
+  await fireEvent.input(await screen.findByTestId('ask-input'), { target: { value: 'Grandma' } });
+  await fireEvent.click(screen.getByTestId('ask-go'));
+  await waitFor(async () => expect((await backend.search('person:grandma', { limit: 1 })).total).toBe(2));
+});
