@@ -66,6 +66,8 @@ class Files(Case):
 
     def test_cargo_installs_a_program_with_the_web_ui(self):
         install = ["cargo", "install", "--locked", "--git", PROJECT.as_uri(), "--root", self.folder, "kinfolio-cli"]
+        # In the project's own target folder, cargo would take the build script for already run.
+        install += ["--target-dir", self.folder / "target"]
         run(*install, "--rev", run("git", "-C", PROJECT, "rev-parse", "HEAD").strip(), cwd=self.folder)
         self.assert_serves_and_imports(self.folder / "bin/kinfolio")
 
