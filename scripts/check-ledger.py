@@ -142,8 +142,12 @@ def check(lines: Iterable[bytes]) -> str:
 
 
 if __name__ == "__main__":
+    if sys.argv[1:2] in (["-h"], ["--help"]):
+        sys.exit(print(__doc__))
     try:
         with open(sys.argv[1], "rb") if sys.argv[1:] else sys.stdin.buffer as dump:
             print("No fault found:", check(dump))
-    except (ValueError, OSError) as fault:
+    except OSError as error:
+        sys.exit(f"Cannot read the dump: {error}")
+    except ValueError as fault:
         sys.exit(f"FAULT: {fault}. Dump the ledger again, or on another device.")

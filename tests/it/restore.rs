@@ -202,6 +202,29 @@ fn a_household_comes_back_from_its_bucket_and_its_key_alone() {
 }
 
 #[test]
+fn a_backup_that_has_moved_says_what_the_settings_name() {
+    let dir = tempfile::tempdir().unwrap();
+    let [old, moved] = ["old", "moved"].map(|name| dir.path().join(name));
+    let (place, new_place) = (Place::folder(&old), Place::folder(&moved));
+    let home = Household::found();
+    import(&home, 1);
+    home.run(["household", "--bucket", &place.url]).succeeded();
+    let node = home.serve();
+    all_is_there(&node.client());
+    let key = home.recovery_key();
+    node.kill();
+    let named = |place| {
+        restore(&Household::nowhere(), place, &key)
+            .succeeded()
+            .json()["configured_bucket"]
+            .clone()
+    };
+    assert_eq!(named(&place), Value::Null);
+    fs::rename(old, moved).unwrap();
+    assert_eq!(named(&new_place), place.url);
+}
+
+#[test]
 fn a_household_comes_back_from_a_cloud() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);

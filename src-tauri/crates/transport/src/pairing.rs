@@ -51,7 +51,9 @@ pub struct Welcome {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum JoinRefused {
     /// It has no invitation of this device. A stranger learns nothing more.
-    #[error("this device did not create this invitation")]
+    #[error(
+        "the inviting device does not know this invitation, perhaps because it was restarted: ask for a new one"
+    )]
     NoInvitation,
     /// It has no common protocol version.
     #[error("{0}")]

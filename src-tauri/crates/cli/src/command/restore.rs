@@ -11,7 +11,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kinfolio_http::dto::moment;
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
-use kinfolio_library::{Library, LibraryError, device_name, ledger};
+use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
 use serde::Serialize;
 
 use crate::failure::{Failure, PARTLY_DONE};
@@ -52,6 +52,9 @@ struct RestoredBody {
     trouble: Option<String>,
     /// Other branches of the household's history that were not restored.
     others: Vec<String>,
+    /// The backup in the household's settings, if it has another address than the one that was restored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    configured_bucket: Option<String>,
     /// Whether this device has not written to the household yet.
     restored: bool,
     seconds: f64,
@@ -91,16 +94,17 @@ pub(crate) async fn run(
         bar.set_length(all);
         bar.set_position(here);
     };
-    let (status, as_of, originals) = loop {
+    let (status, as_of, originals, bucket) = loop {
         let library = Library::open(root).await?;
         let originals = restore::originals(&library, show).await;
         let status = ledger::status(&library).await?;
         let as_of = restore::as_of_ms(&library);
+        let bucket = household::settings(&library).bucket;
         library.close().await;
         match originals {
             // The library is opened again without the checkpoint and replays the whole ledger.
             Err(LibraryError::FalseCheckpoint { .. }) => from_checkpoint = false,
-            originals => break (status, as_of?, originals?),
+            originals => break (status, as_of?, originals?, bucket),
         }
     };
     let (status, restored) = (status.node, status.restored);
@@ -123,6 +127,8 @@ pub(crate) async fn run(
             .collect(),
         trouble: originals.trouble,
         others,
+        configured_bucket: bucket
+            .filter(|bucket| bucket.trim_end_matches('/') != args.bucket.trim_end_matches('/')),
         restored,
         seconds: begun.elapsed().as_secs_f64(),
     };
@@ -196,6 +202,14 @@ fn describe(body: &RestoredBody) -> String {
             text,
             "The backup holds more than one history of this household. The newest was restored. The other:\n{}.",
             safe(other)
+        );
+    }
+    if let Some(bucket) = &body.configured_bucket {
+        let _ = writeln!(
+            text,
+            "The household's settings name another backup, {}. Originals may have come from there too. If it has \
+            moved, set the new address with `kinfolio household --bucket`.",
+            safe(bucket)
         );
     }
     if let Some(as_of) = &body.as_of {

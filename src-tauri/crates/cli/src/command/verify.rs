@@ -1,5 +1,6 @@
 //! `kinfolio verify`: checks the chain and the originals. It writes nothing and needs no node.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::Path;
 use std::process::ExitCode;
@@ -77,26 +78,95 @@ fn describe(verified: &Verified, deep: bool) -> String {
         let _ = writeln!(text, "FAULT  {what} at {place}: {detail}");
     }
     let originals = counted(verified.originals, "original", "originals");
-    let looked = if deep {
-        "hashed again"
-    } else {
-        "counted (--deep hashes them again)"
+    let looked = match deep {
+        true => "hashed again",
+        false => "counted (--deep hashes them again)",
+    };
+    let checked = match verified.faults.iter().any(FaultBody::is_of_ledger) {
+        true => "checked as far as possible",
+        false => "every hash and signature checked",
     };
     let _ = writeln!(
         text,
-        "{}, {}: every hash and signature checked; {originals} {looked}; {:.1} s",
+        "{}, {}: {checked}; {originals} {looked}; {:.1} s",
         counted(verified.blocks, "block", "blocks"),
         counted(verified.edits, "edit", "edits"),
         verified.seconds
     );
+    let advice: BTreeSet<_> = verified.faults.iter().map(FaultBody::advice).collect();
     let _ = match verified.faults.len() {
         0 => writeln!(text, "No fault found."),
-        count => writeln!(
-            text,
-            "{} found. Damaged or missing originals come back from other devices or the backup while Kinfolio runs. \
-            If no other copy is left, import the files again.",
-            counted(count as u64, "fault", "faults")
-        ),
+        count => {
+            let advice = Vec::from_iter(advice).join(" ");
+            writeln!(
+                text,
+                "{} found. {advice}",
+                counted(count as u64, "fault", "faults")
+            )
+        }
     };
     text
+}
+
+impl FaultBody {
+    fn is_of_ledger(&self) -> bool {
+        !["original", "preview"].contains(&self.what.as_str())
+    }
+
+    fn advice(&self) -> &'static str {
+        if self.detail.to_lowercase().contains("permission denied") {
+            "Files that this account may not read were not checked: correct their permissions, and verify again."
+        } else if self.is_of_ledger() {
+            "The other devices repair a damaged ledger while Kinfolio runs. Without any, use `kinfolio restore`."
+        } else {
+            "Damaged or missing originals come back from other devices or the backup while Kinfolio runs. If no other \
+            copy is left, import the files again."
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kinfolio_library::verify::Fault;
+
+    use super::*;
+
+    #[test]
+    fn the_advice_fits_the_fault() {
+        let check = |what: &str, detail: &str, expect: &str| {
+            let (what, place, detail) = (what.to_owned(), String::new(), detail.to_owned());
+            let report = Report {
+                faults: vec![Fault {
+                    what,
+                    place,
+                    detail,
+                }],
+                ..Report::default()
+            };
+            let text = describe(&shaped(report, 0.0), true);
+            assert!(text.contains(expect), "{text}");
+        };
+        let denied = std::io::Error::from_raw_os_error(13).to_string();
+        check(
+            "original",
+            &denied,
+            "found. Files that this account may not read",
+        );
+        check(
+            "segment",
+            &denied,
+            "found. Files that this account may not read",
+        );
+        check(
+            "block",
+            "its hash is wrong",
+            "found. The other devices repair",
+        );
+        check("block", "its hash is wrong", "checked as far as possible");
+        check(
+            "original",
+            "it is missing",
+            "found. Damaged or missing originals",
+        );
+    }
 }

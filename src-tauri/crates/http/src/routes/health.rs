@@ -51,7 +51,7 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Json<Health>, 
     let reason = match household::status(&app.library).standing {
         _ if app.library.closing().is_cancelled() => "it is stopping",
         VotingStatus::Good => return Ok(healthz().await),
-        VotingStatus::Healing => "it is repairing its ledger",
+        VotingStatus::Healing => "it is repairing its ledger, or its library was copied",
         VotingStatus::Removed => "it was removed from the household",
         VotingStatus::Superseded { .. } | VotingStatus::Forked { .. } => {
             "the household has gone on without it"
