@@ -328,7 +328,7 @@
     }
 
     .dated .space {
-      margin-right: 44px;
+      margin-right: 48px;
     }
   }
 

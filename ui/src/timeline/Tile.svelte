@@ -384,16 +384,12 @@
     opacity: 1;
   }
 
-  /* A finger cannot hover, so a tick that it does not see must not take its tap. */
-  @media (hover: none) {
+  /* A finger cannot hover, so it always sees the ticks. */
+  @media (pointer: coarse) {
     .tick {
       width: 44px;
       height: 44px;
-      visibility: hidden;
-    }
-
-    :global(.selecting) .tick {
-      visibility: visible;
+      opacity: 1;
     }
   }
 

@@ -217,7 +217,7 @@
   }
 
   /* Fingers swipe. */
-  @media (hover: none) {
+  @media (pointer: coarse) {
     .arrow:not(:focus-visible) {
       pointer-events: none;
     }
