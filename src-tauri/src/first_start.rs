@@ -40,6 +40,22 @@ pub fn router(home: Arc<LibraryHost>) -> Router {
         .fallback_service(kinfolio_http::ui())
 }
 
+/// The route with which a device that was removed from its household starts over. It answers with the old folder.
+pub fn starting_over(home: Arc<LibraryHost>) -> Router {
+    let start_over = async |State(home): State<Arc<LibraryHost>>| match home.start_over().await? {
+        Some(folder) => Ok(Json(
+            serde_json::json!({ "folder": folder.to_string_lossy() }),
+        )),
+        None => {
+            let detail = "this device belongs to its household, so it cannot start over: remove it there first";
+            Err(Problem::new(StatusCode::CONFLICT, "desktop", detail))
+        }
+    };
+    Router::new()
+        .route("/shell/start-over", post(start_over))
+        .with_state(home)
+}
+
 /// The only route after the library was sealed.
 pub fn closing() -> Router {
     Router::new().fallback(|| async {

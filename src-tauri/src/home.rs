@@ -128,6 +128,23 @@ impl LibraryHost {
         Ok(joined)
     }
 
+    /// Closes the library of a removed device and renames its folder, so that the first start follows. Nothing is
+    /// deleted. Returns the new path of the folder; `None` if the device was not removed.
+    pub async fn start_over(&self) -> Result<Option<PathBuf>, LibraryError> {
+        let mut log = self.moving.lock().await;
+        let library = match &*self.stage.borrow() {
+            Stage::Open(open) if household::is_removed(&open.library) => open.library.clone(),
+            _ => return Ok(None),
+        };
+        self.stage.send_replace(Stage::Opening);
+        let _ = fs::remove_file(library.layout().socket());
+        library.close().await;
+        *log = None;
+        // The folder is locked until the last request has ended, so the app could not open it again.
+        self.stage.send_replace(Stage::NoLibrary);
+        Layout::new(&self.data).set_aside().map(Some)
+    }
+
     /// The check words that the user has to compare before the current join continues.
     pub fn to_compare(&self) -> Option<String> {
         self.to_compare.borrow().clone()

@@ -7,6 +7,7 @@
 mod at_login;
 mod desktop_entry;
 mod desktop_integration;
+mod drag_out;
 mod events;
 mod first_start;
 mod home;

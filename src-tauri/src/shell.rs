@@ -21,6 +21,7 @@ use tauri_plugin_dialog::{DialogExt, MessageDialogKind};
 use tauri_plugin_window_state::StateFlags;
 
 use crate::desktop_integration::{self, DesktopIntegration};
+use crate::drag_out::{self, DragOut};
 use crate::home::{Answering, LibraryHost};
 use crate::media::{self, PlayingVideos};
 use crate::options::Options;
@@ -85,10 +86,13 @@ fn build(
 ) -> tauri::Result<(tauri::App, Arc<LibraryHost>)> {
     let home = Arc::new(LibraryHost::new(data.to_path_buf()));
     let playing = Arc::new(PlayingVideos::new(Arc::clone(&home)));
+    let drag = Arc::new(DragOut::new(Arc::clone(&home)));
     let page = Page {
         home: Arc::clone(&home),
         first_start: first_start::router(Arc::clone(&home)),
         shell: desktop_integration::router(Arc::clone(desktop_integration))
+            .merge(drag_out::router(Arc::clone(&drag)))
+            .merge(first_start::starting_over(Arc::clone(&home)))
             .merge(media::router(Arc::clone(&playing))),
         playing,
     };
@@ -123,7 +127,8 @@ fn build(
         )
         .setup(move |app| {
             spawn(start(app.handle().clone(), starting));
-            open_window(app.handle(), !opening.is_in_background())?;
+            let window = open_window(app.handle(), !opening.is_in_background())?;
+            drag.window.get_or_init(|| window);
             Ok(())
         })
         .build(tauri::generate_context!())?;
@@ -157,7 +162,7 @@ impl Page {
     }
 }
 
-fn open_window(app: &AppHandle, visible: bool) -> tauri::Result<()> {
+fn open_window(app: &AppHandle, visible: bool) -> tauri::Result<tauri::WebviewWindow> {
     let page = Url::parse(protocol::START)
         .map_err(|_| tauri::Error::InvalidWebviewUrl(protocol::START))?;
     WebviewWindowBuilder::new(app, WINDOW, WebviewUrl::CustomProtocol(page))
@@ -169,8 +174,7 @@ fn open_window(app: &AppHandle, visible: bool) -> tauri::Result<()> {
         // Links in captions or names must not lead out of the app.
         .on_navigation(|to| to.scheme() == protocol::SCHEME)
         .on_new_window(|_to, _features| NewWindowResponse::Deny)
-        .build()?;
-    Ok(())
+        .build()
 }
 
 /// The languages that the user prefers, for the page. WebKit would ask the C library, which knows only the locales
@@ -184,9 +188,15 @@ fn languages() -> String {
 async fn start(app: AppHandle, home: Arc<LibraryHost>) {
     spawn(exit_on_signal(app.clone()));
     if let Err(error) = home.open().await {
-        fail(&app, &error);
-    } else if let Some(library) = home.library().await {
-        events::forward(app, library).await;
+        return fail(&app, &error);
+    }
+    // There is another library after starting over.
+    while let Some(library) = home
+        .library()
+        .await
+        .filter(|library| !library.closing().is_cancelled())
+    {
+        events::forward(app.clone(), library).await;
     }
 }
 

@@ -27,7 +27,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the household's albums, with counts */
+        /** Lists the household's albums, with counts and settings */
         get: operations["albums"];
         put?: never;
         /** Creates an album without photos */
@@ -54,6 +54,63 @@ export interface paths {
         head?: never;
         /** Renames an album, or merges it with another; always a single edit */
         patch: operations["rename_albums"];
+        trace?: never;
+    };
+    "/api/v1/albums/{name}/photos": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the photos of an album in its order
+         * @description Files that belong together are one photo.
+         */
+        get: operations["album_photos"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/albums/{name}/reorder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Moves photos within an album
+         * @description Its order becomes `manual`.
+         */
+        post: operations["reorder_album"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/albums/{name}/settings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** Changes the order, cover, folder or search of an album */
+        patch: operations["change_album"];
         trace?: never;
     };
     "/api/v1/alike": {
@@ -269,7 +326,7 @@ export interface paths {
         put?: never;
         /**
          * Exports originals to a folder of this machine
-         * @description The files are identical to the originals. Each gets a unique name, and no existing file is overwritten.
+         * @description The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique name, and no existing file is overwritten.
          */
         post: operations["start_export"];
         delete?: never;
@@ -677,6 +734,44 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the links to albums */
+        get: operations["list_links"];
+        put?: never;
+        /**
+         * Creates a link to an album
+         * @description Every device of the household accepts it. Its address begins with the household's `public_address`.
+         */
+        post: operations["create_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/links/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Revokes a link */
+        delete: operations["revoke_link"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/map": {
         parameters: {
             query?: never;
@@ -797,6 +892,23 @@ export interface paths {
         patch: operations["change"];
         trace?: never;
     };
+    "/api/v1/photos/{id}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a photo as an export would write it */
+        get: operations["exported"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/photos/{id}/history": {
         parameters: {
             query?: never;
@@ -806,6 +918,26 @@ export interface paths {
         };
         /** Lists every edit of a photo */
         get: operations["history"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/photos/{id}/improvement": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Suggests a tone that improves a photo
+         * @description Changes nothing. To apply it, send it as `tone` in the photo's `adjustments`.
+         */
+        get: operations["improvement"];
         put?: never;
         post?: never;
         delete?: never;
@@ -863,8 +995,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns a photo as JPEG at full size, upright
-         * @description For originals that a browser does not show, such as HEIC. Very large photos are reduced.
+         * Returns a photo as JPEG at full size, upright and as it was edited
+         * @description For edited photos, and for originals that a browser does not show, such as HEIC. Very large photos are reduced.
          */
         get: operations["picture"];
         put?: never;
@@ -903,7 +1035,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a photo's preview, upright */
+        /** Returns a photo's preview, upright and as it was edited */
         get: operations["thumbnail"];
         put?: never;
         post?: never;
@@ -995,6 +1127,47 @@ export interface paths {
          * @description Takes the same body as `POST /purge` and changes nothing.
          */
         post: operations["foresee_purge"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/redo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Repeats the action that this device has undone last
+         * @description `undone` counts the photos on which it was repeated. Photos that other devices have changed since stay as they are.
+         *     `nothing_to_redo` (409) after any other action of this device, and after a restart.
+         */
+        post: operations["redo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/rotate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Rotates many photos
+         * @description Their other adjustments stay. Videos and other files are not rotated. One undo reverts it.
+         */
+        post: operations["rotate"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1130,6 +1303,61 @@ export interface paths {
          *     or year is known stay as they are, and so do those with only a day, unless the amount is whole days.
          */
         post: operations["shift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/streets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the street maps on this device */
+        get: operations["street_maps"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/streets/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Adds a street map
+         * @description The body is a `PMTiles` file of version 3 with vector tiles. It replaces a map with the same name.
+         */
+        put: operations["add_street_map"];
+        post?: never;
+        /** Removes a street map */
+        delete: operations["remove_street_map"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/streets/{name}/{zoom}/{x}/{y}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a tile of a street map */
+        get: operations["street_tile"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1405,6 +1633,77 @@ export interface paths {
         patch: operations["continue_upload"];
         trace?: never;
     };
+    "/api/v1/visits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Opens a link
+         * @description Sets a cookie for the other routes of this link. `link_password` (403) if its password is missing or wrong.
+         */
+        post: operations["begin_visit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/visits/{link}/files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Adds a guest's photo or video to a shared album */
+        post: operations["guest_upload"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/visits/{link}/photos": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the photos of a shared album */
+        get: operations["shared_photos"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/visits/{link}/photos/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a photo or video of a shared album */
+        get: operations["shared_photo"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/webhooks": {
         parameters: {
             query?: never;
@@ -1522,15 +1821,79 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** @description How a photo is shown. The values apply in this order. Absent ones change nothing, so `{}` resets the photo. */
+        AdjustmentsBody: {
+            /**
+             * @description The part of that frame: `[left, top, right, bottom]`, each from 0 to 1.
+             * @default null
+             */
+            crop?: number[] | null;
+            /**
+             * Format: int32
+             * @description Degrees clockwise: 0, 90, 180 or 270.
+             * @default 0
+             */
+            rotate?: number;
+            /**
+             * Format: double
+             * @description Further degrees clockwise, from -45 to 45 in steps of 0.1. The picture is enlarged to fill its frame.
+             * @default 0
+             */
+            straighten?: number;
+            /** @default null */
+            tone?: null | components["schemas"]["ToneBody"];
+        };
         /** @description The new admin token of this device. */
         AdminToken: {
             /** @description The secret. It is also in the file `api-token`. */
             token: string;
         };
+        /** @description An album. */
+        AlbumBody: {
+            /**
+             * Format: int64
+             * @description Number of photos that were added to it, not counting the trash.
+             */
+            count: number;
+            /** @description The photo that people chose as its cover. */
+            cover?: components["schemas"]["PhotoCard"];
+            /** @description The folder that it is listed in. */
+            folder?: string;
+            /** @description The name. */
+            name: string;
+            /** @description The order of its photos. */
+            order: components["schemas"]["OrderBody"];
+            /** @description The search that finds all of its photos. */
+            query: string;
+            /** @description For a smart album: the search whose results belong to it too. */
+            search?: string;
+            /** @description Whether it has a link that has not expired. */
+            shared: boolean;
+        };
+        /** @description A change of an album's settings. Absent fields stay unchanged, and `null` removes a value. */
+        AlbumChange: {
+            /**
+             * @description The id of its cover.
+             * @default null
+             */
+            cover?: string | null;
+            /**
+             * @description The folder to list it in.
+             * @default null
+             */
+            folder?: string | null;
+            /** @default null */
+            order?: null | components["schemas"]["OrderBody"];
+            /**
+             * @description A search whose results belong to it too.
+             * @default null
+             */
+            search?: string | null;
+        };
         /** @description The household's albums. */
         Albums: {
             /** @description By name. */
-            albums: components["schemas"]["Counted"][];
+            albums: components["schemas"]["AlbumBody"][];
         };
         /** @description Groups of photos that look alike. */
         AlikeBody: {
@@ -1663,6 +2026,7 @@ export interface components {
             add_people?: string[];
             /** @description Tags to add; `/` makes a hierarchy. */
             add_tags?: string[];
+            adjustments?: null | components["schemas"]["AdjustmentsBody"];
             /** @description The new caption; empty removes it. */
             caption?: string | null;
             /** @description Whether it is a favourite. */
@@ -1707,6 +2071,8 @@ export interface components {
         };
         /** @description Photos that are close together at this zoom level. */
         ClusterBody: {
+            /** @description If it was edited: the value for `adjust` in the addresses of its pictures. */
+            adjusted?: string;
             /** @description The bounding box: `[south, west, north, east]`. */
             bbox: number[];
             /**
@@ -1864,6 +2230,8 @@ export interface components {
             embed?: boolean;
             /** @description Photos not to export even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
+            /** @description The form of the files. By default, edited photos are JPEG and all others their originals. */
+            files?: components["schemas"]["FormatBody"];
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
             group?: boolean;
             /** @description Photo ids; either these or `query`. */
@@ -1891,6 +2259,11 @@ export interface components {
             code?: string | null;
             /** @description The name of the photo that was started last. */
             current?: string | null;
+            /**
+             * Format: int64
+             * @description Of those, edited photos that were written as JPEG instead.
+             */
+            edited?: number;
             /**
              * Format: int64
              * @description Copies with the details in them.
@@ -2043,6 +2416,25 @@ export interface components {
          * @enum {string}
          */
         FileRole: "edited" | "photo" | "raw" | "video" | "companion" | "notes" | "file";
+        /** @description The form of exported files. */
+        FormatBody: {
+            /** @description `shown` by default. */
+            format?: components["schemas"]["FormatName"];
+            /** @description With `jpeg`: whether the copies have the names of people. */
+            people?: boolean;
+            /** @description With `jpeg`: whether the copies have the position. Without it, videos that contain one are not exported. */
+            place?: boolean;
+            /**
+             * Format: int32
+             * @description With `jpeg`: the longest edge at most, in px; the full size by default.
+             */
+            size?: number | null;
+        };
+        /**
+         * @description Which photos become JPEG.
+         * @enum {string}
+         */
+        FormatName: "shown" | "originals" | "jpeg";
         /** @description Photos that look alike. */
         GroupBody: {
             /** @description At least two photos, best first: most pixels, largest file, highest rating, earliest capture time. */
@@ -2112,6 +2504,8 @@ export interface components {
             placements: components["schemas"]["PlacementBody"][];
             /** @description How long a device can be offline before it stops counting towards the quorum, for example `30d`, or `never`. */
             prune_after: string;
+            /** @description Where visitors from outside reach a device, such as `https://photos.example.org`; `null` if they cannot. */
+            public_address?: string | null;
             /** @description How often each device checks its files for damage, for example `30d`. */
             scrub_every: string;
             /**
@@ -2155,6 +2549,11 @@ export interface components {
              * @default null
              */
             prune_after?: string | null;
+            /**
+             * @description Where visitors from outside reach a device, such as `https://photos.example.org`; `null` removes it.
+             * @default null
+             */
+            public_address?: string | null;
             /**
              * @description For example `30d` or `12h`; at least an hour.
              * @default null
@@ -2438,6 +2837,41 @@ export interface components {
             /** @description The check words that the user compared. */
             check_words: string;
         };
+        /** @description A link to an album, without its secret. */
+        LinkBody: {
+            /** @description The album's name. */
+            album: string;
+            /** @description When it was created. */
+            created_at: string;
+            /** @description Whether that time has come. */
+            expired: boolean;
+            /** @description When it stops working. */
+            expires_at: string;
+            /** @description Whether visitors have to enter a password. */
+            has_password: boolean;
+            /** @description Sixteen hex digits. */
+            id: string;
+            /** @description Whether visitors may download originals, which can contain places and names. */
+            originals: boolean;
+            /** @description Whether visitors may add photos. */
+            uploads: boolean;
+        };
+        /** @description A new link. */
+        LinkCreated: {
+            /** @description The link. */
+            link: components["schemas"]["LinkBody"];
+            /** @description While it is pending, only this device accepts it. */
+            state: components["schemas"]["State"];
+            /** @description The address to send. It is not shown again. */
+            url: string;
+        };
+        /** @description The household's links. */
+        Links: {
+            /** @description By album, including expired ones. */
+            links: components["schemas"]["LinkBody"][];
+            /** @description Where visitors from outside reach a device. Without one, no link can be created. */
+            public_address?: string | null;
+        };
         /** @description The photos to list, selected by ids or by a query. */
         ListBody: {
             /** @description Whether to write `1,5;2` instead of `1.5,2`, as spreadsheets expect in countries with a decimal comma. */
@@ -2641,6 +3075,19 @@ export interface components {
             /** @description Its name; `/` separates the parts of a nested tag. */
             name: string;
         };
+        /** @description A link to create. */
+        NewLinkBody: {
+            /** @description The album's name. */
+            album: string;
+            /** @description How long it works, such as `30d` or `12h`. */
+            expires: string;
+            /** @description Whether visitors may download originals. Otherwise they get copies without place and people. */
+            originals?: boolean;
+            /** @description What visitors have to enter, 8 to 200 characters. */
+            password?: string | null;
+            /** @description Whether visitors may add photos. */
+            uploads?: boolean;
+        };
         /** @description A new password for the household. */
         NewPassword: {
             /** @description 8 to 200 characters. */
@@ -2662,6 +3109,13 @@ export interface components {
             name: string;
             /** @description What it allows. */
             scope: components["schemas"]["ScopeBody"];
+        };
+        /** @description A link that a visitor opens. */
+        NewVisit: {
+            /** @description Its password, if it has one. */
+            password?: string | null;
+            /** @description The part of its address after `#`. */
+            secret: string;
         };
         /** @description A webhook to create. */
         NewWebhook: {
@@ -2688,6 +3142,11 @@ export interface components {
             /** @description In English. */
             text: string;
         };
+        /**
+         * @description The order of an album's photos.
+         * @enum {string}
+         */
+        OrderBody: "oldest" | "newest" | "name" | "manual";
         /** @description Another file of the same photo or video. */
         OtherFile: {
             /** @description The file's id, with which all routes for photos work. */
@@ -2716,6 +3175,8 @@ export interface components {
         };
         /** @description A photo in a list. */
         PhotoCard: {
+            /** @description If it was edited: the value for `adjust` in the addresses of its pictures. */
+            adjusted?: string;
             /** @description What it has besides its picture. */
             badges?: components["schemas"]["Badge"][];
             /** @description Whether it is a favourite. */
@@ -2783,6 +3244,10 @@ export interface components {
             added_at?: string | null;
             /** @description The device that added it. */
             added_by: string;
+            /** @description If it was edited: the value for `adjust` in the addresses of its pictures. */
+            adjusted?: string;
+            /** @description If it was edited: how. */
+            adjustments?: components["schemas"]["AdjustmentsBody"];
             /** @description Albums that contain it. */
             albums: string[];
             /**
@@ -3057,6 +3522,13 @@ export interface components {
             /** @description The same as separate messages, for translation. */
             said: components["schemas"]["SaidBody"][];
         };
+        /** @description Photos to move within an album. */
+        ReorderBody: {
+            /** @description The photo that follows them; `null` moves them to the end. */
+            before?: string | null;
+            /** @description Their ids. They keep their order among each other. */
+            ids: string[];
+        };
         /** @description A device or the bucket, with a copy of an original. */
         Replica: {
             /** @description The device's id, or `bucket`. */
@@ -3069,8 +3541,26 @@ export interface components {
          * @enum {string}
          */
         RoleBody: "voter" | "observer";
+        /** @description The photos to rotate, selected by ids or by a query. */
+        RotateBody: {
+            /**
+             * Format: int32
+             * @description Degrees clockwise, a multiple of 90. Negative for anticlockwise.
+             */
+            degrees: number;
+            /** @description Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`. */
+            except?: string[] | null;
+            /** @description Whether files that belong together are one photo. Only the one that lists show is rotated. */
+            group?: boolean;
+            /** @description Photo ids; either these or `query`. */
+            ids?: string[] | null;
+            /** @description A search; either this or `ids`. */
+            query?: string | null;
+        };
         /** @description A photo in the grid. */
         Row: {
+            /** @description If it was edited: the value for `adjust` in the addresses of its pictures. */
+            adjusted?: string;
             /** @description What it has besides its picture. */
             badges?: components["schemas"]["Badge"][];
             /**
@@ -3228,6 +3718,38 @@ export interface components {
             /** @description The value as text; `null` if the setting was removed. */
             value?: string | null;
         };
+        /** @description A page of a shared album. */
+        SharedPage: {
+            /** @description The value of `from` for the next page, if there is one. */
+            next?: string | null;
+            /** @description In the album's order. */
+            photos: components["schemas"]["SharedPhoto"][];
+        };
+        /** @description All that a visitor learns about a photo. */
+        SharedPhoto: {
+            /** @description Its caption. */
+            caption: string;
+            /**
+             * Format: int32
+             * @description Height as displayed, px; 0 if unknown.
+             */
+            height: number;
+            /** @description Its id. */
+            id: string;
+            /** @description The kind of file. */
+            kind: components["schemas"]["PhotoKind"];
+            /** @description The camera's local time, RFC 3339. */
+            taken_at: string;
+            /** @description Which part of that is known. */
+            taken_precision: components["schemas"]["TakenPrecision"];
+            /** @description A tiny placeholder image, base64; empty if there is none. */
+            thumbhash: string;
+            /**
+             * Format: int32
+             * @description Width as displayed, px; 0 if unknown.
+             */
+            width: number;
+        };
         /** @description The photos whose capture times move, selected by ids or by a query. */
         ShiftBody: {
             /** @description Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`. */
@@ -3260,6 +3782,25 @@ export interface components {
          * @enum {string}
          */
         State: "committed" | "pending";
+        /** @description A street map of a region. */
+        StreetMapBody: {
+            /** @description `[south, west, north, east]` in degrees; `null` if the file is damaged. */
+            bbox?: number[] | null;
+            /** @description The name of its file. */
+            name: string;
+            /**
+             * Format: int64
+             * @description Its size in bytes.
+             */
+            size: number;
+            /** @description The lowest and the highest zoom of its tiles; `null` if the file is damaged. */
+            zooms?: number[] | null;
+        };
+        /** @description The street maps on this device. */
+        StreetMaps: {
+            /** @description By name. */
+            maps: components["schemas"]["StreetMapBody"][];
+        };
         /** @description A search suggestion. */
         SuggestionBody: {
             /**
@@ -3352,6 +3893,24 @@ export interface components {
         Tokens: {
             /** @description By name, including expired ones. */
             tokens: components["schemas"]["TokenBody"][];
+        };
+        /** @description Levels, as in other photo editors. */
+        ToneBody: {
+            /**
+             * Format: int32
+             * @description The value that becomes black, 0 to 254.
+             */
+            black: number;
+            /**
+             * Format: double
+             * @description From 0.2 to 5. More than 1 brightens the middle tones.
+             */
+            gamma: number;
+            /**
+             * Format: int32
+             * @description The value that becomes white, 1 to 255.
+             */
+            white: number;
         };
         /** @description Result of an undo. */
         UndoDone: {
@@ -3485,6 +4044,16 @@ export interface components {
          * @enum {string}
          */
         VideoState: "ready" | "converting";
+        /** @description What a visitor has opened. */
+        VisitBody: {
+            /** @description The link. */
+            link: components["schemas"]["LinkBody"];
+            /**
+             * Format: int64
+             * @description The largest file that a guest can add, in bytes.
+             */
+            upload_bytes_max: number;
+        };
         /** @description A webhook, without its secret. */
         WebhookBody: {
             /** @description The id of the device that calls it. */
@@ -3571,7 +4140,10 @@ export interface components {
     headers: never;
     pathItems: never;
 }
+export type AdjustmentsBody = components['schemas']['AdjustmentsBody'];
 export type AdminToken = components['schemas']['AdminToken'];
+export type AlbumBody = components['schemas']['AlbumBody'];
+export type AlbumChange = components['schemas']['AlbumChange'];
 export type Albums = components['schemas']['Albums'];
 export type AlikeBody = components['schemas']['AlikeBody'];
 export type AwayDevice = components['schemas']['AwayDevice'];
@@ -3607,6 +4179,8 @@ export type FieldChange = components['schemas']['FieldChange'];
 export type FieldKind = components['schemas']['FieldKind'];
 export type Fields = components['schemas']['Fields'];
 export type FileRole = components['schemas']['FileRole'];
+export type FormatBody = components['schemas']['FormatBody'];
+export type FormatName = components['schemas']['FormatName'];
 export type GroupBody = components['schemas']['GroupBody'];
 export type Health = components['schemas']['Health'];
 export type History = components['schemas']['History'];
@@ -3626,6 +4200,9 @@ export type KeepBody = components['schemas']['KeepBody'];
 export type LabelChange = components['schemas']['LabelChange'];
 export type LedgerStatus = components['schemas']['LedgerStatus'];
 export type LetIn = components['schemas']['LetIn'];
+export type LinkBody = components['schemas']['LinkBody'];
+export type LinkCreated = components['schemas']['LinkCreated'];
+export type Links = components['schemas']['Links'];
 export type ListBody = components['schemas']['ListBody'];
 export type MapBody = components['schemas']['MapBody'];
 export type MemberBody = components['schemas']['MemberBody'];
@@ -3638,12 +4215,15 @@ export type NamedPhoto = components['schemas']['NamedPhoto'];
 export type NamesBody = components['schemas']['NamesBody'];
 export type NamesFound = components['schemas']['NamesFound'];
 export type NewLabel = components['schemas']['NewLabel'];
+export type NewLinkBody = components['schemas']['NewLinkBody'];
 export type NewPassword = components['schemas']['NewPassword'];
 export type NewSignInCode = components['schemas']['NewSignInCode'];
 export type NewToken = components['schemas']['NewToken'];
+export type NewVisit = components['schemas']['NewVisit'];
 export type NewWebhook = components['schemas']['NewWebhook'];
 export type NotExported = components['schemas']['NotExported'];
 export type Note = components['schemas']['Note'];
+export type OrderBody = components['schemas']['OrderBody'];
 export type OtherFile = components['schemas']['OtherFile'];
 export type PartBody = components['schemas']['PartBody'];
 export type People = components['schemas']['People'];
@@ -3667,8 +4247,10 @@ export type RecoveryKeyBody = components['schemas']['RecoveryKeyBody'];
 export type RecoveryKeyFile = components['schemas']['RecoveryKeyFile'];
 export type RefusedBody = components['schemas']['RefusedBody'];
 export type Rejected = components['schemas']['Rejected'];
+export type ReorderBody = components['schemas']['ReorderBody'];
 export type Replica = components['schemas']['Replica'];
 export type RoleBody = components['schemas']['RoleBody'];
+export type RotateBody = components['schemas']['RotateBody'];
 export type Row = components['schemas']['Row'];
 export type SaidBody = components['schemas']['SaidBody'];
 export type SavedSearch = components['schemas']['SavedSearch'];
@@ -3681,9 +4263,13 @@ export type SessionState = components['schemas']['SessionState'];
 export type SettingChoice = components['schemas']['SettingChoice'];
 export type SettingConflictBody = components['schemas']['SettingConflictBody'];
 export type SettingValue = components['schemas']['SettingValue'];
+export type SharedPage = components['schemas']['SharedPage'];
+export type SharedPhoto = components['schemas']['SharedPhoto'];
 export type ShiftBody = components['schemas']['ShiftBody'];
 export type SignInCode = components['schemas']['SignInCode'];
 export type State = components['schemas']['State'];
+export type StreetMapBody = components['schemas']['StreetMapBody'];
+export type StreetMaps = components['schemas']['StreetMaps'];
 export type SuggestionBody = components['schemas']['SuggestionBody'];
 export type Suggestions = components['schemas']['Suggestions'];
 export type Tags = components['schemas']['Tags'];
@@ -3694,6 +4280,7 @@ export type Timeline = components['schemas']['Timeline'];
 export type TokenBody = components['schemas']['TokenBody'];
 export type TokenCreated = components['schemas']['TokenCreated'];
 export type Tokens = components['schemas']['Tokens'];
+export type ToneBody = components['schemas']['ToneBody'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
@@ -3704,6 +4291,7 @@ export type UploadProgress = components['schemas']['UploadProgress'];
 export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
 export type VideoState = components['schemas']['VideoState'];
+export type VisitBody = components['schemas']['VisitBody'];
 export type WebhookBody = components['schemas']['WebhookBody'];
 export type WebhookCreated = components['schemas']['WebhookCreated'];
 export type Webhooks = components['schemas']['Webhooks'];
@@ -3870,6 +4458,139 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["EditsDone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    album_photos: {
+        parameters: {
+            query?: {
+                /** @description Number of photos to skip: the value of `next` from the previous page. */
+                from?: number;
+                /** @description Photos per page; 100 by default. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SearchResults"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    reorder_album: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "before": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752",
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["ReorderBody"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Defined"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    change_album: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "folder": "Travel",
+                 *       "order": "newest"
+                 *     }
+                 */
+                "application/json": components["schemas"]["AlbumChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Defined"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -5361,6 +6082,107 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    list_links: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Links"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    create_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "album": "Holidays",
+                 *       "expires": "30d",
+                 *       "uploads": true
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewLinkBody"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LinkCreated"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    revoke_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The link's id
+                 * @example 5d41402abc4b2a76
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Defined"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     map: {
         parameters: {
             query: {
@@ -5726,6 +6548,49 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    exported: {
+        parameters: {
+            query?: {
+                /** @description `shown` by default. */
+                format?: "shown" | "originals" | "jpeg";
+                /** @description With `jpeg`: the longest edge at most, in px; the full size by default. */
+                size?: number;
+                /** @description With `jpeg`: whether the copies have the position. Without it, videos that contain one are not exported. */
+                place?: boolean;
+                /** @description With `jpeg`: whether the copies have the names of people. */
+                people?: boolean;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "*/*": string;
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     history: {
         parameters: {
             query?: never;
@@ -5747,6 +6612,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["History"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    improvement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ToneBody"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -5872,7 +6771,10 @@ export interface operations {
     };
     picture: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply. */
+                adjust?: string;
+            };
             header?: never;
             path: {
                 /**
@@ -5955,6 +6857,8 @@ export interface operations {
                  *     that draw previews better.
                  */
                 revision?: number;
+                /** @description The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply. */
+                adjust?: string;
             };
             header?: never;
             path: {
@@ -6169,6 +7073,74 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PurgeForeseen"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    redo: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UndoDone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    rotate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "degrees": 90,
+                 *       "query": "taken:1965"
+                 *     }
+                 */
+                "application/json": components["schemas"]["RotateBody"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EditsDone"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -6519,6 +7491,162 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    street_maps: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StreetMaps"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    add_street_map: {
+        parameters: {
+            query?: {
+                /** @description A file on this machine to copy instead of the body. Only for the app's window and the socket `api.sock`. */
+                path?: string;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description Ends with `.pmtiles`
+                 * @example florence.pmtiles
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /** @example the bytes of a file */
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description Added */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    remove_street_map: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description Ends with `.pmtiles`
+                 * @example florence.pmtiles
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It is not there any more */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    street_tile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description Ends with `.pmtiles`
+                 * @example florence.pmtiles
+                 */
+                name: string;
+                /**
+                 * @description As in web maps
+                 * @example 6
+                 */
+                zoom: number;
+                /**
+                 * @description From the west
+                 * @example 22
+                 */
+                x: number;
+                /**
+                 * @description From the north
+                 * @example 22
+                 */
+                y: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.mapbox-vector-tile": string;
+                };
+            };
+            /** @description The map has no tile there */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -7249,6 +8377,191 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    begin_visit: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "secret": "5d41402abc4b2a76b9719d911017c592"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewVisit"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VisitBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            429: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    guest_upload: {
+        parameters: {
+            query: {
+                /**
+                 * @description The file's name.
+                 * @example IMG_0001.JPG
+                 */
+                name: string;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description The link's id
+                 * @example 5d41402abc4b2a76
+                 */
+                link: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /** @example the bytes of a file */
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description It is in the album */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    shared_photos: {
+        parameters: {
+            query?: {
+                /** @description Number of photos to skip: the value of `next` from the previous page. */
+                from?: number;
+                /** @description Photos per page; 100 by default. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description The link's id
+                 * @example 5d41402abc4b2a76
+                 */
+                link: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SharedPage"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    shared_photo: {
+        parameters: {
+            query: {
+                /**
+                 * @description Which one.
+                 * @example small
+                 */
+                version: "small" | "large" | "screen" | "download";
+            };
+            header?: {
+                /** @description One range of bytes */
+                Range?: string | null;
+            };
+            path: {
+                /**
+                 * @description The link's id
+                 * @example 5d41402abc4b2a76
+                 */
+                link: string;
+                /**
+                 * @description The photo's id
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All of it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "*/*": string;
+                };
+            };
+            /** @description The range asked for */
+            206: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "*/*": string;
+                };
+            };
+            /** @description You have it */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            416: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };

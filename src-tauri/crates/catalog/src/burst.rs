@@ -90,6 +90,7 @@ mod tests {
 
     fn row(n: u8, wall_ms: i64, camera: u32, likeness: Option<u64>) -> TimelineRow {
         TimelineRow {
+            adjustments: kinfolio_metadata::Adjustments::default(),
             id: PhotoId([n; 32]),
             taken_at: WallTime {
                 wall_ms,

@@ -35,6 +35,10 @@ impl FeatureLevel {
     pub const SEPARATED_FILES: Self = Self(2);
     /// [`Settings::tokens`](crate::Settings::tokens) and the version of the secrets are supported.
     pub const TOKENS: Self = Self(2);
+    /// [`Change::adjustments`](crate::Change::adjustments) is supported.
+    pub const ADJUSTMENTS: Self = Self(2);
+    /// The settings of albums, their links and the public address are supported.
+    pub const ALBUM_SETTINGS: Self = Self(2);
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(2);
 }

@@ -4,6 +4,7 @@
 //! replaying the chain creates an identical one. This crate contains the library's edits and their merge rules. It
 //! does not depend on files of photos, previews, search or the network.
 
+pub mod album;
 pub mod burst;
 pub mod catalog;
 pub mod field;
@@ -18,8 +19,8 @@ pub mod settings;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
-    EmbeddedVideo, Exposure, Kind, Metadata, Position, Precision, READING_REVISION, Taken,
-    TakenSource, WallTime, YearMonth,
+    Adjustments, AdjustmentsError, Crop, EmbeddedVideo, Exposure, Kind, Metadata, Position,
+    Precision, READING_REVISION, Taken, TakenSource, Tone, WallTime, YearMonth,
 };
 
 pub use catalog::{

@@ -19,7 +19,7 @@ use crate::level::FeatureLevel;
 use crate::payload::{ActionName, Change};
 use crate::photo::{Conflict, Field, FieldValue, Written};
 use crate::photo_id::ActionId;
-use kinfolio_metadata::{Position, WallTime};
+use kinfolio_metadata::{Adjustments, Position, WallTime};
 
 pub(crate) use labels::{LabelSet, Names, Renames};
 pub(crate) use previous_values::PreviousValues;
@@ -67,6 +67,11 @@ impl Stamp {
         (self.height != PENDING).then_some(self.height)
     }
 
+    /// Whether the author of this edit, who had seen the chain up to `base`, had seen another edit.
+    pub(crate) fn has_seen(&self, base: Height, other: &Stamp) -> bool {
+        other.height <= base || other.is_own_past_of(self)
+    }
+
     /// Whether this is an earlier edit of the device that wrote `later`. Two incarnations with the same counter are a
     /// clone and its original, which do not know each other's edits.
     fn is_own_past_of(&self, later: &Stamp) -> bool {
@@ -96,7 +101,7 @@ impl Author {
 
     /// Whether the author had seen another edit.
     pub(crate) fn has_seen(&self, stamp: &Stamp) -> bool {
-        stamp.height <= self.base || stamp.is_own_past_of(&self.stamp)
+        self.stamp.has_seen(self.base, stamp)
     }
 }
 
@@ -122,6 +127,7 @@ pub(crate) struct Annotations {
     position: Register<Option<Position>>,
     trash: Register<bool>,
     separate: Register<bool>,
+    adjustments: Register<Adjustments>,
     fields: BTreeMap<String, Register<Option<String>>>,
     worked: RecentWork,
 }
@@ -224,6 +230,12 @@ impl Annotations {
         if let Some(trash) = change.trash {
             note(Field::Trash, self.trash.write(author, trash));
         }
+        if let Some(adjustments) = change.adjustments {
+            note(
+                Field::Adjustments,
+                self.adjustments.write(author, adjustments),
+            );
+        }
         if let Some(separate) = change.separate {
             // Nothing is lost if somebody else decided otherwise, so this is no conflict.
             self.separate.write(author, separate);
@@ -253,6 +265,10 @@ impl Annotations {
         self.separate.value().copied().unwrap_or(false)
     }
 
+    pub(crate) fn adjustments(&self) -> Adjustments {
+        self.adjustments.value().copied().unwrap_or_default()
+    }
+
     /// The capture time, if a user set one.
     pub(crate) fn taken_at(&self) -> Option<WallTime> {
         self.taken_at.value().copied()
@@ -280,6 +296,7 @@ impl Annotations {
             self.taken_at.conflict(Field::TakenAt),
             self.position.conflict(Field::Position),
             self.trash.conflict(Field::Trash),
+            self.adjustments.conflict(Field::Adjustments),
         ];
         let own = self.fields.iter();
         let own = own.filter_map(|(name, one)| one.conflict(Field::Own(name.clone())));
@@ -312,6 +329,12 @@ impl From<u8> for FieldValue {
 impl From<bool> for FieldValue {
     fn from(flag: bool) -> FieldValue {
         FieldValue::Flag(flag)
+    }
+}
+
+impl From<Adjustments> for FieldValue {
+    fn from(adjustments: Adjustments) -> FieldValue {
+        FieldValue::Adjustments(adjustments)
     }
 }
 

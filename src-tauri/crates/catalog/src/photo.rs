@@ -3,7 +3,7 @@
 //! These are plain values, independent of how they are stored or computed.
 
 use kinfolio_chain::{DeviceId, EditId, Height};
-use kinfolio_metadata::{Kind, Metadata, Position, WallTime, YearMonth};
+use kinfolio_metadata::{Adjustments, Kind, Metadata, Position, WallTime, YearMonth};
 use serde::{Deserialize, Serialize};
 
 use crate::item::Role;
@@ -48,6 +48,8 @@ pub struct Photo {
     pub favorite: bool,
     /// Whether it is in the trash.
     pub trashed: bool,
+    /// How it is shown.
+    pub adjustments: Adjustments,
     /// Whether its original was deleted on all devices. Lists and searches no longer include it.
     pub purged: bool,
     /// Conflicting values that a user has to resolve.
@@ -62,6 +64,19 @@ pub struct Photo {
     pub changed: Option<Height>,
     /// Whether the record includes edits of this device that are not in a block yet.
     pub pending: bool,
+}
+
+impl Photo {
+    /// Its width and height in pixels with its adjustments; 0 if unknown.
+    pub fn shown_size(&self) -> (u32, u32) {
+        self.adjustments
+            .size((self.metadata.width, self.metadata.height))
+    }
+
+    /// Whether it is a picture, which can have adjustments.
+    pub fn is_picture(&self) -> bool {
+        matches!(self.metadata.kind, Kind::Photo | Kind::Raw)
+    }
 }
 
 /// A field that two or more devices changed without knowing of each other's change.
@@ -90,6 +105,8 @@ pub enum Field {
     Position,
     /// [`Change::trash`].
     Trash,
+    /// [`Change::adjustments`].
+    Adjustments,
     /// One of [`Change::fields`].
     Own(String),
 }
@@ -118,6 +135,8 @@ pub enum FieldValue {
     Time(WallTime),
     /// A position, or none.
     Position(Option<Position>),
+    /// Adjustments.
+    Adjustments(Adjustments),
     /// The value of a custom field, or none.
     Own(Option<String>),
 }
@@ -142,6 +161,8 @@ pub struct TimelineRow {
     pub kind: Kind,
     /// Aspect ratio as displayed (width / height); 1 if unknown.
     pub ratio: f32,
+    /// How it is shown.
+    pub adjustments: Adjustments,
     /// A thumbhash, or empty.
     pub thumbhash: Vec<u8>,
     /// A number that distinguishes cameras, see [`burst`](crate::burst); 0 if the camera is unknown.

@@ -14,7 +14,9 @@ use std::str::FromStr;
 use kinfolio_chain::DeviceId;
 use serde::{Deserialize, Serialize};
 
+use crate::album::{AlbumSetting, SEQUENCE_MAX};
 use crate::field::{self, FieldError, FieldType};
+use crate::label::{LABEL_CHARS_MAX, LabelKind};
 pub(crate) use conflicts::Writers;
 pub use conflicts::{Setting, SettingConflict};
 pub use span::{ParseSpanError, Span};
@@ -38,10 +40,13 @@ pub const SEARCHES_MAX: usize = 500;
 /// Maximum length of a saved search's name in characters.
 const SEARCH_NAME_CHARS_MAX: usize = 100;
 /// Maximum length of a saved query in characters.
-const SEARCH_CHARS_MAX: usize = 4_000;
+pub(crate) const SEARCH_CHARS_MAX: usize = 4_000;
 
 /// Maximum length of a time zone's name in bytes.
 const TIME_ZONE_BYTES_MAX: usize = 60;
+
+/// Maximum length of the public address in bytes.
+const ADDRESS_BYTES_MAX: usize = 300;
 
 /// Shortest interval between scrubs.
 const SCRUB_MIN: Span = Span::hours(1);
@@ -72,6 +77,8 @@ pub struct Settings {
     pub tokens: BTreeMap<TokenHash, NamedToken>,
     /// Changes whenever a secret of the household does. The secrets are not in the ledger.
     pub secrets_version: u64,
+    /// Where visitors from outside reach a device, such as `https://photos.example.org`; `None` if they cannot.
+    pub public_address: Option<String>,
 }
 
 impl Default for Settings {
@@ -87,6 +94,7 @@ impl Default for Settings {
             searches: BTreeMap::new(),
             tokens: BTreeMap::new(),
             secrets_version: 0,
+            public_address: None,
         }
     }
 }
@@ -113,6 +121,9 @@ impl Settings {
         }
         if let Some(time_zone) = change.time_zone {
             self.time_zone = time_zone;
+        }
+        if let Some(address) = change.public_address {
+            self.public_address = address;
         }
         for (device, placement) in change.placements {
             self.placements.insert(device.0, placement);
@@ -152,6 +163,10 @@ pub struct SettingsChange {
     pub tokens: TokenChanges,
     /// [`Settings::secrets_version`]. Needs the same.
     pub secrets_version: Option<u64>,
+    /// [`Settings::public_address`]. Needs [`FeatureLevel::ALBUM_SETTINGS`](crate::FeatureLevel::ALBUM_SETTINGS).
+    pub public_address: Option<Option<String>>,
+    /// Settings of albums, each with the album's name. Needs the same.
+    pub albums: Vec<(String, AlbumSetting)>,
 }
 
 /// Applies definitions, up to the maximum number.
@@ -212,6 +227,27 @@ pub enum SettingsError {
         "a token needs a hash of 32 bytes and a name of 1 to {TOKEN_NAME_CHARS_MAX} characters on one line"
     )]
     Token,
+    /// The public address is not valid.
+    #[error(
+        "the public address must be like https://photos.example.org, without a path: correct it"
+    )]
+    Address,
+    /// An album's name or link is not valid.
+    #[error("an album needs a valid name, and a link valid hashes")]
+    Album,
+    /// A folder's name is not valid.
+    #[error(
+        "a folder needs a name of 1 to {LABEL_CHARS_MAX} characters on one line: choose another"
+    )]
+    Folder,
+    /// An album's search is not valid.
+    #[error("the search of an album needs 1 to {SEARCH_CHARS_MAX} characters: choose another")]
+    AlbumSearch,
+    /// Too many photos for the manual order.
+    #[error(
+        "only the first {SEQUENCE_MAX} photos of an album can be put in order by hand: split the album"
+    )]
+    Sequence,
     /// The number of recent days is out of range.
     #[error("the number of recent days must be between 1 and {RECENT_DAYS_MAX}, not {0}")]
     Recent(u32),
@@ -248,6 +284,13 @@ impl SettingsChange {
                 return Err(SettingsError::TimeZone(name));
             }
         }
+        if let Some(Some(address)) = &self.public_address
+            && (address.is_empty()
+                || address.len() > ADDRESS_BYTES_MAX
+                || address.contains(char::is_control))
+        {
+            return Err(SettingsError::Address);
+        }
         for placement in self.placements.values() {
             placement.checked()?;
         }
@@ -274,7 +317,18 @@ impl SettingsChange {
             Ok((field::name(&name)?, of))
         });
         let fields = fields.collect::<Result<_, FieldError>>()?;
-        Ok(SettingsChange { fields, ..self })
+        let albums = self.albums.into_iter().map(|(album, setting)| {
+            let album = LabelKind::Albums
+                .label(&album)
+                .map_err(|_| SettingsError::Album)?;
+            Ok((album, setting.checked()?))
+        });
+        let albums = albums.collect::<Result<_, SettingsError>>()?;
+        Ok(SettingsChange {
+            fields,
+            albums,
+            ..self
+        })
     }
 }
 

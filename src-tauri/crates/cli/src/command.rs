@@ -18,6 +18,7 @@ pub(crate) mod invite;
 pub(crate) mod join;
 pub(crate) mod labels;
 pub(crate) mod ledger;
+pub(crate) mod links;
 pub(crate) mod manual;
 pub(crate) mod purge;
 pub(crate) mod recovery_key;
@@ -94,6 +95,8 @@ pub(crate) enum Command {
     Cameras,
     /// List the household's custom fields, or define or remove one
     Fields(fields::FieldsArgs),
+    /// List the links to albums; add or revoke one
+    Links(links::LinksArgs),
     /// Undo this device's last change on every device; run it again to undo the change before that
     Undo(undo::UndoArgs),
     /// Permanently delete the originals of photos in the trash, on all devices and in the bucket
@@ -147,6 +150,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failu
         Command::People(args) => labels::run(&folder(data)?, PEOPLE, &args, output).await,
         Command::Cameras => labels::list(&folder(data)?, CAMERAS, output).await,
         Command::Fields(args) => fields::run(&folder(data)?, &args, output).await,
+        Command::Links(args) => links::run(&folder(data)?, &args, output).await,
         Command::Undo(args) => undo::run(&folder(data)?, &args, output).await,
         Command::Purge(args) => purge::run(&folder(data)?, &args, output).await,
         Command::Status => status::run(&folder(data)?, output).await,

@@ -1,6 +1,8 @@
 //! JSON types of the API. Domain types are converted only here.
 
 pub mod access;
+pub mod adjustments;
+pub mod albums;
 pub mod alike;
 pub mod change;
 pub mod export;
@@ -11,6 +13,7 @@ pub mod import;
 pub mod items;
 pub mod labels;
 pub mod ledger;
+pub mod links;
 pub mod map;
 pub mod names;
 pub mod photo;

@@ -150,6 +150,24 @@ impl<T: Named, S: Send + Sync> FromRequestParts<S> for Segment<T> {
     }
 }
 
+/// Several `{…}` segments of the path, as a tuple.
+pub(crate) struct Segments<T>(pub(crate) T);
+
+impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Segments<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        match axum::extract::Path::<T>::from_request_parts(parts, state).await {
+            Ok(axum::extract::Path(values)) => Ok(Self(values)),
+            Err(rejection) => Err(Problem::new(
+                StatusCode::BAD_REQUEST,
+                "bad_path",
+                rejection.body_text(),
+            )),
+        }
+    }
+}
+
 /// A type that a path segment identifies.
 pub(crate) trait Named: FromStr {
     /// The error code for a value that cannot exist.
@@ -196,6 +214,11 @@ impl Named for kinfolio_library::export::ExportId {
 impl Named for kinfolio_library::upload::resumable::UploadId {
     const UNKNOWN: &'static str = "upload_unknown";
     const WHAT: &'static str = "upload id (32 lower-case hex digits)";
+}
+
+impl Named for kinfolio_library::links::LinkId {
+    const UNKNOWN: &'static str = "link_unknown";
+    const WHAT: &'static str = "link id (16 lower-case hex digits)";
 }
 
 impl Named for String {

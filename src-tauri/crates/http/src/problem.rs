@@ -5,6 +5,8 @@ use std::error::Error;
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::access::AccessError;
+use kinfolio_library::links::LinkError;
+use kinfolio_library::streets::StreetsError;
 use kinfolio_library::upload::resumable::ResumeError;
 use kinfolio_library::{Code, LibraryError};
 use serde::{Deserialize, Serialize};
@@ -62,6 +64,7 @@ impl Problem {
         let status = match code {
             Code::NotFound(_) => StatusCode::NOT_FOUND,
             Code::Conflict(_) => StatusCode::CONFLICT,
+            Code::Forbidden(_) => StatusCode::FORBIDDEN,
             Code::TooLarge(_) => StatusCode::PAYLOAD_TOO_LARGE,
             Code::BadInput("bad_change" | "empty_change" | "too_many_photos") => {
                 StatusCode::UNPROCESSABLE_ENTITY
@@ -84,6 +87,18 @@ impl From<AccessError> for Problem {
             Some(code) => Self::of(code, &error),
             None => unauthorized(&error.to_string()),
         }
+    }
+}
+
+impl From<LinkError> for Problem {
+    fn from(error: LinkError) -> Self {
+        Self::of(error.code(), &error)
+    }
+}
+
+impl From<StreetsError> for Problem {
+    fn from(error: StreetsError) -> Self {
+        Self::of(error.code(), &error)
     }
 }
 

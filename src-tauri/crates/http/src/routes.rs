@@ -1,5 +1,6 @@
 //! The list of routes, from which both the router and the OpenAPI document are built.
 
+mod albums;
 mod alike;
 mod changes;
 mod conditions;
@@ -13,11 +14,14 @@ mod household;
 mod imports;
 mod labels;
 mod ledger;
+mod links;
 mod map;
 mod photos;
+mod pictures;
 mod recovery;
 mod search;
 mod session;
+mod streets;
 mod tasks;
 mod timeline;
 mod tokens;
@@ -25,6 +29,7 @@ mod undo;
 mod upload_plan;
 pub(crate) mod uploads;
 mod videos;
+mod visits;
 mod webhooks;
 
 use std::sync::Arc;
@@ -51,8 +56,11 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(photos::original))
         .routes(routes!(photos::motion))
         .routes(routes!(photos::sidecar))
-        .routes(routes!(photos::thumbnail))
-        .routes(routes!(photos::picture))
+        .routes(routes!(pictures::thumbnail))
+        .routes(routes!(pictures::picture))
+        .routes(routes!(pictures::exported))
+        .routes(routes!(pictures::improvement))
+        .routes(routes!(pictures::rotate))
         .routes(routes!(videos::video, videos::prepare))
         .routes(routes!(photos::history))
         .routes(routes!(edits::apply))
@@ -61,11 +69,15 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(edits::foresee_purge))
         .routes(routes!(edits::names))
         .routes(routes!(undo::undo, undo::preview_changes))
+        .routes(routes!(undo::redo))
         .routes(routes!(search::search))
         .routes(routes!(search::suggestions))
         .routes(routes!(map::map))
         .routes(routes!(map::places))
         .routes(routes!(map::cameras))
+        .routes(routes!(streets::street_maps))
+        .routes(routes!(streets::add_street_map, streets::remove_street_map))
+        .routes(routes!(streets::street_tile))
         .routes(routes!(timeline::months))
         .routes(routes!(timeline::month))
         .routes(routes!(timeline::days))
@@ -73,8 +85,17 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(alike::keep_best))
         .routes(routes!(labels::tags, labels::make_tags))
         .routes(routes!(labels::rename_tags, labels::remove_tags))
-        .routes(routes!(labels::albums, labels::make_albums))
+        .routes(routes!(albums::albums, labels::make_albums))
         .routes(routes!(labels::rename_albums, labels::remove_albums))
+        .routes(routes!(albums::album_photos))
+        .routes(routes!(albums::change_album))
+        .routes(routes!(albums::reorder_album))
+        .routes(routes!(links::list_links, links::create_link))
+        .routes(routes!(links::revoke_link))
+        .routes(routes!(visits::begin_visit))
+        .routes(routes!(visits::shared_photos))
+        .routes(routes!(visits::shared_photo))
+        .routes(routes!(visits::guest_upload))
         .routes(routes!(labels::people, labels::make_people))
         .routes(routes!(labels::rename_people, labels::remove_people))
         .routes(routes!(fields::fields, fields::define_field))

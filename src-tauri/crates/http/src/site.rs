@@ -20,7 +20,11 @@ pub(crate) const POLICY: &str = "default-src 'self'; script-src 'self'; \
 
 /// Serves a file of the UI. Paths that only the UI knows get its entry page.
 pub(crate) async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Response {
-    let path = uri.path().trim_start_matches('/');
+    let path = match uri.path().trim_start_matches('/') {
+        // The page for visitors of a shared album.
+        "share" => "share.html",
+        path => path,
+    };
     if !matches!(method, Method::GET | Method::HEAD) || path.starts_with("api/") || path == "api" {
         return unknown(&uri);
     }

@@ -20,7 +20,7 @@ use crate::bucket;
 use crate::days;
 use crate::error::LibraryError;
 use crate::exchange;
-use crate::library::{Library, preview_error};
+use crate::library::Library;
 
 /// A value together with the ledger height that it shows.
 #[derive(Clone, Debug)]
@@ -251,30 +251,6 @@ pub async fn duration(library: &Library, photo: &Photo) -> Option<Duration> {
     let path = library.originals().path(&photo.id);
     let read = library.blocking(move || Ok(playback::duration(&path)));
     read.await.ok().flatten()
-}
-
-/// A photo as an upright JPEG at full size, for programs that cannot show the original. Very large
-/// photos are reduced. If the original is not here, it is downloaded.
-///
-/// # Errors
-/// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
-/// [`LibraryError::OriginalMissing`].
-pub async fn whole_picture(library: &Library, id: PhotoId) -> Result<Bytes, LibraryError> {
-    let photo = photo(library, id).await?.value.what;
-    if photo.purged {
-        return Err(LibraryError::Purged { id });
-    }
-    if !is_stored(library, id) {
-        library.recently_used().note(id);
-        exchange::fetch(library, &photo).await?;
-    }
-    let here = library.clone();
-    let draw = move || {
-        let orientation = photo.metadata.orientation;
-        let drawn = here.previews().whole(&id, here.originals(), orientation);
-        drawn.map_err(|error| preview_error(here.layout().root(), error))
-    };
-    library.blocking(draw).await
 }
 
 /// Whether all previews on this device are as this version draws them. After an update, some are renewed first.

@@ -4,8 +4,7 @@ use std::collections::HashSet;
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    ActionId, Change, EditContext, EditId, FeatureLevel, LabelKind, LibraryEdit, PhotoId, View,
-    WallTime,
+    ActionId, Change, EditContext, EditId, LabelKind, LibraryEdit, PhotoId, View, WallTime,
 };
 use kinfolio_common::random;
 use kinfolio_node::Receipt;
@@ -17,6 +16,7 @@ use crate::fields;
 use crate::items::{self, Items};
 use crate::labels;
 use crate::library::Library;
+use crate::pictures;
 use crate::query;
 use kinfolio_common::now_ms;
 
@@ -42,6 +42,13 @@ pub enum Selection {
         /// Whether the search is for items, and all their files are meant.
         of_items: bool,
     },
+}
+
+impl Selection {
+    /// Whether files that belong together count as one.
+    pub(crate) fn is_of_items(&self) -> bool {
+        matches!(self, Self::Items(_) | Self::Query { of_items: true, .. })
+    }
 }
 
 /// Whether an edit is in the ledger.
@@ -77,34 +84,51 @@ pub async fn apply(
     let change = change.checked().map_err(LibraryError::BadChange)?;
     let change = fields::checked(library, change)?;
     let change = as_known(library, change).await?;
-    if change.separate.is_some() {
-        features::need(library, FeatureLevel::SEPARATED_FILES).await?;
-    }
-    let Items { files, count } = resolve(library, selection).await?;
-    if files.is_empty() {
-        let height = library.height();
+    features::need(library, change.level()).await?;
+    let Items { files, count } = match change.adjustments {
+        Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
+        None => resolve(library, selection).await?,
+    };
+    write(
+        library,
+        payloads(&files, &change, undoable_context()).collect(),
+        count,
+    )
+    .await
+}
+
+/// The edits that apply a change to these files.
+pub(crate) fn payloads(
+    files: &[PhotoId],
+    change: &Change,
+    context: EditContext,
+) -> impl Iterator<Item = Bytes> {
+    files.chunks(PHOTOS_PER_PAYLOAD).map(move |photos| {
+        let (photos, change) = (photos.to_vec(), change.clone());
+        LibraryEdit::Change { photos, change }.encode_on(context)
+    })
+}
+
+/// Submits the edits that change this number of photos, if there are any.
+pub(crate) async fn write(
+    library: &Library,
+    payloads: Vec<Bytes>,
+    photos: u64,
+) -> Result<Done, LibraryError> {
+    if payloads.is_empty() {
         return Ok(Done {
             settled: CommitState::Committed,
-            height,
+            height: library.height(),
             photos: 0,
         });
     }
-    let context = undoable_context();
-    let payloads: Vec<Bytes> = files
-        .chunks(PHOTOS_PER_PAYLOAD)
-        .map(|photos| {
-            LibraryEdit::Change {
-                photos: photos.to_vec(),
-                change: change.clone(),
-            }
-            .encode_on(context)
-        })
-        .collect();
-    let sent = send(library, payloads).await?;
+    let Sent {
+        settled, height, ..
+    } = send(library, payloads).await?;
     Ok(Done {
-        settled: sent.settled,
-        height: sent.height,
-        photos: count,
+        settled,
+        height,
+        photos,
     })
 }
 
@@ -226,10 +250,7 @@ pub(crate) async fn resolve(
     library: &Library,
     selection: Selection,
 ) -> Result<Items, LibraryError> {
-    let is_of_items = matches!(
-        selection,
-        Selection::Items(_) | Selection::Query { of_items: true, .. }
-    );
+    let is_of_items = selection.is_of_items();
     let mut photos = match selection {
         Selection::Query {
             query,

@@ -1,15 +1,17 @@
 //! Exports originals from the library, byte for byte, with their metadata in sidecar files.
-//! Optionally the metadata goes into the copies instead. An export is a job that writes to a folder
+//! Optionally the metadata goes into the copies instead. Edited photos are drawn as JPEG. An export is a job that writes to a folder
 //! on this machine.
 //!
 //! It never overwrites existing files, except its own sidecars and copies. If a photo cannot be read or
 //! written, the export reports that for the photo and continues. An export ends with its process.
 //! If it is repeated, it skips the files that are already there.
 
+mod disk;
 mod error;
 mod list;
 mod names;
 mod part;
+mod rendered;
 mod run;
 mod sidecar;
 mod template;
@@ -27,10 +29,12 @@ use crate::edit::Selection;
 use crate::error::LibraryError;
 use crate::jobs::{self, Entry, Jobs};
 use crate::library::Library;
+use crate::pictures::Jpeg;
 use crate::query;
 
 pub use error::ExportError;
 pub use list::{ListRequest, Separators, photo_list, write_photo_list};
+pub use rendered::{Exported, one};
 pub use sidecar::xmp;
 pub use template::{ParseTemplateError, TEMPLATE, Template};
 
@@ -40,6 +44,17 @@ pub const FAILED_MAX: usize = 10_000;
 /// Exports that write at the same time. Others wait for them.
 const AT_ONCE: usize = 2;
 
+/// The form of exported photos.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// Edited photos as JPEG, and the originals of all others.
+    Shown,
+    /// The originals, even of edited photos.
+    Originals,
+    /// All pictures as JPEG, without the files that belong to them.
+    Jpeg(Jpeg),
+}
+
 /// What to export.
 #[derive(Clone, Debug)]
 pub struct Request {
@@ -47,6 +62,8 @@ pub struct Request {
     pub photos: Selection,
     /// The absolute path of the target folder. It is created if it is missing.
     pub to: PathBuf,
+    /// Their form.
+    pub format: Format,
     /// The path of each photo below that folder.
     pub template: Template,
     /// Whether each photo's metadata is written to an XMP sidecar beside it.
@@ -69,6 +86,8 @@ pub struct Job {
     pub found: u64,
     /// Originals written.
     pub exported: u64,
+    /// Of those, edited photos that were written as JPEG instead.
+    pub edited: u64,
     /// Originals that were already there and complete.
     pub present: u64,
     /// Sidecars from other programs, which are not changed.
@@ -142,6 +161,7 @@ impl Job {
             found: 0,
             exported: 0,
             present: 0,
+            edited: 0,
             sidecars_left: 0,
             embedded: 0,
             not_embedded: 0,
@@ -239,6 +259,14 @@ pub fn list(library: &Library) -> Vec<Job> {
 /// [`ExportError::Unknown`].
 pub fn get(library: &Library, id: ExportId) -> Result<Job, LibraryError> {
     Ok(library.exports().find(id)?.now())
+}
+
+/// Waits until an export has ended.
+///
+/// # Errors
+/// [`ExportError::Unknown`].
+pub async fn ended(library: &Library, id: ExportId) -> Result<Job, LibraryError> {
+    library.exports().find(id)?.ended().await
 }
 
 /// Cancels an export and waits until it has stopped. Files that were already written stay.

@@ -68,7 +68,7 @@ pub(crate) async fn announce(library: &Library) -> Result<(), LibraryError> {
 
 /// Checks that all devices that vote support a level.
 pub(crate) async fn need(library: &Library, level: FeatureLevel) -> Result<(), LibraryError> {
-    if features(library).await?.level >= level {
+    if level == FeatureLevel::FIRST || features(library).await?.level >= level {
         return Ok(());
     }
     // This device may not have announced its own yet.

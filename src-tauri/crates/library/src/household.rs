@@ -56,6 +56,11 @@ pub fn status(library: &Library) -> Status {
     library.node().status()
 }
 
+/// Whether the household has removed this device.
+pub fn is_removed(library: &Library) -> bool {
+    matches!(status(library).standing, VotingStatus::Removed)
+}
+
 /// A device of the household.
 #[derive(Clone, Debug)]
 pub struct Device {

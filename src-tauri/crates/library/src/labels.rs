@@ -85,7 +85,7 @@ async fn move_to(
     let found = library.read(move |catalog| {
         let labels = catalog.labels(asked.list)?.into_iter();
         let labels: Vec<_> = labels.filter(|one| asked.affects(&one.name)).collect();
-        let photos = catalog.labelled(&asked)?;
+        let photos = catalog.labelled(&asked)?.len() as u64;
         Ok((labels, photos))
     });
     let found = found.await?;
@@ -135,7 +135,11 @@ pub(crate) fn as_known(
 }
 
 /// The same for one label.
-async fn known(library: &Library, list: LabelKind, label: String) -> Result<String, LibraryError> {
+pub(crate) async fn known(
+    library: &Library,
+    list: LabelKind,
+    label: String,
+) -> Result<String, LibraryError> {
     let asked = vec![label.clone()];
     let found = library.read(move |view| as_known(view, list, asked));
     Ok(found.await?.value.pop().unwrap_or(label))

@@ -195,6 +195,35 @@ impl Layout {
     pub fn logs(&self) -> PathBuf {
         self.root.join("logs")
     }
+
+    /// Renames the folder of a closed library, so that another one can take its place. Returns the new path.
+    ///
+    /// # Errors
+    /// The folder cannot be renamed.
+    pub fn set_aside(&self) -> Result<PathBuf, LibraryError> {
+        let failed = |source| LibraryError::io("rename", &self.root, source);
+        let root = std::fs::canonicalize(&self.root).map_err(failed)?;
+        let mut aside = root.clone().into_os_string();
+        aside.push(
+            jiff::Zoned::now()
+                .strftime("-until-%Y-%m-%d-%H%M%S")
+                .to_string(),
+        );
+        std::fs::rename(&root, &aside)
+            .and_then(|()| std::fs::create_dir(&root))
+            .map_err(failed)?;
+        Ok(aside.into())
+    }
+
+    /// Copies of the photos that were last dragged out of the window.
+    pub fn dragged(&self) -> PathBuf {
+        self.root.join("dragged")
+    }
+
+    /// The street maps that people have added on this device.
+    pub(crate) fn streets(&self) -> PathBuf {
+        self.root.join("streets")
+    }
 }
 
 /// The default name of this device: the machine's name.

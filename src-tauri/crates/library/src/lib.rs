@@ -13,6 +13,7 @@
 //! * A durably pending edit is shown exactly once, from its acknowledgement on.
 
 pub mod access;
+pub mod albums;
 pub mod alike;
 mod arrival;
 mod background;
@@ -45,8 +46,10 @@ pub mod labels;
 pub mod layout;
 pub mod ledger;
 mod library;
+pub mod links;
 mod log_limit;
 pub mod messages;
+pub mod pictures;
 pub mod purge;
 pub mod query;
 pub mod reindex;
@@ -57,6 +60,7 @@ pub mod scrub;
 pub mod secrets;
 pub mod shift;
 mod shown;
+pub mod streets;
 pub mod suggest;
 mod takeout_parts;
 mod token;

@@ -17,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use crate::access::AccessState;
+use crate::albums;
 use crate::arrival::AddsInProgress;
 use crate::bucket::Link;
 use crate::checkpoint::CheckpointVerification;
@@ -34,6 +35,7 @@ use crate::restore::SourceBucket;
 use crate::scrub;
 use crate::secrets::Secrets;
 use crate::shown::Shown;
+use crate::undo::RedoStack;
 use crate::upload::resumable;
 use crate::videos::Conversions;
 
@@ -92,7 +94,8 @@ struct Inner {
     scrub: watch::Sender<scrub::Status>,
     copy_counts: watch::Sender<Option<CopyCounts>>,
     download_progress: watch::Sender<DownloadProgress>,
-    undoing: Mutex<()>,
+    albums: albums::Cache,
+    undoing: Mutex<RedoStack>,
     copies_lock: Mutex<()>,
     recently_used: RecentlyUsed,
     suspect_copies: Arc<SuspectCopies>,
@@ -252,6 +255,10 @@ impl Library {
         &self.inner.access
     }
 
+    pub(crate) fn albums(&self) -> &albums::Cache {
+        &self.inner.albums
+    }
+
     pub(crate) fn secrets(&self) -> &Secrets {
         &self.inner.secrets
     }
@@ -322,8 +329,8 @@ impl Library {
         &self.inner.download_progress
     }
 
-    /// Locked during an undo or a shift, whose edits depend on what is shown.
-    pub(crate) fn undoing(&self) -> &Mutex<()> {
+    /// Locked during an undo, a redo, a shift or a rotation, whose edits depend on what is shown.
+    pub(crate) fn undoing(&self) -> &Mutex<RedoStack> {
         &self.inner.undoing
     }
 

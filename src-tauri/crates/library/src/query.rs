@@ -1,7 +1,7 @@
 //! Searches for photos, and the data for the map.
 
 use jiff::Timestamp;
-use kinfolio_catalog::{FieldType, Part, Photo, PhotoId};
+use kinfolio_catalog::{Adjustments, FieldType, Part, Photo, PhotoId};
 pub use kinfolio_search::map::ZOOM_MAX;
 pub use kinfolio_search::{Cluster, Facets, Meaning, Phrase, Sort};
 use kinfolio_search::{Named, Query, QueryError, folded};
@@ -86,6 +86,14 @@ pub async fn search(library: &Library, wanted: Wanted) -> Result<Found, LibraryE
         .await
 }
 
+/// The query for exactly this value of a field.
+pub(crate) fn term(field: &str, value: &str) -> String {
+    format!(
+        "{field}:\"{}\"",
+        value.replace('\\', "\\\\").replace('"', "\\\"")
+    )
+}
+
 /// Parses a query. Custom fields in it must be defined and have a matching type.
 pub(crate) fn parse(library: &Library, text: &str) -> Result<Query, LibraryError> {
     let today = Timestamp::now()
@@ -119,8 +127,8 @@ pub(crate) fn parse(library: &Library, text: &str) -> Result<Query, LibraryError
 pub struct Clusters {
     /// The ledger height that they show.
     pub height: u64,
-    /// The clusters, largest first.
-    pub clusters: Vec<Cluster>,
+    /// The clusters, largest first, each with the adjustments of its newest photo.
+    pub clusters: Vec<(Cluster, Adjustments)>,
 }
 
 /// The photos inside a map area, given as `south,west,north,east`, grouped for a zoom level. With `of_items`, files
@@ -144,9 +152,14 @@ pub async fn clusters(
     library
         .blocking(move || {
             let view = here.shown().view();
+            let clusters = here.index().clusters(&view, &query, zoom)?.into_iter();
+            let clusters = clusters.map(|one| {
+                view.adjustments(&one.newest)
+                    .map(|adjustments| (one, adjustments))
+            });
             Ok(Clusters {
                 height: view.height().unwrap_or(0),
-                clusters: here.index().clusters(&view, &query, zoom)?,
+                clusters: clusters.collect::<Result<_, _>>()?,
             })
         })
         .await
@@ -188,7 +201,7 @@ pub(crate) async fn count(library: &Library, query: &str) -> Result<u64, Library
     Ok(search(library, wanted).await?.total)
 }
 
-/// All photos that match `query`, based on everything that is shown now. With `of_items`, files that belong together
+/// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that belong together
 /// count as one.
 pub(crate) async fn all(
     library: &Library,

@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use kinfolio_catalog::{Change, LibraryEdit, Photo, Precision, WallTime};
 
-use crate::edit::{CommitState, Done, Selection, resolve, send, undoable_context};
+use crate::edit::{Done, Selection, resolve, undoable_context, write};
 use crate::error::LibraryError;
 use crate::library::Library;
 
@@ -59,19 +59,7 @@ pub async fn apply(
         Ok((payloads, photos))
     });
     let (payloads, photos) = edits.await?.value;
-    if payloads.is_empty() {
-        return Ok(Done {
-            settled: CommitState::Committed,
-            height: library.height(),
-            photos,
-        });
-    }
-    let sent = send(library, payloads).await?;
-    Ok(Done {
-        settled: sent.settled,
-        height: sent.height,
-        photos,
-    })
+    write(library, payloads, photos).await
 }
 
 /// The new time. With a position, it gets the UTC offset that was in force there, which daylight saving may change.

@@ -85,10 +85,9 @@ fn begins(name: &str, typed: &str) -> bool {
 }
 
 fn suggestion(field: &str, name: String, count: u64) -> Suggestion {
-    let quoted = name.replace('\\', "\\\\").replace('"', "\\\"");
     Suggestion {
         field: field.to_owned(),
-        query: format!("{field}:\"{quoted}\""),
+        query: crate::query::term(field, &name),
         name,
         count,
     }

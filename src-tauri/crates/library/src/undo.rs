@@ -4,7 +4,12 @@
 //! changed. The catalogue decides the result, in the ledger's order. This module does not know the
 //! catalogue's rules.
 
-use kinfolio_catalog::{Action, LibraryEdit, View};
+mod redo;
+
+use kinfolio_catalog::{Action, ActionKind, LibraryEdit, View};
+
+pub(crate) use redo::RedoStack;
+pub use redo::redo;
 
 use crate::copy_counts::CopyCounts;
 use crate::edit::{CommitState, edit_context, send};
@@ -34,6 +39,8 @@ pub struct Undone {
 /// or an import, whose photos go to the trash. The next call undoes the action before that. The
 /// catalogue shows the result when this returns.
 ///
+/// Actions that changed nothing do not count.
+///
 /// If an import is still running, this undoes what it has added so far. Photos that it adds later
 /// can be undone again.
 ///
@@ -41,14 +48,35 @@ pub struct Undone {
 /// [`LibraryError::NothingToUndo`], or a ledger that cannot write.
 pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
     // Two undos at the same time would refer to the same action.
-    let _alone = library.undoing().lock().await;
+    let mut redo = library.undoing().lock().await;
     let device = library.device();
-    let last = library.read(move |view| Ok(view.last_action(device)?));
-    let action = last.await?.value.ok_or(LibraryError::NothingToUndo)?;
-    let edit = LibraryEdit::Undo(action.name).encode_on(edit_context());
-    let sent = send(library, vec![edit]).await?;
-    let came = library.read(move |view| Ok(view.undone_by(&sent.first)?));
-    let came = came.await?.value.unwrap_or_default();
+    let last = library.read(move |view| {
+        let Some(action) = view.last_action(device)? else {
+            return Ok(None);
+        };
+        Ok(Some((
+            view.to_undo(device)?.0,
+            view.repetition(action.name)?,
+            action,
+        )))
+    });
+    let (idle, edits, action) = last.await?.value.ok_or(LibraryError::NothingToUndo)?;
+    let undoing = |name| LibraryEdit::Undo(name).encode_on(edit_context());
+    if !idle.is_empty() {
+        send(library, idle.into_iter().map(undoing).collect()).await?;
+    }
+    let sent = send(library, vec![undoing(action.name)]).await?;
+    let came =
+        library.read(move |view| Ok((view.undone_by(&sent.first)?, view.to_undo(device)?.1)));
+    let (came, before) = came.await?.value;
+    let came = came.unwrap_or_default();
+    // Files are read again only once.
+    let edits = if action.kind == ActionKind::Reread {
+        Vec::new()
+    } else {
+        edits
+    };
+    redo.push(action.clone(), edits, sent.first, before);
     Ok(Undone {
         action,
         undone: came.undone,

@@ -10,11 +10,12 @@ use jiff::tz::TimeZone;
 use kinfolio_catalog::{Change, ImportId, PhotoId};
 use kinfolio_common::random;
 use kinfolio_messages::Message;
+use kinfolio_photos::Described;
 use kinfolio_photos::pipeline::upload_plan::{self, PlannedUpload};
 
 use crate::arrival::{self, ImportSource};
 use crate::browse::is_stored;
-use crate::edit::{CommitState, send};
+use crate::edit::{CommitState, edit_context, send};
 use crate::error::LibraryError;
 use crate::household::settings;
 use crate::import::unite::{MetadataMerger, change_of};
@@ -37,6 +38,18 @@ pub struct Upload {
     pub beside: Vec<Bytes>,
     /// The import that it belongs to. The whole import is undone together.
     pub import: Option<ImportId>,
+    /// Set if it comes from a visitor of a shared album.
+    pub guest: Option<Guest>,
+}
+
+/// The limits for a visitor's file. The tags, albums and people in it are ignored, and it is no action of this device:
+/// people who undo mean what they did themselves.
+#[derive(Clone, Debug)]
+pub struct Guest {
+    /// The album that a new photo is added to.
+    pub album: String,
+    /// The largest size in bytes.
+    pub bytes_max: u64,
 }
 
 impl Upload {
@@ -104,9 +117,11 @@ where
         zone,
         beside,
         import,
+        guest,
     } = upload;
     check_name(&name)?;
     let max = library.settings().limits.upload_bytes_max;
+    let max = guest.as_ref().map_or(max, |guest| guest.bytes_max.min(max));
     let bytes = bounded(bytes, max);
     let stored = match library.originals().put_stream(bytes).await {
         Ok(stored) => stored,
@@ -122,6 +137,9 @@ where
     let claim = Claim { library, id };
     if let Some(known) = known(library, id, stored.repaired).await? {
         drop(claim);
+        if guest.is_some() {
+            return Ok(known);
+        }
         let here = library.clone();
         let told = move || {
             let told = arrival::pipeline(&here, zone).met_stored(stored, &name, modified, &beside);
@@ -144,24 +162,22 @@ where
         let prepared = arrival::pipeline(&here, zone)
             .prepare_stored(stored, &name, modified, &beside)
             .map_err(|error| here.import_error(error))?;
+        let (described, albums, context) = match guest {
+            Some(guest) => (Described::default(), vec![guest.album], edit_context()),
+            None => (prepared.described, Vec::new(), arrival::context(import)),
+        };
         let origin = ImportSource {
             import,
             name: prepared.name,
             folder: prepared.folder,
             tags: &[],
-            albums: &[],
+            albums: &albums,
             fields: &settings(&here).fields,
             level: arrival::level(&here)?,
         };
         let warnings = prepared.metadata.warnings.clone();
-        let added = arrival::added(
-            stored.id,
-            stored.size,
-            prepared.metadata,
-            prepared.described,
-            origin,
-        );
-        Ok((added.encode_on(arrival::context(import)), warnings))
+        let added = arrival::added(stored.id, stored.size, prepared.metadata, described, origin);
+        Ok((added.encode_on(context), warnings))
     };
     let (payload, warnings) = library.blocking(describe).await?;
     let sent = send(library, vec![payload]).await?;

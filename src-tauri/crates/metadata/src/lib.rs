@@ -1,12 +1,14 @@
 //! The details of a photo that an import reads from its file. Importing, the ledger and the catalogue share these
 //! types.
 
+mod adjustments;
 mod photo_id;
 mod wall_time;
 
 use kinfolio_messages::Message;
 use serde::{Deserialize, Serialize};
 
+pub use adjustments::{Adjustments, AdjustmentsError, Crop, Tone};
 pub use photo_id::PhotoId;
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 

@@ -214,6 +214,8 @@ fn conversion(
     source.push(input(original));
     command.arg("-i").arg(source);
     command.args(["-map", "0:v:0", "-map", "0:a:0?", "-sn", "-dn"]);
+    // Visitors of a shared album get this version, so it must not tell the place.
+    command.args(["-map_metadata", "-1"]);
     command.args(["-vf", FILTERS, "-c:v", "libx264", "-preset", "veryfast"]);
     command.args(["-crf", "23", "-force_key_frames", "expr:gte(t,n_forced*2)"]);
     command.args(["-c:a", "aac", "-b:a", "160k", "-ac", "2"]);

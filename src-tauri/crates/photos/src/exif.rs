@@ -2,6 +2,9 @@
 
 mod apple;
 mod words;
+mod writer;
+
+pub use writer::with_exif;
 
 use std::io::Cursor;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -279,11 +279,11 @@ pub(crate) fn previews_again(
 /// Draws a picture for zooming, as JPEG.
 pub(crate) fn whole_picture(
     mut source: Source,
-    orientation: u8,
+    how: preview::Rendering,
     renderer: &preview::Renderer,
 ) -> Result<Vec<u8>, Message> {
     let sniffed = classify(&mut source, &mut Vec::new());
-    renderer.whole(&mut source, sniffed, orientation)
+    renderer.whole(&mut source, sniffed, how)
 }
 
 /// Whether the first released version drew a file of this type in other colours, or turned it otherwise.

@@ -3,6 +3,7 @@
 //! Dimensions in headers are checked before memory is allocated. All decoders share one memory budget for pixels. If
 //! a decoder panics, only its file has no preview. This module does not depend on where previews are stored.
 
+mod adjust;
 mod canvas;
 mod colours;
 mod ffmpeg;
@@ -25,6 +26,7 @@ pub(crate) use jxl::exif as jxl_exif;
 pub(crate) use raw::raf_jpeg;
 
 use kinfolio_messages::Message;
+use kinfolio_metadata::{Adjustments, Tone};
 
 use crate::alike;
 use crate::budget::Budget;
@@ -38,6 +40,8 @@ use pixels::Pixels;
 pub const SMALL_PX: u32 = 256;
 /// Longest edge of the large preview.
 pub const LARGE_PX: u32 = 1080;
+/// The JPEG quality of previews.
+pub const QUALITY: u8 = 80;
 
 /// Memory for decoding, shared by all workers, in bytes.
 const BUDGET_BYTES: u64 = 768 << 20;
@@ -48,6 +52,19 @@ const ZOOM_PX: u32 = 6000;
 const DECODED_MAX: u64 = BUDGET_BYTES;
 /// Maximum number of pixels of an image that cannot be decoded at a smaller scale, so that it takes seconds at most.
 const PIXELS_MAX: u64 = 300_000_000;
+
+/// How to draw a photo from its original.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Rendering {
+    /// The EXIF orientation in its record.
+    pub orientation: u8,
+    /// What people changed.
+    pub adjustments: Adjustments,
+    /// The longest edge at most, in pixels.
+    pub edge: u32,
+    /// The JPEG quality, 1 to 100.
+    pub quality: u8,
+}
 
 /// The previews of one file, never larger than the original.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -111,18 +128,23 @@ impl Renderer {
         )
     }
 
-    /// Draws a picture for zooming, as JPEG. Very large ones are reduced.
+    /// Draws a picture for zooming or for an export, as JPEG. Very large ones are reduced.
     pub(crate) fn whole(
         &self,
         source: &mut Source,
         sniffed: Sniffed,
-        orientation: u8,
+        how: Rendering,
     ) -> Result<Vec<u8>, Reason> {
         caught(|| {
             let pixels = self.decode(source, sniffed.format, None, &self.zoom)?;
             let pixels = pixels.ok_or(messages::NO_PIXELS)?;
-            let orientation = pixels.orientation.unwrap_or(orientation);
-            jpeg::encode(&pixels.flatten().into_srgb().turned(orientation))
+            let orientation = pixels.orientation.unwrap_or(how.orientation);
+            let upright = pixels.flatten().into_srgb().turned(orientation);
+            let adjusted = upright.adjusted(how.adjustments);
+            match adjusted.width.max(adjusted.height) > how.edge {
+                true => jpeg::encode_with(&adjusted.fit(how.edge)?, how.quality),
+                false => jpeg::encode_with(&adjusted, how.quality),
+            }
         })
     }
 
@@ -165,6 +187,28 @@ impl Renderer {
         };
         Ok(Some(pixels))
     }
+}
+
+/// Applies adjustments to a stored preview, and fits it into a square of `edge`.
+///
+/// # Errors
+/// It is not a JPEG.
+pub fn adjusted(preview: &[u8], adjustments: Adjustments, edge: u32) -> Result<Vec<u8>, Message> {
+    caught(|| {
+        jpeg::encode(
+            &jpeg::decode_tile(preview)?
+                .adjusted(adjustments)
+                .fit(edge)?,
+        )
+    })
+}
+
+/// The tone that improves a photo, from its stored preview.
+///
+/// # Errors
+/// It is not a JPEG.
+pub fn improvement(preview: &[u8]) -> Result<Tone, Message> {
+    caught(|| Ok(jpeg::decode_tile(preview)?.improvement()))
 }
 
 /// Runs a decoder, and turns errors and panics into a warning.

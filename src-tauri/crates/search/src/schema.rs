@@ -333,7 +333,8 @@ fn days(photo: &Photo) -> (Date, Date) {
 }
 
 fn size(photo: &Photo) -> (u64, u64) {
-    (photo.metadata.width.into(), photo.metadata.height.into())
+    let (width, height) = photo.shown_size();
+    (width.into(), height.into())
 }
 
 fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {

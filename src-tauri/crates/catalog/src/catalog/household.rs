@@ -3,6 +3,7 @@
 use redb::ReadableTable;
 
 use super::{CatalogError, Snapshot, row, tables};
+use crate::album::AlbumLog;
 use crate::level::{FeatureLevel, Levels};
 use crate::settings::{SettingConflict, Settings, Writers};
 
@@ -11,6 +12,10 @@ impl Snapshot {
     /// The household's settings.
     pub fn settings(&self) -> Result<Settings, CatalogError> {
         read_settings(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+
+    pub(super) fn album_log(&self) -> Result<AlbumLog, CatalogError> {
+        read_albums(&self.transaction.open_table(tables::SETTINGS)?)
     }
 
     /// Settings that two devices changed without knowing of each other's change.
@@ -60,6 +65,16 @@ pub(super) fn read_settings(
     match table.get(tables::SETTINGS_KEY)? {
         Some(settings) => row::decode(settings.value(), "settings"),
         None => Ok(Settings::default()),
+    }
+}
+
+/// The settings of albums in a table.
+pub(super) fn read_albums(
+    table: &impl ReadableTable<&'static str, &'static [u8]>,
+) -> Result<AlbumLog, CatalogError> {
+    match table.get(tables::ALBUMS_KEY)? {
+        Some(albums) => row::decode(albums.value(), "settings"),
+        None => Ok(AlbumLog::default()),
     }
 }
 

@@ -19,6 +19,7 @@ use super::row::{HistoryRow, PhotoRow, RelabelRow};
 use super::snapshot::Snapshot;
 use super::state::{EditPosition, Moved, ReplayState, Step, Verified};
 use super::view::Revision;
+use crate::album::AlbumSetting;
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::merge::{Author, PENDING, Stamp};
@@ -47,6 +48,7 @@ pub(super) struct Layer {
     relabels: BTreeMap<EditPosition, Option<Relabel>>,
     pub(super) items: PendingItems,
     pub(super) tokens: TokenChanges,
+    pub(super) albums: Vec<(Author, Vec<(String, AlbumSetting)>)>,
     /// Number of replayed edits.
     edits: u32,
 }
@@ -142,6 +144,21 @@ impl Layer {
         row.map_or(0, |(_, photos)| photos.len())
     }
 
+    /// The renames and removals of labels in the chain and in this layer that were not undone, in order.
+    pub(super) fn renames(
+        &self,
+        below: &Snapshot,
+    ) -> Result<Vec<(Stamp, LabelRename)>, CatalogError> {
+        let recorded = below.moves_above(0)?.into_iter();
+        let recorded = recorded.filter(|(at, ..)| !self.relabels.contains_key(at));
+        let pending = self.relabels.values().flatten();
+        let pending = pending.filter_map(|(row, _)| Some((row.by, row.moved.clone()?)));
+        Ok(recorded
+            .map(|(_, by, rename)| (by, rename))
+            .chain(pending)
+            .collect())
+    }
+
     /// The payload of the pending edit `index`.
     pub(super) fn payload(&self, index: u32) -> Option<Vec<u8>> {
         self.words.get(&index).map(|raw| raw.to_vec())
@@ -153,10 +170,10 @@ impl Layer {
         steps.map(|(&(_, index), &added)| ((PENDING, index), added))
     }
 
-    /// The action of a device's last pending edit that was not undone.
-    pub(super) fn last_action(&self, device: kinfolio_chain::DeviceId) -> Option<ActionName> {
+    /// The action of a device's last pending edit that was not undone and is not in `but`.
+    pub(super) fn last_action(&self, device: DeviceId, but: &[ActionName]) -> Option<ActionName> {
         let steps = self.steps.keys();
-        let mine = steps.filter(|(name, _)| name.device == device);
+        let mine = steps.filter(|(name, _)| name.device == device && !but.contains(name));
         mine.max_by_key(|(_, index)| *index).map(|(name, _)| *name)
     }
 }
@@ -347,9 +364,14 @@ impl ReplayState for PendingState<'_> {
         Ok(())
     }
 
-    /// Household settings take effect only once they are in the chain, except for tokens.
-    fn put_settings(&mut self, _: &Author, change: SettingsChange) -> Result<(), CatalogError> {
+    /// Household settings take effect only once they are in the chain, except for those of tokens and albums.
+    fn put_settings(
+        &mut self,
+        author: &Author,
+        change: SettingsChange,
+    ) -> Result<(), CatalogError> {
         self.layer.tokens.extend(change.tokens);
+        self.layer.albums.push((*author, change.albums));
         Ok(())
     }
 

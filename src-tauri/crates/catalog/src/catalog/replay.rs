@@ -91,12 +91,7 @@ impl<G: ReplayState> Replay<G> {
         match edit {
             LibraryEdit::PhotoAdded(photo) => self.add(place, &photo, payload),
             // Devices with older versions do not know these edits either.
-            LibraryEdit::Change { change, .. }
-                if change.separate.is_some()
-                    && place.author.level < FeatureLevel::SEPARATED_FILES =>
-            {
-                Ok(())
-            }
+            LibraryEdit::Change { change, .. } if place.author.level < change.level() => Ok(()),
             LibraryEdit::Change { photos, change } => self.change(place, &photos, &change, payload),
             LibraryEdit::Found { .. } if place.author.level < FeatureLevel::FOUND_VALUES => Ok(()),
             LibraryEdit::Found { photos, change } => self.found(place, &photos, &change, payload),

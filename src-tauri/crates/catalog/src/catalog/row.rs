@@ -12,7 +12,7 @@ use crate::merge::{Annotations, PENDING, PreviousValues, Stamp};
 use crate::payload::PhotoAdded;
 use crate::photo::{Field, FieldValue, TimelineRow, Written};
 use crate::photo_id::{ImportId, PhotoId};
-use kinfolio_metadata::{Kind, Metadata, Precision, READING_REVISION, WallTime};
+use kinfolio_metadata::{Adjustments, Kind, Metadata, Precision, READING_REVISION, WallTime};
 
 /// A photo without the facts from its file. It is small, because every change rewrites it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -141,11 +141,13 @@ impl PhotoRow {
     }
 
     pub(super) fn timeline(&self) -> TimelineValue {
+        let adjustments = self.annotations.adjustments();
         TimelineValue {
             offset_minutes: self.taken_at().offset_minutes,
             precision: self.taken_at().precision,
             kind: self.sketch.kind,
-            ratio: self.sketch.ratio,
+            ratio: adjustments.ratio(self.sketch.ratio),
+            adjustments: Some(adjustments).filter(|adjustments| !adjustments.is_none()),
             thumbhash: self.sketch.thumbhash.clone(),
             camera: self.sketch.camera,
             likeness: self.sketch.likeness,
@@ -161,6 +163,7 @@ impl PhotoRow {
 pub(super) struct TimelineValue {
     offset_minutes: Option<i16>,
     precision: Precision,
+    adjustments: Option<Adjustments>,
     kind: Kind,
     ratio: f32,
     thumbhash: Vec<u8>,
@@ -182,6 +185,7 @@ impl TimelineValue {
             },
             kind: self.kind,
             ratio: self.ratio,
+            adjustments: self.adjustments.unwrap_or_default(),
             thumbhash: self.thumbhash,
             camera: self.camera,
             likeness: self.likeness,

@@ -92,6 +92,14 @@ impl Snapshot {
             .transpose()
     }
 
+    /// The edits in a photo's history, in chain order.
+    pub(super) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
+        let history = self.transaction.open_table(tables::HISTORY)?;
+        let rows = history.range((&id.0, 0, 0)..=(&id.0, u64::MAX, u32::MAX))?;
+        let rows = rows.map(|row| row::decode::<HistoryRow>(row?.1.value(), "history"));
+        rows.map(|row| Ok(row?.by.edit())).collect()
+    }
+
     /// The edits of an action in chain order, if it was not undone.
     pub(super) fn steps(&self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
         let steps = self.transaction.open_table(tables::STEPS)?;
@@ -470,6 +478,7 @@ pub(super) fn record(
         rating: annotations.rating(),
         favorite: annotations.favorite(),
         trashed: annotations.trashed(),
+        adjustments: annotations.adjustments(),
         purged: row.purged.is_some(),
         conflicts: annotations.conflicts(),
         added_by: row.added.edit().device,

@@ -8,7 +8,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 18;
+pub(super) const FORMAT: u64 = 19;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -72,7 +72,8 @@ pub(super) const PURGED: TableDefinition<'_, (u64, Id), ()> = TableDefinition::n
 /// (Photo, bucket's address) → how often the bucket's copy of its original was reported missing or damaged.
 pub(super) const LOSSES: TableDefinition<'_, (Id, &str), u64> = TableDefinition::new("losses");
 /// [`SETTINGS_KEY`] → [`crate::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
-/// [`crate::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting.
+/// [`crate::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
+/// [`crate::album::AlbumLog`].
 pub(super) const SETTINGS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("settings");
 /// The members of the household.
 pub(super) const MEMBERS: TableDefinition<'_, Device, ()> = TableDefinition::new("members");
@@ -97,6 +98,7 @@ pub(super) const META: TableDefinition<'_, &str, u64> = TableDefinition::new("me
 /// Keys of [`SETTINGS`].
 pub(super) const SETTINGS_KEY: &str = "household";
 pub(super) const LEVELS_KEY: &str = "levels";
+pub(super) const ALBUMS_KEY: &str = "albums";
 pub(super) const WRITERS_KEY: &str = "writers";
 
 /// Keys of [`META`].

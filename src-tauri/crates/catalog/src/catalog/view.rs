@@ -8,7 +8,7 @@
 mod items;
 mod undoing;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinfolio_chain::{DeviceId, Edit, EditId, Height};
@@ -16,6 +16,7 @@ use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 use super::pending::Layer;
 use super::snapshot::{Snapshot, entry, record};
 use super::{Catalog, CatalogError};
+use crate::album::Album;
 use crate::label::{LabelKind, LabelRename};
 use crate::merge::PENDING;
 use crate::payload::{ActionName, DecodedEdit, LibraryEdit, PhotoAdded};
@@ -24,7 +25,7 @@ use crate::photo::{
 };
 use crate::photo_id::{ImportId, PhotoId};
 use crate::settings::{NamedToken, TokenHash};
-use kinfolio_metadata::YearMonth;
+use kinfolio_metadata::{Adjustments, YearMonth};
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
 pub type Revision = u64;
@@ -232,8 +233,8 @@ impl View {
         Ok(counts.into_iter().map(row).collect())
     }
 
-    /// Number of photos with a label that `moved` affects, including the trash.
-    pub fn labelled(&self, moved: &LabelRename) -> Result<u64, CatalogError> {
+    /// The photos with a label that `moved` affects, including the trash.
+    pub fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
         let mut photos = self.snapshot.labelled(moved)?;
         for (id, layered) in &self.layer.photos {
             let has = |(list, label)| list == moved.list && moved.affects(label);
@@ -242,7 +243,7 @@ impl View {
                 false => photos.remove(id),
             };
         }
-        Ok(photos.len() as u64)
+        Ok(photos)
     }
 
     fn is_made(&self, list: LabelKind, label: &str) -> Result<bool, CatalogError> {
@@ -261,15 +262,6 @@ impl View {
             entries.push(entry(row.as_ref().clone(), words)?);
         }
         Ok(entries)
-    }
-
-    /// A device's last action that was not undone; `None` if there is none.
-    pub fn last_action(&self, device: DeviceId) -> Result<Option<Action>, CatalogError> {
-        let name = match self.layer.last_action(device) {
-            Some(name) => Some(name),
-            None => self.snapshot.last_action(device, &self.layer.gone)?,
-        };
-        name.map(|name| self.action(name)).transpose()
     }
 
     /// The result of an undo; `None` if it is neither in the chain nor pending.
@@ -295,17 +287,35 @@ impl View {
         Ok(tokens)
     }
 
+    /// The albums that have settings, by name.
+    pub fn albums(&self) -> Result<BTreeMap<String, Album>, CatalogError> {
+        let renames = self.layer.renames(&self.snapshot)?;
+        let mut log = self.snapshot.album_log()?;
+        for (author, settings) in &self.layer.albums {
+            log.write(author, settings.clone(), &renames);
+        }
+        Ok(log.albums(&renames))
+    }
+
+    /// How a photo is shown. This is faster than reading its record.
+    pub fn adjustments(&self, id: &PhotoId) -> Result<Adjustments, CatalogError> {
+        Ok(match self.layer.photos.get(id) {
+            Some(layered) => layered.now.annotations.adjustments(),
+            None => self
+                .snapshot
+                .row(id)?
+                .map(|row| row.annotations.adjustments())
+                .unwrap_or_default(),
+        })
+    }
+
     /// The devices named in the chain, by id, with their names.
     pub fn devices(&self) -> Result<Vec<(DeviceId, String)>, CatalogError> {
         self.snapshot.devices()
     }
 
     fn action(&self, name: ActionName) -> Result<Action, CatalogError> {
-        let mut steps = Vec::new();
-        if !self.layer.gone.contains(&name) {
-            steps = self.snapshot.steps(name)?;
-        }
-        steps.extend(self.layer.steps(name));
+        let steps = self.steps(name)?;
         let mut action = Action {
             name,
             kind: ActionKind::Added,

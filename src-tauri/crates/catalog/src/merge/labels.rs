@@ -57,6 +57,13 @@ impl Names {
     }
 }
 
+impl LabelState {
+    /// Whether the photo has the label.
+    pub(super) fn is_present(&self) -> bool {
+        !self.adds.is_empty()
+    }
+}
+
 impl Add {
     /// Whether `author` knew this add, under one of these names.
     fn is_known(&self, author: &Author, names: &[Renames]) -> bool {

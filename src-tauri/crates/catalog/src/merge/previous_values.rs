@@ -13,7 +13,8 @@ use super::register::Register;
 use super::{Annotations, Stamp};
 use crate::label::LabelKind;
 use crate::payload::Change;
-use kinfolio_metadata::{Position, WallTime};
+use crate::photo::FieldValue;
+use kinfolio_metadata::{Adjustments, Position, WallTime};
 
 /// The previous values of the fields and labels that an edit wrote.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -26,6 +27,7 @@ pub(crate) struct PreviousValues {
     position: Option<Register<Option<Position>>>,
     pub(super) trash: Option<Register<bool>>,
     separate: Option<Register<bool>>,
+    adjustments: Option<Register<Adjustments>>,
     fields: Vec<(String, Register<Option<String>>)>,
 }
 
@@ -51,7 +53,55 @@ impl PreviousValues {
             position: change.position.map(|_| annotations.position.clone()),
             trash: change.trash.map(|_| annotations.trash.clone()),
             separate: change.separate.map(|_| annotations.separate.clone()),
+            adjustments: change.adjustments.map(|_| annotations.adjustments.clone()),
         }
+    }
+
+    /// Whether `change`, which replaced these values, wrote the same ones and resolved no conflict.
+    pub(crate) fn are_those_of(&self, change: &Change) -> bool {
+        /// `usual` is the value without any edit, if that is known.
+        fn same<T: Clone + PartialEq + Into<FieldValue>>(
+            before: Option<&Register<T>>,
+            new: Option<&T>,
+            usual: Option<&T>,
+        ) -> bool {
+            before.is_none_or(|before| {
+                new.is_some() && before.value().or(usual) == new && !before.has_conflict()
+            })
+        }
+        let is_same_label = |(list, label, state): &(LabelKind, String, LabelState)| match state
+            .is_present()
+        {
+            true => change.adds(*list).contains(label),
+            false => change.removes(*list).contains(label) && !change.adds(*list).contains(label),
+        };
+        let mut fields = self.fields.iter();
+        self.labels.iter().all(is_same_label)
+            && fields.all(|(name, before)| same(Some(before), change.fields.get(name), Some(&None)))
+            && same(
+                self.caption.as_ref(),
+                change.caption.as_ref(),
+                Some(&String::new()),
+            )
+            && same(self.rating.as_ref(), change.rating.as_ref(), Some(&0))
+            && same(
+                self.favorite.as_ref(),
+                change.favorite.as_ref(),
+                Some(&false),
+            )
+            && same(self.taken_at.as_ref(), change.taken_at.as_ref(), None)
+            && same(self.position.as_ref(), change.position.as_ref(), None)
+            && same(self.trash.as_ref(), change.trash.as_ref(), Some(&false))
+            && same(
+                self.separate.as_ref(),
+                change.separate.as_ref(),
+                Some(&false),
+            )
+            && same(
+                self.adjustments.as_ref(),
+                change.adjustments.as_ref(),
+                Some(&Adjustments::default()),
+            )
     }
 
     /// The previous states of labels of one list.
@@ -93,6 +143,7 @@ impl Annotations {
         any |= put_back(&mut self.position, stamp, before.position, forgets);
         any |= put_back(&mut self.trash, stamp, before.trash, forgets);
         any |= put_back(&mut self.separate, stamp, before.separate, forgets);
+        any |= put_back(&mut self.adjustments, stamp, before.adjustments, forgets);
         any
     }
 }
@@ -104,7 +155,7 @@ fn put_back<T>(
     forgets: bool,
 ) -> bool
 where
-    T: Clone + PartialEq + Into<crate::photo::FieldValue>,
+    T: Clone + PartialEq + Into<FieldValue>,
 {
     match before {
         Some(before) if now.is_last_by(stamp) => {

@@ -103,12 +103,16 @@ impl<T: Clone + PartialEq + Into<FieldValue>> Register<T> {
         self.last.is_none()
     }
 
+    pub(crate) fn has_conflict(&self) -> bool {
+        !self.replaced.is_empty()
+    }
+
     pub(crate) fn value(&self) -> Option<&T> {
         self.last.as_ref().map(|entry| &entry.value)
     }
 
     pub(crate) fn conflict(&self, field: Field) -> Option<Conflict> {
-        let kept = self.last.as_ref().filter(|_| !self.replaced.is_empty())?;
+        let kept = self.last.as_ref().filter(|_| self.has_conflict())?;
         Some(Conflict {
             field,
             kept: kept.into(),

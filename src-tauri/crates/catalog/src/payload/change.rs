@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use super::{CAPTION_CHARS_MAX, RATING_MAX};
 use crate::field::{self, FieldError};
 use crate::label::{LabelError, LabelKind};
-use kinfolio_metadata::{Position, WallTime};
+use crate::level::FeatureLevel;
+use kinfolio_metadata::{Adjustments, AdjustmentsError, Position, WallTime};
 
 /// A change of photos; `None` or empty fields keep the current value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,6 +42,8 @@ pub struct Change {
     /// `true` shows each of them on its own, though it seems to belong to another file; `false` takes that back. Needs
     /// [`FeatureLevel::SEPARATED_FILES`](crate::FeatureLevel::SEPARATED_FILES).
     pub separate: Option<bool>,
+    /// How they are shown; the default resets them. Needs [`FeatureLevel::ADJUSTMENTS`].
+    pub adjustments: Option<Adjustments>,
 }
 
 /// Why a change is invalid.
@@ -52,6 +55,9 @@ pub enum ChangeError {
     /// A field is invalid.
     #[error(transparent)]
     Field(#[from] FieldError),
+    /// The adjustments are invalid.
+    #[error(transparent)]
+    Adjustments(#[from] AdjustmentsError),
     /// A caption is too long.
     #[error("the caption is {0} characters long; at most {CAPTION_CHARS_MAX} are allowed")]
     Caption(usize),
@@ -74,6 +80,13 @@ pub enum ChangeError {
 }
 
 impl Change {
+    /// The lowest feature level that has all of its fields.
+    pub fn level(&self) -> FeatureLevel {
+        let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
+        let adjustments = self.adjustments.map(|_| FeatureLevel::ADJUSTMENTS);
+        separate.max(adjustments).unwrap_or(FeatureLevel::FIRST)
+    }
+
     /// The labels of a list that it adds.
     pub fn adds(&self, list: LabelKind) -> &[String] {
         match list {
@@ -153,6 +166,7 @@ impl Change {
             remove_people: labels(LabelKind::People, &self.remove_people)?,
             fields: fields.collect::<Result<_, FieldError>>()?,
             taken_at: self.taken_at.map(WallTime::clamped),
+            adjustments: self.adjustments.map(Adjustments::checked).transpose()?,
             ..self
         })
     }

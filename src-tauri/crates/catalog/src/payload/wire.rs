@@ -3,6 +3,7 @@
 //! Added photos are parsed leniently, so that an invalid value never costs an original. Changes are parsed strictly,
 //! because a partly applied change is worse than none.
 
+mod album;
 mod change;
 mod reread;
 mod settings;

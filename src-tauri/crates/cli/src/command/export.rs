@@ -3,7 +3,9 @@
 use std::path::Path;
 use std::process::ExitCode;
 
-use kinfolio_http::dto::export::{ExportBody, ExportJob, ExportState, NotExported};
+use kinfolio_http::dto::export::{
+    ExportBody, ExportJob, ExportState, FormatBody, FormatName, NotExported,
+};
 use kinfolio_library::import::path_text;
 use serde::Serialize;
 
@@ -20,6 +22,10 @@ use kinfolio_library::export::Template;
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "they are the flags of a command"
+)]
 pub(crate) struct ExportArgs {
     /// Photo ids or file names, or one query [default: every photo that is not in the trash]
     #[arg(value_name = "QUERY-or-ID", value_parser = query)]
@@ -39,6 +45,21 @@ pub(crate) struct ExportArgs {
     /// Write these details into the copies of JPEG, PNG and WebP files; others get an XMP file
     #[arg(long)]
     pub(crate) embed: bool,
+    /// Export the originals of edited photos too; otherwise these are written as JPEG
+    #[arg(long, conflicts_with = "jpeg")]
+    pub(crate) originals: bool,
+    /// Write all pictures as JPEG, without place and people
+    #[arg(long, conflicts_with_all = ["sidecars", "embed"])]
+    pub(crate) jpeg: bool,
+    /// Longest edge of these, in pixels [default: the full size]
+    #[arg(long, value_name = "PX", requires = "jpeg", value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) size: Option<u32>,
+    /// Keep the place in these
+    #[arg(long, requires = "jpeg")]
+    pub(crate) with_place: bool,
+    /// Keep the names of people in these
+    #[arg(long, requires = "jpeg")]
+    pub(crate) with_people: bool,
 }
 
 /// Result of an export.
@@ -48,6 +69,8 @@ struct Exported {
     found: u64,
     /// Originals written.
     exported: u64,
+    /// Of those, edited photos that were written as JPEG instead.
+    edited: u64,
     /// Originals that already existed intact in the folder.
     there: u64,
     /// XMP files of other programs, which are not overwritten.
@@ -132,6 +155,16 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody, Failure> {
         sidecars: args.sidecars,
         adobe_names: args.adobe_names,
         embed: args.embed,
+        files: FormatBody {
+            format: match (args.jpeg, args.originals) {
+                (true, _) => FormatName::Jpeg,
+                (_, true) => FormatName::Originals,
+                _ => FormatName::Shown,
+            },
+            size: args.size,
+            place: args.with_place,
+            people: args.with_people,
+        },
     })
 }
 
@@ -140,6 +173,7 @@ fn exported(job: ExportJob) -> Exported {
         found: job.found,
         exported: job.exported,
         there: job.present,
+        edited: job.edited,
         sidecars_left: job.sidecars_left,
         embedded: job.embedded,
         not_embedded: job.not_embedded,
@@ -158,6 +192,12 @@ fn describe(done: &Exported) -> String {
         text.push_str(&format!(", {} failed", done.failed_count));
     }
     text.push_str(&format!(", of {} found.\n", done.found));
+    if done.edited > 0 {
+        let edited = counted(done.edited, "edited photo was", "edited photos were");
+        text.push_str(&format!(
+            "{edited} written as JPEG. To get the originals, add --originals.\n"
+        ));
+    }
     if done.sidecars_left > 0 {
         text.push_str(&format!(
             "{} of other programs were not overwritten.\n",

@@ -88,6 +88,7 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         position,
         trash,
         separate,
+        adjustments,
     } = change;
     let mut parts = Vec::new();
     let lists = [
@@ -137,7 +138,23 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         }
         .to_owned()
     }));
+    parts.extend(adjustments.map(adjusted));
     parts
+}
+
+fn adjusted(how: kinfolio_http::dto::adjustments::AdjustmentsBody) -> String {
+    let parts = [
+        (how.rotate != 0).then(|| format!("rotated by {}°", how.rotate)),
+        (how.straighten.abs() > 0.0).then(|| format!("straightened by {}°", how.straighten)),
+        how.crop.map(|_| "cropped".to_owned()),
+        how.tone.map(|_| "improved".to_owned()),
+    ];
+    let text = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
+    if text.is_empty() {
+        "reset to the original".to_owned()
+    } else {
+        text
+    }
 }
 
 /// Describes both values of a conflict, and how to choose the other one.

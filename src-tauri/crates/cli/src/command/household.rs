@@ -42,6 +42,9 @@ pub(crate) struct HouseholdArgs {
     /// Where the family lives, for dates in UTC without a place: Europe/Berlin, or none
     #[arg(long, value_name = "ZONE")]
     pub(crate) time_zone: Option<String>,
+    /// Where visitors of shared albums reach a device from outside: an https address, or none
+    #[arg(long, value_name = "URL")]
+    pub(crate) public_address: Option<String>,
     /// Which originals a device keeps: all, recent, recent:DAYS or on-demand; may be repeated
     #[arg(long = "placement", value_name = "DEVICE=WHICH", value_parser = placement)]
     pub(crate) placements: Vec<(String, String)>,
@@ -59,6 +62,7 @@ impl HouseholdArgs {
             || self.scrub_every.is_some()
             || self.prune_after.is_some()
             || self.time_zone.is_some()
+            || self.public_address.is_some()
             || !self.placements.is_empty()
     }
 }
@@ -100,6 +104,10 @@ async fn change_and_list(api: &Api, args: &HouseholdArgs, output: &Output) -> Re
                 .time_zone
                 .clone()
                 .map(|zone| Some(zone).filter(|zone| zone != "none")),
+            public_address: args
+                .public_address
+                .clone()
+                .map(|address| Some(address).filter(|address| address != "none")),
             placements: placements(api, &args.placements).await?,
         };
         before_placing(api, &body.placements, output, args.yes).await?;
@@ -149,6 +157,9 @@ fn describe(agreed: &HouseholdBody) -> String {
     let _ = writeln!(text, "prune after  {}", agreed.prune_after);
     let zone = agreed.time_zone.as_deref().unwrap_or("none");
     let _ = writeln!(text, "time zone    {}", safe(zone));
+    if let Some(address) = &agreed.public_address {
+        let _ = writeln!(text, "public at    {}", safe(address));
+    }
     for device in &agreed.placements {
         let _ = writeln!(
             text,

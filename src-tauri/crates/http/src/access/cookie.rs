@@ -1,10 +1,13 @@
-//! The cookie that holds a browser's session.
+//! The cookies that hold a browser's session, and a visitor's ticket for a shared album.
 
 use axum::http::{HeaderMap, header};
 use kinfolio_library::Library;
 use kinfolio_library::access::sessions;
+use kinfolio_library::links::LinkId;
 
 use super::client::Client;
+
+const TICKET: &str = "kinfolio_visit";
 
 /// Browsers send cookies to every port of a host, so the name tells libraries apart. With `__Host-`, no page without
 /// TLS can set it.
@@ -22,7 +25,21 @@ pub(crate) fn read<'a>(
     client: &Client,
     headers: &'a HeaderMap,
 ) -> Option<&'a str> {
-    let wanted = name(library, client);
+    named(headers, &name(library, client))
+}
+
+/// The ticket in a request. Browsers send only that of the link in the path.
+pub(crate) fn read_ticket(headers: &HeaderMap) -> Option<&str> {
+    named(headers, TICKET)
+}
+
+/// The `Set-Cookie` value for a ticket.
+pub(crate) fn write_ticket(client: &Client, link: LinkId, ticket: &str) -> String {
+    let secure = if client.is_https { "; Secure" } else { "" };
+    format!("{TICKET}={ticket}; HttpOnly; SameSite=Strict; Path=/api/v1/visits/{link}/{secure}")
+}
+
+fn named<'a>(headers: &'a HeaderMap, wanted: &str) -> Option<&'a str> {
     headers
         .get_all(header::COOKIE)
         .iter()

@@ -97,6 +97,16 @@ impl Throttle {
         Ok(mistakes.0)
     }
 
+    /// A right password of a link only takes back its own attempt.
+    pub(crate) fn link_password_checked(&self, client: IpAddr, is_right: bool) {
+        let mut passwords = self.passwords.lock();
+        let (mistakes, _) = passwords.of(client, Instant::now());
+        match is_right {
+            true => *mistakes = mistakes.saturating_sub(1),
+            false => log(client, "password of a link", *mistakes),
+        }
+    }
+
     pub(crate) fn password_checked(&self, client: IpAddr, attempt: u32, is_right: bool) {
         match is_right {
             true => drop(self.passwords.lock().0.remove(&Some(network(client)))),

@@ -33,11 +33,15 @@ pub(super) fn add(route: &str, operation: &mut Value) {
 fn parameter(route: &str, name: &str) -> Option<Value> {
     let collection = route.split('/').nth(3).unwrap_or_default();
     Some(match (name, collection) {
-        ("id", "photos") => PHOTO.into(),
-        ("id", "imports" | "exports") => DEVICE[..16].into(),
+        ("id", "photos" | "visits") => PHOTO.into(),
+        ("link", _) | ("id", "imports" | "exports" | "links") => DEVICE[..16].into(),
         ("id", _) => DEVICE.into(),
         ("name", "tokens") => "Photo frame".into(),
         ("name", "webhooks") => "home-assistant".into(),
+        ("name", "streets") => "florence.pmtiles".into(),
+        ("name", "visits") => "IMG_0001.JPG".into(),
+        ("version", _) => "small".into(),
+        ("x" | "y", _) => 22.into(),
         ("name", "fields") => "Box".into(),
         ("name", _) => "Holidays".into(),
         ("height", _) if route.ends_with("/proof") => return None,
@@ -61,6 +65,11 @@ fn body(schema: &str) -> Option<Value> {
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
         "ShiftBody" => json!({ "query": "camera:nikon taken:2019-07", "seconds": -3600 }),
+        "RotateBody" => json!({ "query": "taken:1965", "degrees": 90 }),
+        "AlbumChange" => json!({ "order": "newest", "folder": "Travel" }),
+        "ReorderBody" => json!({ "ids": [PHOTO], "before": OTHER_PHOTO }),
+        "NewLinkBody" => json!({ "album": "Holidays", "expires": "30d", "uploads": true }),
+        "NewVisit" => json!({ "secret": DEVICE }),
         "EditsBody" => {
             json!({ "query": "taken:2019-07", "change": { "add_albums": ["Holidays"] } })
         }

@@ -9,6 +9,7 @@ use kinfolio_library::undo::Undone;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
+use super::adjustments::AdjustmentsBody;
 use super::photo::PhotoRecord;
 use super::{State, moment};
 
@@ -68,10 +69,13 @@ pub struct ChangeBody {
     /// `true`: the file does not belong to another one, though it seems so, and is shown on its own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub separate: Option<bool>,
+    /// How it is shown; replaces all earlier adjustments. Videos and other files stay as they are.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub adjustments: Option<AdjustmentsBody>,
 }
 
 /// Distinguishes `null` (remove) from an absent field (keep).
-fn present<'de, D, T>(deserializer: D) -> Result<Option<Option<T>>, D::Error>
+pub(super) fn present<'de, D, T>(deserializer: D) -> Result<Option<Option<T>>, D::Error>
 where
     D: Deserializer<'de>,
     T: Deserialize<'de>,
@@ -123,6 +127,7 @@ impl TryFrom<ChangeBody> for Change {
             trash: body.trash,
             sidecar: None,
             separate: body.separate,
+            adjustments: body.adjustments.map(TryInto::try_into).transpose()?,
         })
     }
 }

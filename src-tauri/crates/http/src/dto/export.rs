@@ -1,10 +1,14 @@
 //! Exports: their photos and progress.
 
+use axum::http::StatusCode;
 use kinfolio_library::catalog::PhotoId;
-use kinfolio_library::export::{self, Job, JobState};
+use kinfolio_library::export::{self, Format, Job, JobState};
 use kinfolio_library::import::path_text;
+use kinfolio_library::pictures::Jpeg;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
+
+use crate::problem::Problem;
 
 /// The photos to export, selected by ids or by a query.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -39,6 +43,72 @@ pub struct ExportBody {
     /// Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file.
     #[serde(default)]
     pub embed: bool,
+    /// The form of the files. By default, edited photos are JPEG and all others their originals.
+    #[serde(default)]
+    pub files: FormatBody,
+}
+
+/// The form of exported files.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize, ToSchema, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct FormatBody {
+    /// `shown` by default.
+    #[serde(default)]
+    #[param(inline)]
+    pub format: FormatName,
+    /// With `jpeg`: the longest edge at most, in px; the full size by default.
+    #[serde(default)]
+    #[param(minimum = 1)]
+    #[schema(minimum = 1)]
+    pub size: Option<u32>,
+    /// With `jpeg`: whether the copies have the position. Without it, videos that contain one are not exported.
+    #[serde(default)]
+    pub place: bool,
+    /// With `jpeg`: whether the copies have the names of people.
+    #[serde(default)]
+    pub people: bool,
+}
+
+/// Which photos become JPEG.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum FormatName {
+    /// Those that were edited.
+    #[default]
+    Shown,
+    /// None: the originals, even of edited photos.
+    Originals,
+    /// All pictures, with only their date, camera and caption. Videos stay as they are.
+    Jpeg,
+}
+
+impl TryFrom<FormatBody> for Format {
+    type Error = Problem;
+
+    fn try_from(
+        FormatBody {
+            format,
+            size,
+            place,
+            people,
+        }: FormatBody,
+    ) -> Result<Self, Problem> {
+        match (format, size) {
+            (FormatName::Shown, None) => Ok(Self::Shown),
+            (FormatName::Originals, None) => Ok(Self::Originals),
+            (FormatName::Jpeg, None | Some(1..)) => Ok(Self::Jpeg(Jpeg {
+                edge: size,
+                place,
+                people,
+                labels: false,
+            })),
+            _ => {
+                let detail = "a size needs the format jpeg and at least 1 pixel: correct it, or leave it out";
+                Err(Problem::new(StatusCode::BAD_REQUEST, "bad_size", detail))
+            }
+        }
+    }
 }
 
 /// The photos to list, selected by ids or by a query.
@@ -91,6 +161,9 @@ pub struct ExportJob {
     pub processed: u64,
     /// Originals written.
     pub exported: u64,
+    /// Of those, edited photos that were written as JPEG instead.
+    #[serde(default)]
+    pub edited: u64,
     /// Originals that already existed intact in the folder.
     pub present: u64,
     /// XMP files of other programs, which are not overwritten.
@@ -165,6 +238,7 @@ impl From<&Job> for ExportJob {
             processed: job.processed(),
             exported: job.exported,
             present: job.present,
+            edited: job.edited,
             sidecars_left: job.sidecars_left,
             embedded: job.embedded,
             not_embedded: job.not_embedded,

@@ -186,6 +186,7 @@ impl From<&Change> for ChangeBody {
                 .map(|place| place.map(|at| [at.lat, at.lon])),
             trash: change.trash,
             separate: change.separate,
+            adjustments: change.adjustments.map(Into::into),
         }
     }
 }
@@ -196,6 +197,9 @@ fn written(field: &Field, written: &Written, names: &Names) -> WrittenBody {
         FieldValue::Rating(rating) => json!(rating),
         FieldValue::Flag(flag) => json!(flag),
         FieldValue::Time(time) => json!(time.to_string()),
+        FieldValue::Adjustments(adjustments) => {
+            json!(super::adjustments::AdjustmentsBody::from(*adjustments))
+        }
         FieldValue::Own(value) => json!(value),
         FieldValue::Position(place) => json!(place.map(|at| [at.lat, at.lon])),
     };
@@ -219,6 +223,7 @@ fn name(field: &Field) -> String {
         Field::TakenAt => "taken_at",
         Field::Position => "position",
         Field::Trash => "trash",
+        Field::Adjustments => "adjustments",
     };
     name.to_owned()
 }

@@ -23,13 +23,6 @@ pub struct Tags {
     pub tags: Vec<Counted>,
 }
 
-/// The household's albums.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct Albums {
-    /// By name.
-    pub albums: Vec<Counted>,
-}
-
 /// People in photos.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct People {

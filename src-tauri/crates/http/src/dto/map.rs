@@ -1,5 +1,6 @@
 //! Clusters on the map, and search suggestions.
 
+use kinfolio_library::catalog::Adjustments;
 use kinfolio_library::query::Cluster;
 use kinfolio_library::suggest::Suggestion;
 use serde::{Deserialize, Serialize};
@@ -42,15 +43,20 @@ pub struct ClusterBody {
     pub count: u64,
     /// The newest photo, to show as a preview.
     pub id: String,
+    /// If it was edited: the value for `adjust` in the addresses of its pictures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub adjusted: Option<String>,
 }
 
-impl From<&Cluster> for ClusterBody {
-    fn from(cluster: &Cluster) -> Self {
+impl From<&(Cluster, Adjustments)> for ClusterBody {
+    fn from((cluster, adjustments): &(Cluster, Adjustments)) -> Self {
         Self {
             position: [cluster.lat, cluster.lon],
             bbox: cluster.bounds,
             count: cluster.count,
             id: cluster.newest.to_string(),
+            adjusted: super::adjustments::short(*adjustments),
         }
     }
 }

@@ -11,6 +11,7 @@ use kinfolio_library::said::united;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::adjustments::{AdjustmentsBody, short};
 use super::history::{ConflictBody, Names};
 use super::items::{Badge, ItemFacts, OtherFile, PartBody};
 use super::said::SaidBody;
@@ -103,6 +104,10 @@ pub struct PhotoCard {
     pub width: u32,
     /// Height as displayed, px; 0 if unknown.
     pub height: u32,
+    /// If it was edited: the value for `adjust` in the addresses of its pictures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub adjusted: Option<String>,
     /// A tiny placeholder image, base64; empty if there is none.
     pub thumbhash: String,
     /// What it has besides its picture.
@@ -126,6 +131,7 @@ impl From<&Photo> for PhotoCard {
 impl PhotoCard {
     /// A photo with the files that belong to it.
     pub(crate) fn of_item(photo: &Photo, parts: &[Part]) -> Self {
+        let (width, height) = photo.shown_size();
         let item = ItemFacts::new(photo.id, photo.metadata.motion.is_some(), parts);
         Self {
             id: photo.id.to_string(),
@@ -139,8 +145,9 @@ impl PhotoCard {
             favorite: photo.favorite,
             state: State::of(photo.pending),
             kind: photo.metadata.kind.into(),
-            width: photo.metadata.width,
-            height: photo.metadata.height,
+            width,
+            height,
+            adjusted: short(photo.adjustments),
             thumbhash: STANDARD.encode(&photo.metadata.thumbhash),
             badges: item.badges,
             motion: item.motion,
@@ -196,6 +203,14 @@ pub struct PhotoRecord {
     pub width: u32,
     /// Height as displayed, after rotation, px; 0 if unknown.
     pub height: u32,
+    /// If it was edited: the value for `adjust` in the addresses of its pictures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub adjusted: Option<String>,
+    /// If it was edited: how.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub adjustments: Option<AdjustmentsBody>,
     /// EXIF orientation of the original, 1 to 8.
     pub orientation: u8,
     /// Manufacturer and model of the camera, as the file has them.
@@ -312,8 +327,10 @@ impl PhotoRecord {
             kind: card.kind,
             mime: metadata.mime.clone(),
             size: photo.size,
-            width: metadata.width,
-            height: metadata.height,
+            width: card.width,
+            height: card.height,
+            adjustments: card.adjusted.is_some().then(|| photo.adjustments.into()),
+            adjusted: card.adjusted,
             orientation: metadata.orientation,
             camera: camera(&metadata.camera_make, &metadata.camera_model),
             camera_name: Some(metadata.camera_name()).filter(|name| !name.is_empty()),

@@ -1,6 +1,8 @@
 //! A search and its results.
 
-use kinfolio_library::query::{Facets, Meaning, Phrase};
+use std::time::Instant;
+
+use kinfolio_library::query::{Facets, Found, Meaning, Phrase};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
@@ -63,6 +65,28 @@ pub struct SearchResults {
     /// Everyday words in the query that have a meaning, such as `june 2011` or `5 stars`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub phrases: Vec<PhraseBody>,
+}
+
+impl SearchResults {
+    /// The results of a search that has taken the time since `begun`.
+    pub(crate) fn new(found: Found, begun: Instant) -> Self {
+        let parts = found.parts.iter().map(Vec::as_slice);
+        let cards = found
+            .photos
+            .iter()
+            .zip(parts.chain(std::iter::repeat(&[][..])));
+        Self {
+            photos: cards
+                .map(|(photo, parts)| PhotoCard::of_item(photo, parts))
+                .collect(),
+            total: found.total,
+            took_ms: begun.elapsed().as_secs_f64() * 1000.0,
+            height: found.height,
+            next: found.next,
+            facets: found.facets.map(Into::into),
+            phrases: found.phrases.into_iter().map(Into::into).collect(),
+        }
+    }
 }
 
 /// Everyday words in a query. Photos match by their meaning, and also by having them in a text.

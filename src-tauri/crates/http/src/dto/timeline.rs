@@ -98,6 +98,10 @@ pub struct Row {
     pub taken_precision: TakenPrecision,
     /// Aspect ratio as displayed (width / height).
     pub ratio: f32,
+    /// If it was edited: the value for `adjust` in the addresses of its pictures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub adjusted: Option<String>,
     /// A tiny placeholder image, base64; empty if there is none.
     pub thumbhash: String,
     /// The kind of file.
@@ -140,6 +144,7 @@ impl Row {
             taken_at: row.taken_at.to_string(),
             taken_precision: row.taken_at.precision.into(),
             ratio: row.ratio,
+            adjusted: super::adjustments::short(row.adjustments),
             thumbhash: STANDARD.encode(&row.thumbhash),
             kind: row.kind.into(),
             favorite: row.favorite,

@@ -42,7 +42,7 @@ pub(crate) async fn exports(
 
 /// Exports originals to a folder of this machine
 ///
-/// The files are identical to the originals. Each gets a unique name, and no existing file is overwritten.
+/// The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique name, and no existing file is overwritten.
 #[utoipa::path(
     post,
     path = "/api/v1/exports",
@@ -63,6 +63,7 @@ pub(crate) async fn start_export(
         photos: selected(body.ids, body.query, body.except, body.group)?,
         to: absolute(&body.to)?,
         template: template.map_err(|error| LibraryError::from(ExportError::from(error)))?,
+        format: body.files.try_into()?,
         sidecars: body.sidecars,
         adobe_names: body.adobe_names,
         embed: body.embed,

@@ -168,6 +168,7 @@ pub(crate) async fn upload(
         zone: params.zone,
         beside: Vec::new(),
         import: params.import,
+        guest: None,
     };
     let stored = match boundary {
         Some(boundary) => form::store(&app.library, about, body, boundary).await?,

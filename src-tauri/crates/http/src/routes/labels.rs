@@ -12,7 +12,7 @@ use kinfolio_library::labels;
 use crate::App;
 use crate::dto::change::EditsDone;
 use crate::dto::items::GroupParams;
-use crate::dto::labels::{Albums, Counted, LabelChange, NewLabel, People, Tags};
+use crate::dto::labels::{Counted, LabelChange, NewLabel, People, Tags};
 use crate::extract::{self, Query};
 use crate::problem::Problem;
 
@@ -77,22 +77,6 @@ pub(crate) async fn remove_tags(
     Path(name): Path<String>,
 ) -> Result<Json<EditsDone>, Problem> {
     done(labels::remove(&app.library, LabelKind::Tags, &name).await)
-}
-
-/// Lists the household's albums, with counts
-#[utoipa::path(
-    get,
-    path = "/api/v1/albums",
-    tag = "organise",
-    params(GroupParams),
-    responses((status = 200, body = Albums))
-)]
-pub(crate) async fn albums(
-    State(app): State<Arc<App>>,
-    Query(params): Query<GroupParams>,
-) -> Result<Json<Albums>, Problem> {
-    let albums = listed(&app, LabelKind::Albums, params).await?;
-    Ok(Json(Albums { albums }))
 }
 
 /// Creates an album without photos

@@ -32,7 +32,11 @@ pub(crate) async fn map(
     let found = query::clusters(&app.library, &params.bbox, params.zoom, params.group).await?;
     Ok(Json(MapBody {
         height: found.height,
-        total: found.clusters.iter().map(|cluster| cluster.count).sum(),
+        total: found
+            .clusters
+            .iter()
+            .map(|(cluster, _)| cluster.count)
+            .sum(),
         clusters: found.clusters.iter().map(ClusterBody::from).collect(),
     }))
 }

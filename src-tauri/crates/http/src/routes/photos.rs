@@ -1,4 +1,4 @@
-//! One photo: its record, original, previews, history, and changes.
+//! One photo: its record, original, history, and changes.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -8,13 +8,11 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use kinfolio_library::browse::{self, PreviewSize};
+use kinfolio_library::browse;
 use kinfolio_library::catalog::{Photo, PhotoId};
 use kinfolio_library::edit::{self, Selection};
 use kinfolio_library::{export, items};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use serde::Deserialize;
-use utoipa::IntoParams;
 
 use super::conditions::{expect_match, not_modified, record_tag};
 use crate::App;
@@ -28,8 +26,8 @@ use crate::problem::Problem;
 use crate::range::{self, Asked, asked, unsatisfiable};
 
 /// How long browsers keep a picture.
-const FOR_GOOD: &str = "private, max-age=31536000, immutable";
-const ASK_AGAIN: &str = "private, no-cache";
+pub(super) const FOR_GOOD: &str = "private, max-age=31536000, immutable";
+pub(super) const ASK_AGAIN: &str = "private, no-cache";
 
 /// Returns a photo's record
 ///
@@ -170,14 +168,22 @@ pub(crate) async fn original(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let photo = browse::photo(&app.library, id).await?.value.what;
-    let duration = browse::duration(&app.library, &photo).await;
+    whole_file(&app, &photo, &headers).await
+}
+
+pub(super) async fn whole_file(
+    app: &App,
+    photo: &Photo,
+    headers: &HeaderMap,
+) -> Result<Response, Problem> {
+    let duration = browse::duration(&app.library, photo).await;
     let whole = FilePart {
-        tag: format!("\"{id}\""),
+        tag: format!("\"{}\"", photo.id),
         within: 0..photo.size,
         mime: &photo.metadata.mime,
         name: &photo.name,
     };
-    let mut response = file_part(&app, &photo, &whole, &headers).await?;
+    let mut response = file_part(app, photo, &whole, headers).await?;
     let seconds = duration.map(|duration| duration.as_secs_f64().to_string());
     if let Some(Ok(seconds)) = seconds.as_deref().map(HeaderValue::from_str) {
         response.headers_mut().insert(DURATION, seconds);
@@ -288,94 +294,6 @@ async fn file_part(
     Ok(response)
 }
 
-/// Selects the preview.
-#[derive(Debug, Deserialize, IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
-pub(crate) struct ThumbnailParams {
-    /// Longest edge in px: 256 (the default) or 1080.
-    #[serde(default)]
-    size: Option<u32>,
-    /// The revision of the previews. Browsers keep each address for a year, so the web UI uses a new one after updates
-    /// that draw previews better.
-    #[serde(default)]
-    revision: Option<u8>,
-}
-
-/// Returns a photo's preview, upright
-#[utoipa::path(
-    get,
-    path = "/api/v1/photos/{id}/thumbnail",
-    tag = "photos",
-    params(
-        ("id" = String, Path, description = "SHA-256 of the original, hex"),
-        ThumbnailParams,
-    ),
-    responses(
-        (status = 200, body = Vec<u8>, content_type = "image/jpeg"),
-        (status = 304, description = "You have it"),
-    )
-)]
-pub(crate) async fn thumbnail(
-    State(app): State<Arc<App>>,
-    Segment(id): Segment<PhotoId>,
-    Query(params): Query<ThumbnailParams>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    let px = params.size.unwrap_or(PreviewSize::Small.px());
-    let Some(size) = PreviewSize::from_px(px) else {
-        let detail = format!("the size of a preview must be 256 or 1080, not {px}");
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_size", detail));
-    };
-    // While previews are renewed, browsers have to ask again.
-    let is_final = params.revision.is_none() || browse::previews_are_current(&app.library);
-    let (tag, caching) = match is_final {
-        true => (format!("\"{id}-{px}\""), FOR_GOOD),
-        false => (format!("\"{id}-{px}-earlier\""), ASK_AGAIN),
-    };
-    if let Some(response) = not_modified(&headers, &tag, caching) {
-        return Ok(response);
-    }
-    let bytes = browse::preview(&app.library, id, size).await?;
-    let headers = [
-        (header::CONTENT_TYPE, "image/jpeg".to_owned()),
-        (header::ETAG, tag),
-        (header::CACHE_CONTROL, caching.to_owned()),
-    ];
-    Ok((headers, bytes).into_response())
-}
-
-/// Returns a photo as JPEG at full size, upright
-///
-/// For originals that a browser does not show, such as HEIC. Very large photos are reduced.
-#[utoipa::path(
-    get,
-    path = "/api/v1/photos/{id}/picture",
-    tag = "photos",
-    params(("id" = String, Path, description = "SHA-256 of the original, hex")),
-    responses(
-        (status = 200, body = Vec<u8>, content_type = "image/jpeg"),
-        (status = 304, description = "You have it"),
-    )
-)]
-pub(crate) async fn picture(
-    State(app): State<Arc<App>>,
-    Segment(id): Segment<PhotoId>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    let tag = format!("\"{id}-picture-{}\"", browse::PREVIEW_REVISION);
-    if let Some(response) = not_modified(&headers, &tag, ASK_AGAIN) {
-        return Ok(response);
-    }
-    let bytes = browse::whole_picture(&app.library, id).await?;
-    let headers = [
-        (header::CONTENT_TYPE, "image/jpeg".to_owned()),
-        (header::ETAG, tag),
-        (header::CACHE_CONTROL, ASK_AGAIN.to_owned()),
-    ];
-    Ok((headers, bytes).into_response())
-}
-
 /// Characters of a file name that a header may not contain as they are.
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
@@ -384,7 +302,7 @@ const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'~');
 
 /// Types that a browser cannot execute are shown inline; others are offered as a download.
-fn disposition(mime: &str, name: &str) -> String {
+pub(super) fn disposition(mime: &str, name: &str) -> String {
     let kind = mime.split('/').next().unwrap_or_default();
     let inline = matches!(kind, "image" | "video" | "audio") && !mime.contains("svg");
     let way = if inline { "inline" } else { "attachment" };

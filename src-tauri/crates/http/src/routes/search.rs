@@ -11,13 +11,12 @@ use kinfolio_library::suggest;
 
 use crate::App;
 use crate::dto::map::{SuggestParams, Suggestions};
-use crate::dto::photo::PhotoCard;
 use crate::dto::search::{SearchParams, SearchResults, SortBy};
 use crate::extract::Query;
 use crate::problem::Problem;
 
 /// Default number of photos per page.
-const LIMIT_DEFAULT: u32 = 100;
+pub(super) const LIMIT_DEFAULT: u32 = 100;
 
 /// Searches for photos
 #[utoipa::path(
@@ -44,20 +43,7 @@ pub(crate) async fn search(
         }),
     };
     let found = query::search(&app.library, wanted).await?;
-    let parts = found.parts.iter().map(Vec::as_slice);
-    let parts = parts.chain(std::iter::repeat(&[][..]));
-    let cards = found.photos.iter().zip(parts);
-    let cards = cards.map(|(photo, parts)| PhotoCard::of_item(photo, parts));
-    let cards = cards.collect();
-    Ok(Json(SearchResults {
-        total: found.total,
-        took_ms: begun.elapsed().as_secs_f64() * 1000.0,
-        height: found.height,
-        photos: cards,
-        next: found.next,
-        facets: found.facets.map(Into::into),
-        phrases: found.phrases.into_iter().map(Into::into).collect(),
-    }))
+    Ok(Json(SearchResults::new(found, begun)))
 }
 
 /// Suggests searches for the start of a word

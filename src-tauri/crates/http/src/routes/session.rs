@@ -85,8 +85,17 @@ pub(crate) async fn begin(
 
 async fn check_password(app: &App, client: &Client, given: &str) -> Result<Grant, Problem> {
     client.expect_secure()?;
+    let attempt = password_attempt(app, client)?;
+    let checked = password::check(&app.library, given).await;
+    app.throttle
+        .password_checked(client.address, attempt, checked.is_ok());
+    Ok(checked?)
+}
+
+/// Counts an attempt at a password and returns its number, unless the client has to wait.
+pub(super) fn password_attempt(app: &App, client: &Client) -> Result<u32, Problem> {
     let attempt = app.throttle.try_password(client.address, Instant::now());
-    let attempt = attempt.map_err(|wait| {
+    attempt.map_err(|wait| {
         let seconds = wait.as_secs() as u16 + 1;
         let detail = format!("too many wrong passwords were tried: try again in {seconds} s");
         let problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too_many_attempts", detail);
@@ -94,11 +103,7 @@ async fn check_password(app: &App, client: &Client, given: &str) -> Result<Grant
             retry_after: Some(seconds),
             ..problem
         }
-    })?;
-    let checked = password::check(&app.library, given).await;
-    app.throttle
-        .password_checked(client.address, attempt, checked.is_ok());
-    Ok(checked?)
+    })
 }
 
 /// Returns what the caller may do

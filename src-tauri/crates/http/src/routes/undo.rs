@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
+use axum::http::StatusCode;
 use kinfolio_library::undo;
 
 use crate::App;
@@ -26,6 +27,20 @@ use crate::problem::Problem;
 )]
 pub(crate) async fn undo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, Problem> {
     Ok(Json(undo::undo(&app.library).await?.into()))
+}
+
+/// Repeats the action that this device has undone last
+///
+/// `undone` counts the photos on which it was repeated. Photos that other devices have changed since stay as they are.
+/// `nothing_to_redo` (409) after any other action of this device, and after a restart.
+#[utoipa::path(post, path = "/api/v1/redo", tag = "photos", responses((status = 200, body = UndoDone)))]
+pub(crate) async fn redo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, Problem> {
+    let detail =
+        "there is nothing to redo: only undos since this device's last change can be redone";
+    let redone = undo::redo(&app.library)
+        .await?
+        .map(|done| Json(done.into()));
+    redone.ok_or_else(|| Problem::new(StatusCode::CONFLICT, "nothing_to_redo", detail))
 }
 
 /// Previews the next undo

@@ -88,6 +88,14 @@ pub(crate) async fn video(
     Segment(id): Segment<PhotoId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
+    converted(&app, id, &headers).await
+}
+
+pub(super) async fn converted(
+    app: &App,
+    id: PhotoId,
+    headers: &HeaderMap,
+) -> Result<Response, Problem> {
     let unreadable = |error: io::Error| {
         let detail = format!("the converted video cannot be read ({error}): try again");
         Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)

@@ -7,6 +7,7 @@ use tokio::sync::Semaphore;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{AccessError, Credential, Grant, Scope};
+use crate::error::LibraryError;
 use crate::library::Library;
 use crate::secrets;
 
@@ -30,12 +31,7 @@ pub fn version(library: &Library) -> Option<i64> {
 pub async fn set(library: &Library, password: Option<&str>) -> Result<(), AccessError> {
     let hash = match password {
         None => None,
-        Some(password) => {
-            let password = normalised(password).ok_or(AccessError::BadPassword)?;
-            let _hashing = HASHING.acquire().await;
-            let hash = library.blocking(move || Ok(hash(&password))).await?;
-            Some(hash.ok_or(AccessError::BadPassword)?)
-        }
+        Some(password) => Some(hashed(library, password).await?),
     };
     Ok(secrets::set(library, SECRET, hash).await?)
 }
@@ -45,24 +41,44 @@ pub async fn set(library: &Library, password: Option<&str>) -> Result<(), Access
 /// # Errors
 /// It is not the household's.
 pub async fn check(library: &Library, given: &str) -> Result<Grant, AccessError> {
-    let (Some(secret), Some(given)) = (secrets::get(library, SECRET), normalised(given)) else {
-        return Err(AccessError::WrongPassword);
+    let secret = secrets::get(library, SECRET).ok_or(AccessError::WrongPassword)?;
+    let grant = Grant {
+        credential: Credential::Password(secret.written_ms),
+        scope: Scope::Edit,
+    };
+    is_right(library, secret.value, given)
+        .await?
+        .then_some(grant)
+        .ok_or(AccessError::WrongPassword)
+}
+
+/// The hash of a new password.
+pub(crate) async fn hashed(library: &Library, password: &str) -> Result<String, AccessError> {
+    let password = normalised(password).ok_or(AccessError::BadPassword)?;
+    let _hashing = HASHING.acquire().await;
+    library
+        .blocking(move || Ok(hash(&password)))
+        .await?
+        .ok_or(AccessError::BadPassword)
+}
+
+/// Whether a password has this hash.
+pub(crate) async fn is_right(
+    library: &Library,
+    hash: String,
+    given: &str,
+) -> Result<bool, LibraryError> {
+    let Some(given) = normalised(given) else {
+        return Ok(false);
     };
     let hashing = HASHING.acquire().await;
     let is_right = library.blocking(move || {
         // The caller may be gone before this ends.
         let _hashing = hashing;
         let verify = |hash| Argon2::default().verify_password(given.as_bytes(), &hash);
-        Ok(PasswordHash::new(&secret.value).and_then(verify).is_ok())
+        Ok(PasswordHash::new(&hash).and_then(verify).is_ok())
     });
-    let grant = Grant {
-        credential: Credential::Password(secret.written_ms),
-        scope: Scope::Edit,
-    };
-    is_right
-        .await?
-        .then_some(grant)
-        .ok_or(AccessError::WrongPassword)
+    is_right.await
 }
 
 /// Keyboards write an umlaut as one character or as two. `None` if no password has this length.

@@ -20,6 +20,8 @@ pub enum Code {
     BadInput(&'static str),
     /// The current state does not allow the request.
     Conflict(&'static str),
+    /// The caller may not do this.
+    Forbidden(&'static str),
     /// The input is too large.
     TooLarge(&'static str),
     /// The disk is full.
@@ -39,6 +41,7 @@ impl Code {
             Self::NotFound(name)
             | Self::BadInput(name)
             | Self::Conflict(name)
+            | Self::Forbidden(name)
             | Self::TooLarge(name)
             | Self::Unreachable(name) => name,
             Self::DiskFull => "disk_full",

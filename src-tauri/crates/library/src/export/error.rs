@@ -31,6 +31,11 @@ pub enum ExportError {
         /// The folder.
         path: PathBuf,
     },
+    /// A video cannot leave the library without its place.
+    #[error(
+        "this video contains its place, which cannot be removed: export it with the place, or leave it out"
+    )]
+    VideoHasPlace,
     /// The template for the paths is not valid.
     #[error("the template is not valid: {0}")]
     Template(#[from] ParseTemplateError),
@@ -41,6 +46,7 @@ impl ExportError {
         match self {
             Self::Unknown { .. } => Code::NotFound("export_unknown"),
             Self::Folder { .. } | Self::OtherDisk { .. } => Code::Conflict("export_folder"),
+            Self::VideoHasPlace => Code::Conflict("video_has_place"),
             Self::Template(_) => Code::BadInput("bad_template"),
         }
     }

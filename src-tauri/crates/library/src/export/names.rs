@@ -48,7 +48,13 @@ pub(super) enum Existing {
 
 impl Names {
     /// The path of a photo: from the template, with a number if that path is taken.
-    pub(super) fn place(&mut self, request: &Request, photo: &Photo) -> Place {
+    /// `rendered` is what is written instead of its original.
+    pub(super) fn place(
+        &mut self,
+        request: &Request,
+        photo: &Photo,
+        rendered: Option<&[u8]>,
+    ) -> Place {
         let mut number = 1;
         loop {
             let relative = request.template.path(photo, number);
@@ -56,7 +62,7 @@ impl Names {
             if !self.taken.contains(&name) {
                 let path = request.to.join(&relative);
                 // Files with other bytes stay.
-                if let Some(existing) = existing(&path, photo, request.embed) {
+                if let Some(existing) = existing(&path, photo, rendered, request.embed) {
                     self.taken.insert(name);
                     let sidecar = self.sidecar(request, &relative, photo);
                     return Place {
@@ -84,9 +90,14 @@ impl Names {
 }
 
 /// What is at this path; `None` if it belongs to something else.
-fn existing(path: &Path, photo: &Photo, embed: bool) -> Option<Existing> {
+fn existing(path: &Path, photo: &Photo, rendered: Option<&[u8]>, embed: bool) -> Option<Existing> {
     if path.symlink_metadata().is_err() {
         return Some(Existing::Nothing);
+    }
+    if let Some(rendered) = rendered {
+        let is_as_long = fs::metadata(path).is_ok_and(|file| file.len() == rendered.len() as u64);
+        return (is_as_long && fs::read(path).is_ok_and(|bytes| bytes == rendered))
+            .then_some(Existing::Copy);
     }
     if is_original(path, photo).unwrap_or(false) {
         return Some(Existing::Original);

@@ -9,16 +9,19 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use bytes::Bytes;
 use futures_util::StreamExt;
 use kinfolio_catalog::{Photo, PhotoId, Role};
 use kinfolio_photos::described::embed;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
+use super::disk::{device_of, expect_disk};
 use super::names::{Existing, Names, Place};
 use super::part::Part;
+use super::rendered::{self, Exported};
 use super::sidecar::{Outgoing, file_time, is_another_programs, with_ending};
-use super::{ExportError, FAILED_MAX, Failed, Job, JobState, Request};
+use super::{FAILED_MAX, Failed, Format, Job, JobState, Request};
 use crate::browse;
 use crate::edit::Selection;
 use crate::error::LibraryError;
@@ -88,15 +91,20 @@ impl Export<'_> {
         self.device = library.blocking(move || device_of(&to)).await?;
         match self.request.photos.clone() {
             Selection::Ids(ids) => self.each(ids).await,
-            Selection::Items(ids) => {
-                let items = items::of(library, ids).await?;
-                self.each(items.files).await
-            }
+            Selection::Items(ids) => self.each(self.files_of(ids).await?).await,
             Selection::Query {
                 query,
                 except,
                 of_items,
             } => self.found_by(query, &except, of_items).await,
+        }
+    }
+
+    /// The files to export of these items.
+    async fn files_of(&self, items: Vec<PhotoId>) -> Result<Vec<PhotoId>, LibraryError> {
+        match self.request.format {
+            Format::Jpeg(_) => Ok(items),
+            Format::Shown | Format::Originals => Ok(items::of(self.library, items).await?.files),
         }
     }
 
@@ -140,7 +148,7 @@ impl Export<'_> {
             // If photos were added or removed since the last page, count those already handled.
             let mut files: Vec<_> = page.photos.into_iter().map(|photo| photo.id).collect();
             if of_items {
-                files = items::of(self.library, files).await?.files;
+                files = self.files_of(files).await?;
             }
             let left = files.len() as u64;
             self.change(|job| {
@@ -201,14 +209,18 @@ impl Export<'_> {
             Ok((photo, outgoing.transpose()?))
         });
         let (photo, outgoing) = self.unless_stopped(photo).await?.value;
-        let photo = Arc::new(photo);
         name.clone_from(&photo.name);
         self.change(|job| job.current = Some(photo.name.clone()));
+        let exported = rendered::one(self.library, &photo, self.request.format);
+        if let Exported::Jpeg { name, bytes } = self.unless_stopped(exported).await? {
+            return self.jpeg(Photo { name, ..photo }, bytes).await;
+        }
+        let photo = Arc::new(photo);
         let Place {
             path,
             existing,
             sidecar,
-        } = self.place(&photo).await?;
+        } = self.place(&photo, None).await?;
         let Some(outgoing) = outgoing.map(Arc::new) else {
             if existing == Existing::Nothing {
                 self.original(&photo, &path).await?;
@@ -230,13 +242,35 @@ impl Export<'_> {
         Ok(existing != Existing::Nothing)
     }
 
+    /// Writes the JPEG copy of a photo, which has its details in it. Returns whether it was already there.
+    async fn jpeg(&mut self, photo: Photo, bytes: Bytes) -> Result<bool, LibraryError> {
+        let Place { path, existing, .. } =
+            self.place(&Arc::new(photo), Some(bytes.clone())).await?;
+        if existing != Existing::Nothing {
+            return Ok(true);
+        }
+        let failed = |source| LibraryError::io("write", &path, source);
+        let mut part = self.part(&path).await?;
+        part.write(&bytes).await.map_err(failed)?;
+        part.put_new(&path).await.map_err(failed)?;
+        self.change(|job| {
+            job.bytes += bytes.len() as u64;
+            job.edited += u64::from(self.request.format == Format::Shown);
+        });
+        Ok(false)
+    }
+
     /// The path of a photo in the export. Creates its folder.
-    async fn place(&mut self, photo: &Arc<Photo>) -> Result<Place, LibraryError> {
+    async fn place(
+        &mut self,
+        photo: &Arc<Photo>,
+        rendered: Option<Bytes>,
+    ) -> Result<Place, LibraryError> {
         let mut names = mem::take(&mut self.names);
         let (request, photo, device) = (Arc::clone(&self.request), Arc::clone(photo), self.device);
         let place = self.library.blocking(move || {
             let placed = expect_disk(&request.to, device).and_then(|()| {
-                let place = names.place(&request, &photo);
+                let place = names.place(&request, &photo, rendered.as_deref());
                 if let Some(folder) = place.path.parent() {
                     let made = fs::create_dir_all(folder);
                     made.map_err(|source| LibraryError::io("create", folder, source))?;
@@ -455,26 +489,4 @@ async fn keep_time(part: &mut Part, photo: &Photo) {
     {
         tracing::warn!(%error, name = photo.name, "the time of an exported file cannot be set");
     }
-}
-
-fn device_of(folder: &Path) -> Result<u64, LibraryError> {
-    let found = kinfolio_common::platform::file_id_at(folder);
-    let found = found.map_err(|source| LibraryError::io("open", folder, source))?;
-    match folder.is_dir() {
-        true => Ok(found.device),
-        false => {
-            let source = io::ErrorKind::NotADirectory.into();
-            Err(LibraryError::io("open", folder, source))
-        }
-    }
-}
-
-/// Checks that the folder is still on its disk. If the disk was removed, an empty folder or none
-/// remains, and the files would go to another disk.
-fn expect_disk(folder: &Path, device: u64) -> Result<(), LibraryError> {
-    if device_of(folder)? == device {
-        return Ok(());
-    }
-    let path = folder.to_path_buf();
-    Err(ExportError::OtherDisk { path }.into())
 }

@@ -348,6 +348,7 @@ impl Turn {
             file => file.map_err(|error| self.failed(error))?,
         };
         let about = Upload {
+            guest: None,
             name: progress.name.clone(),
             modified: progress.modified,
             zone: progress

@@ -11,13 +11,12 @@ use turbojpeg::{
 
 use super::colours::Colours;
 use super::pixels::{Pixels, fitted};
-use super::{LARGE_PX, Reason, check_size, planes, too_many_pixels};
+use super::{LARGE_PX, QUALITY, Reason, check_size, planes, too_many_pixels};
 use crate::budget::Budget;
 use crate::containers::jpeg::{segments, without_stray_bytes};
 use crate::messages;
 use crate::sniff::Format;
 
-const QUALITY: i32 = 80;
 /// Maximum number of pixels for row-by-row decoding.
 const BASELINE_PIXELS_MAX: u64 = 1_000_000_000;
 /// Maximum number of pixels in a progressive file, which needs up to 6 bytes of memory per pixel for its
@@ -153,8 +152,12 @@ pub(super) fn scalable_size(bytes: &[u8]) -> Option<(usize, usize)> {
 
 /// Encodes an RGB image.
 pub(super) fn encode(pixels: &Pixels<'_>) -> Result<Vec<u8>, Reason> {
+    encode_with(pixels, QUALITY)
+}
+
+pub(super) fn encode_with(pixels: &Pixels<'_>, quality: u8) -> Result<Vec<u8>, Reason> {
     let (width, height) = (pixels.width as usize, pixels.height as usize);
-    encode_rgb(&pixels.data, width, height, QUALITY)
+    encode_rgb(&pixels.data, width, height, quality.into())
         .map_err(|error| messages::NOT_DRAWN.with("error", brief(error)))
 }
 

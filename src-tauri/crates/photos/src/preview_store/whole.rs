@@ -12,20 +12,32 @@ use kinfolio_common::files::ignore_missing;
 use super::{PreviewError, PreviewStore, is_whole, sealed};
 use crate::metadata;
 use crate::original_store::{OriginalError, OriginalStore};
+use crate::preview::{QUALITY, Rendering};
 use crate::source::Source;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::{Adjustments, PhotoId};
 
 /// Maximum size of all these pictures on the disk. Those that were not opened for the longest time are deleted first.
 const BYTES_MAX: u64 = 1 << 30;
 
 impl PreviewStore {
-    /// A photo as JPEG at full size. Draws it if it was not opened lately, which can take seconds.
+    /// A photo as JPEG at full size. Draws it if it was not opened lately, which can take seconds. Adjusted
+    /// photos are drawn each time.
     pub fn whole(
         &self,
         id: &PhotoId,
         originals: &OriginalStore,
         orientation: u8,
+        adjustments: Adjustments,
     ) -> Result<Bytes, PreviewError> {
+        let how = Rendering {
+            orientation,
+            adjustments,
+            edge: u32::MAX,
+            quality: QUALITY,
+        };
+        if !adjustments.is_none() {
+            return Ok(self.render(id, originals, how)?.into());
+        }
         let path = self.whole_path(id);
         let failed = |source| PreviewError::io(&path, source);
         match fs::read(&path) {
@@ -38,18 +50,29 @@ impl PreviewStore {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(failed(error)),
             _ => {}
         }
+        let jpeg = sealed(&self.render(id, originals, how)?);
+        self.make_room(jpeg.len() as u64).map_err(failed)?;
+        self.write(&path, &jpeg).map_err(failed)?;
+        Ok(jpeg.into())
+    }
+
+    /// Draws a photo as JPEG without metadata, and does not store it.
+    pub fn render(
+        &self,
+        id: &PhotoId,
+        originals: &OriginalStore,
+        how: Rendering,
+    ) -> Result<Vec<u8>, PreviewError> {
         let length = originals
             .len(id)?
             .ok_or(OriginalError::NotFound { id: *id })?;
         let source = Source::new(&originals.path(id), length, None);
-        let drawn = metadata::whole_picture(source, orientation, self.renderer());
-        let jpeg = sealed(&drawn.map_err(|reason| PreviewError::NoPreview {
-            id: *id,
-            reason: reason.to_string().replacen("no preview: ", "", 1),
-        })?);
-        self.make_room(jpeg.len() as u64).map_err(failed)?;
-        self.write(&path, &jpeg).map_err(failed)?;
-        Ok(jpeg.into())
+        metadata::whole_picture(source, how, self.renderer()).map_err(|reason| {
+            PreviewError::NoPreview {
+                id: *id,
+                reason: reason.to_string().replacen("no preview: ", "", 1),
+            }
+        })
     }
 
     pub(super) fn whole_path(&self, id: &PhotoId) -> PathBuf {

@@ -260,7 +260,10 @@ fn a_picture_for_zooming_has_all_pixels() {
     let original = jpeg(&quarters(3000, 2000), 3000, 2000);
     let id = house.import_one("a.jpg", &original).id;
     for _ in 0..2 {
-        let whole = house.previews.whole(&id, &house.originals, 6).unwrap();
+        let whole = house
+            .previews
+            .whole(&id, &house.originals, 6, Default::default())
+            .unwrap();
         let picture = image::load_from_memory(&whole).unwrap().into_rgb8();
         assert_eq!(picture.dimensions(), (2000, 3000));
         assert_eq!(corners(&picture), "brwg");
@@ -268,5 +271,10 @@ fn a_picture_for_zooming_has_all_pixels() {
         let _ = house.originals.remove(&id);
     }
     house.previews.remove(&id).unwrap();
-    assert!(house.previews.whole(&id, &house.originals, 1).is_err());
+    assert!(
+        house
+            .previews
+            .whole(&id, &house.originals, 1, Default::default())
+            .is_err()
+    );
 }

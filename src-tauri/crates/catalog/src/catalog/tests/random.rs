@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use kinfolio_metadata::Adjustments;
 use proptest::prelude::{Just, Strategy, any, prop, prop_oneof};
 use proptest::{option, prop_assert, prop_assert_eq, proptest, sample};
 
@@ -80,6 +81,10 @@ fn change() -> impl Strategy<Value = Change> {
         tag_list(),
         option::of("[ab]{0,2}"),
         option::of(0..=5u8),
+        option::of((0..4u8).prop_map(|turns| Adjustments {
+            turns,
+            ..Adjustments::default()
+        })),
     );
     let rest = (
         option::of(any::<bool>()),
@@ -93,7 +98,7 @@ fn change() -> impl Strategy<Value = Change> {
     let lists = (plain_list(), plain_list(), plain_list(), plain_list(), own);
     (words, rest, lists).prop_map(
         |(
-            (add_tags, remove_tags, caption, rating),
+            (add_tags, remove_tags, caption, rating, adjustments),
             (favorite, taken_at, position, trash),
             (add_albums, remove_albums, add_people, remove_people, own),
         )| {
@@ -114,6 +119,7 @@ fn change() -> impl Strategy<Value = Change> {
                 taken_at,
                 position,
                 trash,
+                adjustments,
                 sidecar: None,
                 separate: None,
             }

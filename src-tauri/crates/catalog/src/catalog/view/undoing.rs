@@ -1,38 +1,138 @@
-//! Previews what undoing an action would restore.
+//! Reads of actions: which one an undo reverts, what it would restore, and what a redo repeats.
 
-use kinfolio_chain::Height;
+use std::collections::BTreeSet;
+
+use kinfolio_chain::{DeviceId, EditId};
 
 use super::View;
 use crate::catalog::CatalogError;
-use crate::payload::{ActionName, LibraryEdit};
+use crate::catalog::row::{HistoryKind, HistoryRow};
+use crate::catalog::state::{EditPosition, Step};
+use crate::merge::PENDING;
+use crate::payload::{ActionName, Change, LibraryEdit};
+use crate::photo::Action;
 use crate::photo_id::PhotoId;
 
 impl View {
+    /// A device's last action that was not undone and changed something; `None` if there is none.
+    pub fn last_action(&self, device: DeviceId) -> Result<Option<Action>, CatalogError> {
+        let (_, name) = self.to_undo(device)?;
+        name.map(|name| self.action(name)).transpose()
+    }
+
+    /// The actions after [`View::last_action`], the last one first, and that action. They changed nothing, but are the
+    /// last writers of their values, so they have to be undone before it.
+    pub fn to_undo(
+        &self,
+        device: DeviceId,
+    ) -> Result<(Vec<ActionName>, Option<ActionName>), CatalogError> {
+        let (mut idle, mut passed) = (Vec::new(), self.layer.gone.clone());
+        loop {
+            let name = match self.layer.last_action(device, &idle) {
+                Some(name) => Some(name),
+                None => self.snapshot.last_action(device, &passed)?,
+            };
+            match name {
+                Some(name) if self.changed_nothing(name)? => {
+                    idle.push(name);
+                    passed.insert(name);
+                }
+                name => return Ok((idle, name)),
+            }
+        }
+    }
+
     /// The photos that an action moved to the trash. Undoing it restores them, unless that value has changed since.
     pub fn trashed_by(&self, name: ActionName) -> Result<Vec<PhotoId>, CatalogError> {
+        let mut trashed = Vec::new();
+        for (at, added) in self.steps(name)? {
+            if added.is_none()
+                && let LibraryEdit::Change { photos, change } = self.edit(at)?
+                && change.trash == Some(true)
+            {
+                trashed.extend(photos);
+            }
+        }
+        Ok(trashed)
+    }
+
+    /// The edits that repeat an action after it was undone. The photos of an import are restored from the trash.
+    pub fn repetition(&self, name: ActionName) -> Result<Vec<LibraryEdit>, CatalogError> {
+        let (mut edits, mut photos) = (Vec::new(), Vec::new());
+        for (at, added) in self.steps(name)? {
+            match added {
+                Some(id) => photos.push(id),
+                None => edits.push(self.edit(at)?),
+            }
+        }
+        if !photos.is_empty() {
+            let change = Change {
+                trash: Some(false),
+                ..Change::default()
+            };
+            edits.insert(0, LibraryEdit::Change { photos, change });
+        }
+        Ok(edits)
+    }
+
+    /// Whether this undo changed a photo, and no other device has edited it since.
+    pub fn is_as_undone_by(&self, id: &PhotoId, undo: &EditId) -> Result<bool, CatalogError> {
+        let pending = self.layer.history.range((*id, 0)..=(*id, u32::MAX));
+        let mut edits = self.snapshot.editors(id)?;
+        edits.extend(pending.map(|(_, row)| row.by.edit()));
+        let mut own = edits
+            .iter()
+            .rev()
+            .take_while(|edit| edit.device == undo.device);
+        Ok(own.any(|edit| edit == undo))
+    }
+
+    /// The edits of an action in chain order, if it was not undone.
+    pub(super) fn steps(&self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
         let mut steps = Vec::new();
         if !self.layer.gone.contains(&name) {
             steps = self.snapshot.steps(name)?;
         }
         steps.extend(self.layer.steps(name));
-        let mut photos = Vec::new();
-        for ((height, index), added) in steps {
+        Ok(steps)
+    }
+
+    fn edit(&self, at: EditPosition) -> Result<LibraryEdit, CatalogError> {
+        let payload = match at {
+            (PENDING, index) => self.layer.payload(index),
+            at => self.snapshot.payload(at)?,
+        };
+        let edit = payload.and_then(|payload| LibraryEdit::decode(&payload).ok());
+        edit.ok_or(CatalogError::Row("edits"))
+    }
+
+    /// Whether an action only wrote values that its photos had already.
+    fn changed_nothing(&self, name: ActionName) -> Result<bool, CatalogError> {
+        let mut has_photos = false;
+        for (at, added) in self.steps(name)? {
             if added.is_some() {
-                continue;
+                return Ok(false);
             }
-            let words = match self.layer.payload(index) {
-                Some(words) if height == Height::MAX => Some(words),
-                _ => self.snapshot.payload((height, index))?,
+            let LibraryEdit::Change { photos, change } = self.edit(at)? else {
+                return Ok(false);
             };
-            let words = words.ok_or(CatalogError::Row("edits"))?;
-            match LibraryEdit::decode(&words) {
-                Ok(LibraryEdit::Change {
-                    photos: those,
-                    change,
-                }) if change.trash == Some(true) => photos.extend(those),
-                _ => {}
+            for id in photos.into_iter().collect::<BTreeSet<_>>() {
+                let row = match at {
+                    (PENDING, index) => self
+                        .layer
+                        .history
+                        .get(&(id, index))
+                        .map(|row| HistoryRow::clone(row)),
+                    at => self.snapshot.history_at(&id, at)?,
+                };
+                match row.map(|row| row.what) {
+                    Some(HistoryKind::Changed { before, .. }) if before.are_those_of(&change) => {
+                        has_photos = true;
+                    }
+                    _ => return Ok(false),
+                }
             }
         }
-        Ok(photos)
+        Ok(has_photos)
     }
 }

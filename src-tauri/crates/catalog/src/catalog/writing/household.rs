@@ -7,7 +7,7 @@ use redb::ReadableTable;
 use super::Tables;
 use crate::catalog::CatalogError;
 use crate::catalog::copies::read_members;
-use crate::catalog::household::{read_settings, read_writers};
+use crate::catalog::household::{read_albums, read_settings, read_writers};
 use crate::catalog::{row, tables};
 use crate::merge::Author;
 use crate::settings::{Settings, SettingsChange};
@@ -70,8 +70,16 @@ impl Tables<'_> {
     pub(super) fn change_settings(
         &mut self,
         author: &Author,
-        change: SettingsChange,
+        mut change: SettingsChange,
     ) -> Result<(), CatalogError> {
+        if !change.albums.is_empty() {
+            let renames = self.labels.moves_above(0)?.into_iter();
+            let renames: Vec<_> = renames.map(|(_, by, rename)| (by, rename)).collect();
+            let mut albums = read_albums(&self.settings)?;
+            albums.write(author, std::mem::take(&mut change.albums), &renames);
+            let row = row::encode(&albums, "settings")?;
+            self.settings.insert(tables::ALBUMS_KEY, row.as_slice())?;
+        }
         let mut writers = read_writers(&self.settings)?;
         writers.write(author, &change);
         let row = row::encode(&writers, "settings")?;

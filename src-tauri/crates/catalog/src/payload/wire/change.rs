@@ -3,7 +3,7 @@
 use super::{DecodeError, position_to_wire, proto, time_from_wire, time_to_wire};
 use crate::label::{LabelKind, LabelRename};
 use crate::payload::{Change, ChangeError, LibraryEdit, RATING_MAX};
-use kinfolio_metadata::Position;
+use kinfolio_metadata::{Adjustments, AdjustmentsError, Crop, Position, Tone};
 
 pub(super) fn to_wire(change: &Change) -> proto::Change {
     let fields = change.fields.iter().map(|(name, value)| proto::FieldValue {
@@ -29,7 +29,49 @@ pub(super) fn to_wire(change: &Change) -> proto::Change {
         fields: fields.collect(),
         sidecar: change.sidecar.clone(),
         separate: change.separate,
+        adjustments: change.adjustments.map(adjustments_to_wire),
     }
+}
+
+fn adjustments_to_wire(
+    Adjustments {
+        turns,
+        tilt,
+        crop,
+        tone,
+    }: Adjustments,
+) -> proto::Adjustments {
+    proto::Adjustments {
+        turns: turns.into(),
+        tilt: tilt.into(),
+        left: crop.left.into(),
+        top: crop.top.into(),
+        right: crop.right.into(),
+        bottom: crop.bottom.into(),
+        black: tone.black.into(),
+        white: tone.white.into(),
+        gamma: tone.gamma.into(),
+    }
+}
+
+fn adjustments_from_wire(wire: proto::Adjustments) -> Result<Adjustments, ChangeError> {
+    let edge = |edge: u32| edge.try_into().map_err(|_| AdjustmentsError::Crop);
+    let level = |level: u32| level.try_into().map_err(|_| AdjustmentsError::Tone);
+    Ok(Adjustments {
+        turns: wire.turns.try_into().map_err(|_| AdjustmentsError::Turns)?,
+        tilt: wire.tilt.try_into().map_err(|_| AdjustmentsError::Tilt)?,
+        crop: Crop {
+            left: edge(wire.left)?,
+            top: edge(wire.top)?,
+            right: edge(wire.right)?,
+            bottom: edge(wire.bottom)?,
+        },
+        tone: Tone {
+            black: level(wire.black)?,
+            white: level(wire.white)?,
+            gamma: wire.gamma.try_into().map_err(|_| AdjustmentsError::Tone)?,
+        },
+    })
 }
 
 pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
@@ -66,6 +108,7 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
         fields: fields.map(|one| (one.name, one.value)).collect(),
         sidecar: change.sidecar,
         separate: change.separate,
+        adjustments: change.adjustments.map(adjustments_from_wire).transpose()?,
     };
     Ok(change.checked()?)
 }

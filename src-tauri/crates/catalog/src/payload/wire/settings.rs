@@ -1,6 +1,6 @@
 //! Converts household settings. Strict, because a partly applied change is worse than none.
 
-use super::{DecodeError, device_id, proto};
+use super::{DecodeError, album, device_id, proto};
 use crate::field::FieldType;
 use crate::settings::{
     NamedToken, Placement, Scope, SettingsChange, SettingsError, Span, TokenHash,
@@ -43,6 +43,8 @@ pub(super) fn to_wire(change: &SettingsChange) -> proto::SettingsChanged {
         searches: searches.collect(),
         tokens: change.tokens.iter().map(token_to_wire).collect(),
         secrets_version: change.secrets_version,
+        albums: change.albums.iter().map(album::to_wire).collect(),
+        public_address: change.public_address.clone().map(Option::unwrap_or_default),
     }
 }
 
@@ -139,7 +141,12 @@ pub(super) fn from_wire(change: proto::SettingsChanged) -> Result<SettingsChange
     let fields = change.fields.into_iter().map(field_from_wire);
     let searches = change.searches.into_iter();
     let tokens = change.tokens.into_iter().map(token_from_wire);
+    let albums = change.albums.into_iter().map(album::from_wire);
     let change = SettingsChange {
+        albums: albums.collect::<Result<_, DecodeError>>()?,
+        public_address: change
+            .public_address
+            .map(|address| Some(address).filter(|address| !address.is_empty())),
         tokens: tokens.collect::<Result<_, DecodeError>>()?,
         secrets_version: change.secrets_version,
         placements: placements.collect::<Result<_, DecodeError>>()?,

@@ -5,12 +5,15 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 use axum::http::StatusCode;
+use kinfolio_library::catalog::SettingsError;
 use kinfolio_library::household::{Device, Placement, Settings, SettingsChange, Span};
 use kinfolio_library::node::{DeviceId, Role};
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
+use url::Url;
 use utoipa::ToSchema;
 
 use super::SettingConflictBody;
+use crate::dto::change::present;
 use crate::problem::Problem;
 
 /// Replaces a duration.
@@ -36,6 +39,9 @@ pub struct HouseholdBody {
     /// dates in UTC if neither the place nor the time zone of the importing device is known.
     #[serde(default)]
     pub time_zone: Option<String>,
+    /// Where visitors from outside reach a device, such as `https://photos.example.org`; `null` if they cannot.
+    #[serde(default)]
+    pub public_address: Option<String>,
     /// Which originals each device keeps.
     pub placements: Vec<PlacementBody>,
     /// Settings and saved searches that two devices changed without knowing of each other's change.
@@ -82,17 +88,13 @@ pub struct HouseholdChange {
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
     #[schema(value_type = Option<String>)]
     pub time_zone: Option<Option<String>>,
+    /// Where visitors from outside reach a device, such as `https://photos.example.org`; `null` removes it.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
+    #[schema(value_type = Option<String>)]
+    pub public_address: Option<Option<String>>,
     /// By device id: `all`, `recent`, `recent:DAYS` or `on-demand`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub placements: BTreeMap<String, String>,
-}
-
-/// Distinguishes `null` (none) from an absent field (keep).
-fn present<'de, D>(deserializer: D) -> Result<Option<Option<String>>, D::Error>
-where
-    D: Deserializer<'de>,
-{
-    Option::<String>::deserialize(deserializer).map(Some)
 }
 
 impl HouseholdBody {
@@ -120,6 +122,7 @@ impl HouseholdBody {
                 .prune_after
                 .map_or(NEVER.to_owned(), |after| after.to_string()),
             time_zone: settings.time_zone.clone(),
+            public_address: settings.public_address.clone(),
             placements: keepers.map(placement).collect(),
             conflicts,
         }
@@ -139,10 +142,37 @@ impl TryFrom<HouseholdChange> for SettingsChange {
             scrub_every: body.scrub_every.as_deref().map(value).transpose()?,
             prune_after: body.prune_after.as_deref().map(prune_after).transpose()?,
             time_zone: body.time_zone,
+            public_address: body
+                .public_address
+                .map(|given| given.as_deref().map(origin).transpose())
+                .transpose()?,
             placements: placements.collect::<Result<_, Problem>>()?,
             ..Self::default()
         })
     }
+}
+
+/// Links need TLS, unless they never leave the machine.
+fn origin(address: &str) -> Result<String, Problem> {
+    let address = address.trim();
+    let url = match address.contains("://") {
+        true => Url::parse(address),
+        false => Url::parse(&format!("https://{address}")),
+    };
+    let is_local = |url: &Url| {
+        url.scheme() == "http" && matches!(url.host_str(), Some("localhost" | "127.0.0.1"))
+    };
+    let url = url
+        .ok()
+        .filter(|url| url.path() == "/" && (url.scheme() == "https" || is_local(url)));
+    url.map(|url| url.origin().ascii_serialization())
+        .ok_or_else(|| {
+            Problem::new(
+                StatusCode::BAD_REQUEST,
+                "bad_public_address",
+                SettingsError::Address.to_string(),
+            )
+        })
 }
 
 fn prune_after(text: &str) -> Result<Option<Span>, Problem> {

@@ -1,0 +1,201 @@
+//! The settings of albums: order, cover, folder, search, and the links that share them.
+//!
+//! An album is a label, and has no id. Each setting is therefore stored under the name that its author used, and is
+//! assigned to an album when it is read, by the renames since. If a rename or a removal is undone, the settings return
+//! with it. The last value of a setting wins.
+
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
+use kinfolio_chain::Height;
+use serde::{Deserialize, Serialize};
+
+use crate::label::{LabelKind, LabelRename};
+use crate::merge::{Author, Stamp};
+use crate::photo_id::PhotoId;
+use crate::settings::{SEARCH_CHARS_MAX, SettingsError};
+
+/// Maximum number of photos that can be put in order by hand.
+pub const SEQUENCE_MAX: usize = 10_000;
+
+/// Maximum length of a password's hash in bytes.
+const PASSWORD_HASH_BYTES_MAX: usize = 200;
+
+/// The SHA-256 of a link's secret.
+pub type LinkHash = [u8; 32];
+
+/// The order of an album's photos.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AlbumOrder {
+    /// Earliest capture time first.
+    #[default]
+    Oldest,
+    /// Latest capture time first.
+    Newest,
+    /// By file name.
+    Name,
+    /// [`Album::sequence`], then the oldest of the others.
+    Manual,
+}
+
+/// A link with which visitors see an album. Its secret and its password are never recorded, only their hashes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Link {
+    /// When it was created, in Unix milliseconds.
+    pub created_ms: i64,
+    /// When it expires, in Unix milliseconds.
+    pub expires_ms: i64,
+    /// Argon2id, as a PHC string.
+    pub password_hash: Option<String>,
+    /// Whether visitors may add photos.
+    pub uploads: bool,
+    /// Whether visitors may download originals.
+    pub originals: bool,
+}
+
+/// All settings of an album.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Album {
+    /// The order of its photos.
+    pub order: AlbumOrder,
+    /// The photo that people chose as its cover.
+    pub cover: Option<PhotoId>,
+    /// The folder that it is listed in.
+    pub folder: Option<String>,
+    /// A query whose results belong to it too.
+    pub search: Option<String>,
+    /// The photos that come first in the manual order.
+    pub sequence: Vec<PhotoId>,
+    /// Its links, including expired ones.
+    pub links: BTreeMap<LinkHash, Link>,
+}
+
+/// A new value of one setting of an [`Album`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AlbumSetting {
+    /// [`Album::order`]
+    Order(AlbumOrder),
+    /// [`Album::cover`]
+    Cover(Option<PhotoId>),
+    /// [`Album::folder`]
+    Folder(Option<String>),
+    /// [`Album::search`]
+    Search(Option<String>),
+    /// [`Album::sequence`]
+    Sequence(Vec<PhotoId>),
+    /// Creates a link, or revokes it (`None`).
+    Link(LinkHash, Option<Link>),
+}
+
+impl AlbumSetting {
+    /// Validates the value, and normalises the name of a folder like that of an album.
+    pub(crate) fn checked(self) -> Result<Self, SettingsError> {
+        let is_too_long = |link: &Link| {
+            link.password_hash
+                .as_ref()
+                .is_some_and(|hash| hash.len() > PASSWORD_HASH_BYTES_MAX)
+        };
+        match self {
+            Self::Folder(Some(folder)) => {
+                let folder = LabelKind::Albums
+                    .label(&folder)
+                    .map_err(|_| SettingsError::Folder)?;
+                Ok(Self::Folder(Some(folder)))
+            }
+            Self::Search(Some(query))
+                if query.trim().is_empty() || query.chars().count() > SEARCH_CHARS_MAX =>
+            {
+                Err(SettingsError::AlbumSearch)
+            }
+            Self::Sequence(photos) if photos.len() > SEQUENCE_MAX => Err(SettingsError::Sequence),
+            Self::Link(_, Some(link)) if is_too_long(&link) => Err(SettingsError::Album),
+            valid => Ok(valid),
+        }
+    }
+}
+
+/// The settings of all albums, in chain order.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct AlbumLog(Vec<Entry>);
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Entry {
+    by: Stamp,
+    base: Height,
+    album: String,
+    setting: AlbumSetting,
+}
+
+/// The renames and removals of labels that were not undone, in chain order.
+pub(crate) type Renames = [(Stamp, LabelRename)];
+
+impl Entry {
+    /// The album's current name; `None` if it was removed.
+    fn album(&self, renames: &Renames) -> Option<String> {
+        let mut name = self.album.clone();
+        for (by, rename) in renames {
+            if rename.list == LabelKind::Albums
+                && rename.from == name
+                && !self.by.has_seen(self.base, by)
+            {
+                name = rename.to.clone()?;
+            }
+        }
+        Some(name)
+    }
+
+    fn replaces(&self, other: &Entry, renames: &Renames) -> bool {
+        match (&self.setting, &other.setting) {
+            (AlbumSetting::Link(hash, _), AlbumSetting::Link(other, _)) => hash == other,
+            // A value under an earlier name is needed again if the rename is undone.
+            (one, another) => {
+                discriminant(one) == discriminant(another)
+                    && self.album == other.album
+                    && self.album(renames) == other.album(renames)
+            }
+        }
+    }
+}
+
+impl AlbumLog {
+    /// Records new values, and forgets those that they replace.
+    pub(crate) fn write(
+        &mut self,
+        author: &Author,
+        settings: Vec<(String, AlbumSetting)>,
+        renames: &Renames,
+    ) {
+        for (album, setting) in settings {
+            let entry = Entry {
+                by: author.stamp,
+                base: author.base,
+                album,
+                setting,
+            };
+            self.0.retain(|other| !entry.replaces(other, renames));
+            if !matches!(entry.setting, AlbumSetting::Link(_, None)) {
+                self.0.push(entry);
+            }
+        }
+    }
+
+    /// The albums that have settings, by their current names.
+    pub(crate) fn albums(self, renames: &Renames) -> BTreeMap<String, Album> {
+        let mut albums = BTreeMap::<String, Album>::new();
+        for entry in self.0 {
+            let Some(name) = entry.album(renames) else {
+                continue;
+            };
+            let album = albums.entry(name).or_default();
+            match entry.setting {
+                AlbumSetting::Order(order) => album.order = order,
+                AlbumSetting::Cover(cover) => album.cover = cover,
+                AlbumSetting::Folder(folder) => album.folder = folder,
+                AlbumSetting::Search(search) => album.search = search,
+                AlbumSetting::Sequence(sequence) => album.sequence = sequence,
+                AlbumSetting::Link(hash, link) => album.links.extend(link.map(|link| (hash, link))),
+            }
+        }
+        albums
+    }
+}

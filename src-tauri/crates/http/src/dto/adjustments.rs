@@ -1,0 +1,137 @@
+//! How a photo is shown: rotated, straightened, cropped, and its tone.
+
+use kinfolio_library::LibraryError;
+use kinfolio_library::catalog::{Adjustments, AdjustmentsError, Crop, PhotoId, Tone};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// How a photo is shown. The values apply in this order. Absent ones change nothing, so `{}` resets the photo.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct AdjustmentsBody {
+    /// Degrees clockwise: 0, 90, 180 or 270.
+    pub rotate: i16,
+    /// Further degrees clockwise, from -45 to 45 in steps of 0.1. The picture is enlarged to fill its frame.
+    pub straighten: f64,
+    /// The part of that frame: `[left, top, right, bottom]`, each from 0 to 1.
+    pub crop: Option<[f64; 4]>,
+    /// Brightness and contrast. `GET /photos/{id}/improvement` suggests them.
+    pub tone: Option<ToneBody>,
+}
+
+/// Levels, as in other photo editors.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ToneBody {
+    /// The value that becomes black, 0 to 254.
+    pub black: u8,
+    /// The value that becomes white, 1 to 255.
+    pub white: u8,
+    /// From 0.2 to 5. More than 1 brightens the middle tones.
+    pub gamma: f64,
+}
+
+/// The photos to rotate, selected by ids or by a query.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RotateBody {
+    /// Photo ids; either these or `query`.
+    #[serde(default)]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub ids: Option<Vec<PhotoId>>,
+    /// A search; either this or `ids`.
+    #[serde(default)]
+    pub query: Option<String>,
+    /// Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`.
+    #[serde(default)]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub except: Option<Vec<PhotoId>>,
+    /// Whether files that belong together are one photo. Only the one that lists show is rotated.
+    #[serde(default)]
+    pub group: bool,
+    /// Degrees clockwise, a multiple of 90. Negative for anticlockwise.
+    pub degrees: i16,
+}
+
+/// Quarter turns clockwise, 0 to 3.
+pub(crate) fn turns(degrees: i16) -> Result<u8, LibraryError> {
+    match degrees % 90 {
+        0 => Ok((degrees / 90).rem_euclid(4) as u8),
+        _ => Err(LibraryError::BadChange(AdjustmentsError::Turns.into())),
+    }
+}
+
+/// The short form for the addresses of pictures; `None` for a photo that is not edited.
+pub(crate) fn short(adjustments: Adjustments) -> Option<String> {
+    (!adjustments.is_none()).then(|| adjustments.to_string())
+}
+
+impl TryFrom<AdjustmentsBody> for Adjustments {
+    type Error = LibraryError;
+
+    fn try_from(body: AdjustmentsBody) -> Result<Self, LibraryError> {
+        let edges = body.crop.unwrap_or([0.0, 0.0, 1.0, 1.0]);
+        if edges.iter().any(|edge| *edge < 0.0) {
+            return Err(LibraryError::BadChange(AdjustmentsError::Crop.into()));
+        }
+        // Larger values saturate, and the library refuses them.
+        let [left, top, right, bottom] =
+            edges.map(|edge| (edge * f64::from(Crop::FULL)).round() as u16);
+        let tone = |ToneBody {
+                        black,
+                        white,
+                        gamma,
+                    }| Tone {
+            black,
+            white,
+            gamma: (gamma * 100.0).round() as u16,
+        };
+        Ok(Self {
+            turns: turns(body.rotate)?,
+            tilt: (body.straighten * 10.0).round() as i16,
+            crop: Crop {
+                left,
+                top,
+                right,
+                bottom,
+            },
+            tone: body.tone.map(tone).unwrap_or_default(),
+        })
+    }
+}
+
+impl From<Adjustments> for AdjustmentsBody {
+    fn from(
+        Adjustments {
+            turns,
+            tilt,
+            crop,
+            tone,
+        }: Adjustments,
+    ) -> Self {
+        let edges = [crop.left, crop.top, crop.right, crop.bottom]
+            .map(|edge| f64::from(edge) / f64::from(Crop::FULL));
+        Self {
+            rotate: i16::from(turns) * 90,
+            straighten: f64::from(tilt) / 10.0,
+            crop: (crop != Crop::default()).then_some(edges),
+            tone: (tone != Tone::default()).then(|| tone.into()),
+        }
+    }
+}
+
+impl From<Tone> for ToneBody {
+    fn from(
+        Tone {
+            black,
+            white,
+            gamma,
+        }: Tone,
+    ) -> Self {
+        Self {
+            black,
+            white,
+            gamma: f64::from(gamma) / 100.0,
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Albums with their settings.
+
+use kinfolio_library::albums::{self, AlbumOrder, AlbumSetting, Listed};
+use kinfolio_library::catalog::PhotoId;
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+
+use super::change::present;
+use super::photo::PhotoCard;
+
+/// The household's albums.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Albums {
+    /// By name.
+    pub albums: Vec<AlbumBody>,
+}
+
+/// An album.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AlbumBody {
+    /// The name.
+    pub name: String,
+    /// Number of photos that were added to it, not counting the trash.
+    pub count: u64,
+    /// The search that finds all of its photos.
+    pub query: String,
+    /// The order of its photos.
+    pub order: OrderBody,
+    /// The photo that people chose as its cover.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub cover: Option<PhotoCard>,
+    /// The folder that it is listed in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub folder: Option<String>,
+    /// For a smart album: the search whose results belong to it too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub search: Option<String>,
+    /// Whether it has a link that has not expired.
+    pub shared: bool,
+}
+
+/// The order of an album's photos.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum OrderBody {
+    /// Earliest capture time first.
+    Oldest,
+    /// Latest capture time first.
+    Newest,
+    /// By file name.
+    Name,
+    /// As people have moved them. Photos that were added since come last.
+    Manual,
+}
+
+/// A change of an album's settings. Absent fields stay unchanged, and `null` removes a value.
+#[derive(Clone, Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct AlbumChange {
+    /// The order of its photos.
+    pub order: Option<OrderBody>,
+    /// The id of its cover.
+    #[serde(deserialize_with = "present")]
+    #[schema(value_type = Option<String>)]
+    pub cover: Option<Option<PhotoId>>,
+    /// The folder to list it in.
+    #[serde(deserialize_with = "present")]
+    #[schema(value_type = Option<String>)]
+    pub folder: Option<Option<String>>,
+    /// A search whose results belong to it too.
+    #[serde(deserialize_with = "present")]
+    #[schema(value_type = Option<String>)]
+    pub search: Option<Option<String>>,
+}
+
+/// Photos to move within an album.
+#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReorderBody {
+    /// Their ids. They keep their order among each other.
+    #[schema(value_type = Vec<String>)]
+    pub ids: Vec<PhotoId>,
+    /// The photo that follows them; `null` moves them to the end.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub before: Option<PhotoId>,
+}
+
+/// Selects a page of an album.
+#[derive(Clone, Copy, Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct PageParams {
+    /// Number of photos to skip: the value of `next` from the previous page.
+    #[serde(default)]
+    pub from: u32,
+    /// Photos per page; 100 by default.
+    #[param(minimum = 1, maximum = 20000)]
+    pub limit: Option<u32>,
+}
+
+impl From<Listed> for AlbumBody {
+    fn from(
+        Listed {
+            name,
+            count,
+            album,
+            cover,
+        }: Listed,
+    ) -> Self {
+        Self {
+            query: albums::query(&name, &album),
+            name,
+            count,
+            order: match album.order {
+                AlbumOrder::Oldest => OrderBody::Oldest,
+                AlbumOrder::Newest => OrderBody::Newest,
+                AlbumOrder::Name => OrderBody::Name,
+                AlbumOrder::Manual => OrderBody::Manual,
+            },
+            cover: cover.as_ref().map(PhotoCard::from),
+            shared: album
+                .links
+                .values()
+                .any(|link| link.expires_ms > kinfolio_common::now_ms()),
+            folder: album.folder,
+            search: album.search,
+        }
+    }
+}
+
+impl From<AlbumChange> for Vec<AlbumSetting> {
+    fn from(change: AlbumChange) -> Self {
+        let order = change.order.map(|order| match order {
+            OrderBody::Oldest => AlbumOrder::Oldest,
+            OrderBody::Newest => AlbumOrder::Newest,
+            OrderBody::Name => AlbumOrder::Name,
+            OrderBody::Manual => AlbumOrder::Manual,
+        });
+        let settings = [
+            order.map(AlbumSetting::Order),
+            change.cover.map(AlbumSetting::Cover),
+            change.folder.map(AlbumSetting::Folder),
+            change.search.map(AlbumSetting::Search),
+        ];
+        settings.into_iter().flatten().collect()
+    }
+}

@@ -1,0 +1,108 @@
+//! Albums: their settings, and their photos in order.
+
+use std::sync::Arc;
+use std::time::Instant;
+
+use axum::Json;
+use axum::extract::State;
+use kinfolio_library::albums;
+use kinfolio_library::query::SEARCH_LIMIT_MAX;
+
+use super::search::{LIMIT_DEFAULT, bounded};
+use crate::App;
+use crate::dto::albums::{AlbumChange, Albums, PageParams, ReorderBody};
+use crate::dto::items::GroupParams;
+use crate::dto::labels::Defined;
+use crate::dto::search::SearchResults;
+use crate::extract::{self, Query, Segment};
+use crate::problem::Problem;
+
+/// Lists the household's albums, with counts and settings
+#[utoipa::path(
+    get,
+    path = "/api/v1/albums",
+    tag = "organise",
+    params(GroupParams),
+    responses((status = 200, body = Albums))
+)]
+pub(crate) async fn albums(
+    State(app): State<Arc<App>>,
+    Query(params): Query<GroupParams>,
+) -> Result<Json<Albums>, Problem> {
+    let albums = albums::list(&app.library, params.group)
+        .await?
+        .into_iter()
+        .map(Into::into)
+        .collect();
+    Ok(Json(Albums { albums }))
+}
+
+/// Lists the photos of an album in its order
+///
+/// Files that belong together are one photo.
+#[utoipa::path(
+    get,
+    path = "/api/v1/albums/{name}/photos",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), PageParams),
+    responses((status = 200, body = SearchResults))
+)]
+pub(crate) async fn album_photos(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+    Query(params): Query<PageParams>,
+) -> Result<Json<SearchResults>, Problem> {
+    let (begun, limit) = (
+        Instant::now(),
+        bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?,
+    );
+    let found = albums::page(&app.library, &name, params.from as usize, limit).await?;
+    Ok(Json(SearchResults::new(found, begun)))
+}
+
+/// Changes the order, cover, folder or search of an album
+#[utoipa::path(
+    patch,
+    path = "/api/v1/albums/{name}/settings",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    request_body = AlbumChange,
+    responses((status = 200, body = Defined))
+)]
+pub(crate) async fn change_album(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+    extract::Json(body): extract::Json<AlbumChange>,
+) -> Result<Json<Defined>, Problem> {
+    let state = albums::change(&app.library, &name, body.into())
+        .await?
+        .into();
+    Ok(Json(Defined { state }))
+}
+
+/// Moves photos within an album
+///
+/// Its order becomes `manual`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/albums/{name}/reorder",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    request_body = ReorderBody,
+    responses((status = 200, body = Defined))
+)]
+pub(crate) async fn reorder_album(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+    extract::Json(body): extract::Json<ReorderBody>,
+) -> Result<Json<Defined>, Problem> {
+    let state = albums::reorder(
+        &app.library,
+        &name,
+        body.ids.into_iter().collect(),
+        body.before,
+    )
+    .await?
+    .into();
+    Ok(Json(Defined { state }))
+}

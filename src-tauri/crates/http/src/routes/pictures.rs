@@ -1,0 +1,235 @@
+//! Pictures that are drawn of a photo, with its adjustments: previews, the whole picture, and copies for others.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::body::Bytes;
+use axum::extract::State;
+use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use kinfolio_library::browse::{self, PreviewSize};
+use kinfolio_library::catalog::{Adjustments, PhotoId};
+use kinfolio_library::export::{self, Exported};
+use kinfolio_library::pictures;
+use serde::Deserialize;
+use utoipa::IntoParams;
+
+use super::conditions::not_modified;
+use super::edits::selected;
+use super::photos::{ASK_AGAIN, FOR_GOOD, disposition, whole_file};
+use crate::App;
+use crate::dto::adjustments::{RotateBody, ToneBody, turns};
+use crate::dto::change::EditsDone;
+use crate::dto::export::FormatBody;
+use crate::extract::{self, Query, Segment};
+use crate::problem::Problem;
+
+const JPEG: &str = "image/jpeg";
+
+/// Selects the preview.
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct ThumbnailParams {
+    /// Longest edge in px: 256 (the default) or 1080.
+    #[serde(default)]
+    size: Option<u32>,
+    /// The revision of the previews. Browsers keep each address for a year, so the web UI uses a new one after updates
+    /// that draw previews better.
+    #[serde(default)]
+    revision: Option<u8>,
+    /// The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply.
+    #[serde(default)]
+    adjust: Option<String>,
+}
+
+/// Selects the adjustments.
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct PictureParams {
+    /// The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply.
+    #[serde(default)]
+    adjust: Option<String>,
+}
+
+fn parsed(adjust: Option<&str>) -> Result<Option<Adjustments>, Problem> {
+    let parsed = adjust.map(str::parse::<Adjustments>).transpose();
+    parsed
+        .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", error.to_string()))
+}
+
+/// The end of an `ETag`.
+fn tag_of(adjustments: Adjustments) -> String {
+    match adjustments.is_none() {
+        true => String::new(),
+        false => format!("-{adjustments}"),
+    }
+}
+
+/// Returns a photo's preview, upright and as it was edited
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/thumbnail",
+    tag = "photos",
+    params(
+        ("id" = String, Path, description = "SHA-256 of the original, hex"),
+        ThumbnailParams,
+    ),
+    responses(
+        (status = 200, body = Vec<u8>, content_type = "image/jpeg"),
+        (status = 304, description = "You have it"),
+    )
+)]
+pub(crate) async fn thumbnail(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<PhotoId>,
+    Query(params): Query<ThumbnailParams>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let px = params.size.unwrap_or(PreviewSize::Small.px());
+    let Some(size) = PreviewSize::from_px(px) else {
+        let detail = format!("the size of a preview must be 256 or 1080, not {px}");
+        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_size", detail));
+    };
+    let adjustments = match parsed(params.adjust.as_deref())? {
+        Some(given) => given,
+        None => pictures::adjustments(&app.library, id).await?,
+    };
+    let end = tag_of(adjustments);
+    // Browsers have to ask again while previews are renewed, and for adjustments that are not in the address.
+    let is_final = params.revision.is_none() || browse::previews_are_current(&app.library);
+    let (tag, caching) = match is_final {
+        true if params.adjust.is_some() || adjustments.is_none() => {
+            (format!("\"{id}-{px}{end}\""), FOR_GOOD)
+        }
+        true => (format!("\"{id}-{px}{end}\""), ASK_AGAIN),
+        false => (format!("\"{id}-{px}{end}-earlier\""), ASK_AGAIN),
+    };
+    if let Some(response) = not_modified(&headers, &tag, caching) {
+        return Ok(response);
+    }
+    Ok(jpeg_response(
+        pictures::preview(&app.library, id, size, adjustments).await?,
+        tag,
+        caching,
+    ))
+}
+
+/// Returns a photo as JPEG at full size, upright and as it was edited
+///
+/// For edited photos, and for originals that a browser does not show, such as HEIC. Very large photos are reduced.
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/picture",
+    tag = "photos",
+    params(("id" = String, Path, description = "SHA-256 of the original, hex"), PictureParams),
+    responses(
+        (status = 200, body = Vec<u8>, content_type = "image/jpeg"),
+        (status = 304, description = "You have it"),
+    )
+)]
+pub(crate) async fn picture(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<PhotoId>,
+    Query(params): Query<PictureParams>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let photo = browse::photo(&app.library, id).await?.value.what;
+    let adjustments = parsed(params.adjust.as_deref())?.unwrap_or(photo.adjustments);
+    let tag = format!(
+        "\"{id}-picture-{}{}\"",
+        browse::PREVIEW_REVISION,
+        tag_of(adjustments)
+    );
+    if let Some(response) = not_modified(&headers, &tag, ASK_AGAIN) {
+        return Ok(response);
+    }
+    Ok(jpeg_response(
+        pictures::whole(&app.library, &photo, adjustments).await?,
+        tag,
+        ASK_AGAIN,
+    ))
+}
+
+/// Returns a photo as an export would write it
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/export",
+    tag = "export",
+    params(("id" = String, Path, description = "SHA-256 of the original, hex"), FormatBody),
+    responses((status = 200, body = Vec<u8>, content_type = "*/*"))
+)]
+pub(crate) async fn exported(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<PhotoId>,
+    Query(format): Query<FormatBody>,
+) -> Result<Response, Problem> {
+    let photo = browse::photo(&app.library, id).await?.value.what;
+    match export::one(&app.library, &photo, format.try_into()?).await? {
+        Exported::Jpeg { name, bytes } => Ok(jpeg_file(&name, bytes)),
+        Exported::Original => {
+            let mut response = whole_file(&app, &photo, &HeaderMap::new()).await?;
+            // The same address gives something else after an edit.
+            response.headers_mut().remove(header::CACHE_CONTROL);
+            Ok(response)
+        }
+    }
+}
+
+/// Suggests a tone that improves a photo
+///
+/// Changes nothing. To apply it, send it as `tone` in the photo's `adjustments`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/improvement",
+    tag = "photos",
+    params(("id" = String, Path, description = "SHA-256 of the original, hex")),
+    responses((status = 200, body = ToneBody))
+)]
+pub(crate) async fn improvement(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<PhotoId>,
+) -> Result<Json<ToneBody>, Problem> {
+    Ok(Json(pictures::improvement(&app.library, id).await?.into()))
+}
+
+/// Rotates many photos
+///
+/// Their other adjustments stay. Videos and other files are not rotated. One undo reverts it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/rotate",
+    tag = "photos",
+    request_body = RotateBody,
+    responses((status = 200, body = EditsDone))
+)]
+pub(crate) async fn rotate(
+    State(app): State<Arc<App>>,
+    extract::Json(body): extract::Json<RotateBody>,
+) -> Result<Json<EditsDone>, Problem> {
+    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    Ok(Json(
+        pictures::rotate(&app.library, selection, turns(body.degrees)?)
+            .await?
+            .into(),
+    ))
+}
+
+pub(super) fn jpeg_response(bytes: Bytes, tag: String, caching: &str) -> Response {
+    let headers = [
+        (header::CONTENT_TYPE, JPEG.to_owned()),
+        (header::ETAG, tag),
+        (header::CACHE_CONTROL, caching.to_owned()),
+    ];
+    (headers, bytes).into_response()
+}
+
+/// A JPEG with a name, which browsers do not keep.
+pub(super) fn jpeg_file(name: &str, bytes: Bytes) -> Response {
+    let headers = [
+        (header::CONTENT_TYPE, JPEG.to_owned()),
+        (header::CONTENT_DISPOSITION, disposition(JPEG, name)),
+    ];
+    (headers, bytes).into_response()
+}

@@ -1,0 +1,160 @@
+//! The street maps on this device, and their tiles.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use futures_util::TryStreamExt;
+use kinfolio_library::streets::{self, StreetMap};
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+
+use super::imports::absolute;
+use crate::App;
+use crate::access::Caller;
+use crate::extract::{Query, Segment, Segments};
+use crate::problem::Problem;
+
+/// The street maps on this device.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct StreetMaps {
+    /// By name.
+    maps: Vec<StreetMapBody>,
+}
+
+/// A street map of a region.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct StreetMapBody {
+    /// The name of its file.
+    name: String,
+    /// Its size in bytes.
+    size: u64,
+    /// `[south, west, north, east]` in degrees; `null` if the file is damaged.
+    bbox: Option<[f64; 4]>,
+    /// The lowest and the highest zoom of its tiles; `null` if the file is damaged.
+    zooms: Option<[u8; 2]>,
+}
+
+impl From<StreetMap> for StreetMapBody {
+    fn from(
+        StreetMap {
+            name,
+            size,
+            coverage,
+        }: StreetMap,
+    ) -> Self {
+        let coverage = coverage.ok();
+        Self {
+            name,
+            size,
+            bbox: coverage.map(|of| of.bounds),
+            zooms: coverage.map(|of| of.zooms.into()),
+        }
+    }
+}
+
+/// Lists the street maps on this device
+#[utoipa::path(get, path = "/api/v1/streets", tag = "photos", responses((status = 200, body = StreetMaps)))]
+pub(crate) async fn street_maps(State(app): State<Arc<App>>) -> Result<Json<StreetMaps>, Problem> {
+    let maps = streets::list(&app.library)
+        .await?
+        .into_iter()
+        .map(Into::into)
+        .collect();
+    Ok(Json(StreetMaps { maps }))
+}
+
+/// Where a street map comes from.
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct SourceParams {
+    /// A file on this machine to copy instead of the body. Only for the app's window and the socket `api.sock`.
+    path: Option<String>,
+}
+
+/// Adds a street map
+///
+/// The body is a `PMTiles` file of version 3 with vector tiles. It replaces a map with the same name.
+#[utoipa::path(
+    put,
+    path = "/api/v1/streets/{name}",
+    tag = "photos",
+    params(("name" = String, Path, description = "Ends with `.pmtiles`"), SourceParams),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    responses((status = 204, description = "Added"))
+)]
+pub(crate) async fn add_street_map(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Segment(name): Segment<String>,
+    Query(params): Query<SourceParams>,
+    body: Body,
+) -> Result<StatusCode, Problem> {
+    match params.path {
+        Some(path) => {
+            caller.expect_local("only the machine that holds the library can name a path: send the file as the body")?;
+            streets::copy(&app.library, &name, &absolute(&path)?).await?;
+        }
+        None => {
+            streets::add(
+                &app.library,
+                &name,
+                body.into_data_stream().map_err(std::io::Error::other),
+            )
+            .await?
+        }
+    }
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Removes a street map
+#[utoipa::path(
+    delete,
+    path = "/api/v1/streets/{name}",
+    tag = "photos",
+    params(("name" = String, Path, description = "Ends with `.pmtiles`")),
+    responses((status = 204, description = "It is not there any more"))
+)]
+pub(crate) async fn remove_street_map(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+) -> Result<StatusCode, Problem> {
+    streets::remove(&app.library, &name).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Returns a tile of a street map
+#[utoipa::path(
+    get,
+    path = "/api/v1/streets/{name}/{zoom}/{x}/{y}",
+    tag = "photos",
+    params(
+        ("name" = String, Path, description = "Ends with `.pmtiles`"),
+        ("zoom" = u8, Path, description = "As in web maps"),
+        ("x" = u32, Path, description = "From the west"),
+        ("y" = u32, Path, description = "From the north"),
+    ),
+    responses(
+        (status = 200, body = Vec<u8>, content_type = "application/vnd.mapbox-vector-tile"),
+        (status = 204, description = "The map has no tile there"),
+    )
+)]
+pub(crate) async fn street_tile(
+    State(app): State<Arc<App>>,
+    Segments((name, zoom, x, y)): Segments<(String, u8, u32, u32)>,
+) -> Result<Response, Problem> {
+    Ok(
+        match streets::tile(&app.library, &name, zoom, x, y).await? {
+            Some(tile) => (
+                [(header::CONTENT_TYPE, "application/vnd.mapbox-vector-tile")],
+                tile,
+            )
+                .into_response(),
+            None => StatusCode::NO_CONTENT.into_response(),
+        },
+    )
+}

@@ -1,0 +1,262 @@
+//! The routes for visitors of a shared album. They take no token and no session, only the cookie of a visit, and no
+//! other route takes that cookie.
+
+use std::sync::Arc;
+
+use axum::body::{Body, HttpBody};
+use axum::extract::State;
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use futures_util::TryStreamExt;
+use kinfolio_library::browse::PreviewSize;
+use kinfolio_library::catalog::{Photo, PhotoId};
+use kinfolio_library::links::{LinkError, LinkId, Visit};
+use kinfolio_library::pictures::{self, Jpeg};
+use kinfolio_library::query::SEARCH_LIMIT_MAX;
+use serde::Deserialize;
+use utoipa::{IntoParams, ToSchema};
+
+use super::conditions::not_modified;
+use super::photos::{ASK_AGAIN, whole_file};
+use super::pictures::{jpeg_file, jpeg_response};
+use super::search::{LIMIT_DEFAULT, bounded};
+use super::session::password_attempt;
+use super::videos::converted;
+use crate::App;
+use crate::access::client::Client;
+use crate::access::cookie;
+use crate::dto::albums::PageParams;
+use crate::dto::links::{NewVisit, SharedPage, VisitBody};
+use crate::extract::{self, Query, Segment, Segments};
+use crate::problem::Problem;
+
+/// The longest edge of the picture for a whole screen, in pixels.
+const SCREEN_PX: u32 = 2560;
+
+/// Opens a link
+///
+/// Sets a cookie for the other routes of this link. `link_password` (403) if its password is missing or wrong.
+#[utoipa::path(
+    post,
+    path = "/api/v1/visits",
+    tag = "share",
+    request_body = NewVisit,
+    responses((status = 200, body = VisitBody), (status = 429, response = Problem))
+)]
+pub(crate) async fn begin_visit(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    extract::Json(body): extract::Json<NewVisit>,
+) -> Result<Response, Problem> {
+    client.expect_secure()?;
+    let visit = match (
+        Visit::begin(&app.library, &body.secret, None).await,
+        &body.password,
+    ) {
+        (Err(LinkError::Password), Some(given)) => {
+            password_attempt(&app, &client)?;
+            let visit = Visit::begin(&app.library, &body.secret, Some(given)).await;
+            app.throttle
+                .link_password_checked(client.address, visit.is_ok());
+            visit?
+        }
+        (visit, _) => visit?,
+    };
+    let cookie = cookie::write_ticket(&client, visit.link().id(), &visit.ticket());
+    Ok((
+        [(header::SET_COOKIE, cookie)],
+        Json(VisitBody::from(visit.link())),
+    )
+        .into_response())
+}
+
+fn resume(app: &App, client: &Client, link: LinkId, headers: &HeaderMap) -> Result<Visit, Problem> {
+    client.expect_secure()?;
+    let visit = Visit::resume(
+        &app.library,
+        cookie::read_ticket(headers).ok_or(LinkError::Unknown)?,
+    )?;
+    Ok(Some(visit)
+        .filter(|visit| visit.link().id() == link)
+        .ok_or(LinkError::Unknown)?)
+}
+
+/// Lists the photos of a shared album
+#[utoipa::path(
+    get,
+    path = "/api/v1/visits/{link}/photos",
+    tag = "share",
+    params(("link" = String, Path, description = "The link's id"), PageParams),
+    responses((status = 200, body = SharedPage), (status = 403, response = Problem))
+)]
+pub(crate) async fn shared_photos(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    Segment(link): Segment<LinkId>,
+    Query(params): Query<PageParams>,
+    headers: HeaderMap,
+) -> Result<Json<SharedPage>, Problem> {
+    let visit = resume(&app, &client, link, &headers)?;
+    let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
+    let page = visit
+        .page(&app.library, params.from as usize, limit)
+        .await?;
+    Ok(Json(SharedPage {
+        photos: page.photos.into_iter().map(Into::into).collect(),
+        next: page.next,
+    }))
+}
+
+/// A version of a shared photo.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Version {
+    /// The preview of 256 px.
+    Small,
+    /// The preview of 1080 px.
+    Large,
+    /// A picture for a whole screen, or a video that every browser plays.
+    Screen,
+    /// The original if the link allows that and it is not edited, and otherwise a copy at full size.
+    Download,
+}
+
+/// Selects the version.
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct VersionParams {
+    /// Which one.
+    #[param(inline)]
+    version: Version,
+}
+
+/// Returns a photo or video of a shared album
+#[utoipa::path(
+    get,
+    path = "/api/v1/visits/{link}/photos/{id}",
+    tag = "share",
+    params(
+        ("link" = String, Path, description = "The link's id"),
+        ("id" = String, Path, description = "The photo's id"),
+        VersionParams,
+        ("Range" = Option<String>, Header, description = "One range of bytes"),
+    ),
+    responses(
+        (status = 200, description = "All of it", body = Vec<u8>, content_type = "*/*"),
+        (status = 206, description = "The range asked for", body = Vec<u8>, content_type = "*/*"),
+        (status = 304, description = "You have it"),
+        (status = 403, response = Problem),
+        (status = 409, response = Problem),
+    )
+)]
+pub(crate) async fn shared_photo(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    Segments((link, id)): Segments<(LinkId, PhotoId)>,
+    Query(VersionParams { version }): Query<VersionParams>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let visit = resume(&app, &client, link, &headers)?;
+    let photo = visit.photo(&app.library, id).await?;
+    let response = version_of(&app, &photo, version, visit.link().link.originals, &headers).await;
+    // The reasons name devices and folders of the household.
+    let detail = "this photo is not available right now: try again later";
+    let mut response = response.map_err(|problem| Problem {
+        detail: detail.to_owned(),
+        said: None,
+        ..problem
+    })?;
+    // Browsers ask each time, so that a revoked link shows nothing.
+    response
+        .headers_mut()
+        .insert(header::CACHE_CONTROL, HeaderValue::from_static(ASK_AGAIN));
+    Ok(response)
+}
+
+async fn version_of(
+    app: &App,
+    photo: &Photo,
+    version: Version,
+    originals: bool,
+    headers: &HeaderMap,
+) -> Result<Response, Problem> {
+    let tag = format!("\"{}-{version:?}-{}\"", photo.id, photo.adjustments);
+    if let Some(response) = not_modified(headers, &tag, ASK_AGAIN) {
+        return Ok(response);
+    }
+    let preview = |size| pictures::preview(&app.library, photo.id, size, photo.adjustments);
+    let copy = |edge, place| {
+        pictures::jpeg(
+            &app.library,
+            photo,
+            Jpeg {
+                edge,
+                place,
+                people: false,
+                labels: false,
+            },
+        )
+    };
+    let bytes = match version {
+        Version::Small => preview(PreviewSize::Small).await?,
+        Version::Large => preview(PreviewSize::Large).await?,
+        Version::Download if originals && photo.adjustments.is_none() => {
+            return whole_file(app, photo, headers).await;
+        }
+        Version::Screen | Version::Download if !photo.is_picture() => {
+            return converted(app, photo.id, headers).await;
+        }
+        Version::Screen => copy(Some(SCREEN_PX), false).await?,
+        Version::Download => {
+            return Ok(jpeg_file(
+                &pictures::jpeg_name(&photo.name),
+                copy(None, originals).await?,
+            ));
+        }
+    };
+    Ok(jpeg_response(bytes, tag, ASK_AGAIN))
+}
+
+/// Names a guest's file.
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct GuestParams {
+    /// The file's name.
+    name: String,
+}
+
+/// Adds a guest's photo or video to a shared album
+#[utoipa::path(
+    post,
+    path = "/api/v1/visits/{link}/files",
+    tag = "share",
+    params(("link" = String, Path, description = "The link's id"), GuestParams),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    responses((status = 204, description = "It is in the album"), (status = 409, response = Problem))
+)]
+pub(crate) async fn guest_upload(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    Segment(link): Segment<LinkId>,
+    Query(params): Query<GuestParams>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<StatusCode, Problem> {
+    let visit = resume(&app, &client, link, &headers)?;
+    let size = body.size_hint().exact();
+    let bytes = body.into_data_stream().map_err(std::io::Error::other);
+    match visit.add(&app.library, &params.name, size, bytes).await {
+        Ok(()) => Ok(StatusCode::NO_CONTENT),
+        Err(LinkError::Library(error)) => {
+            let detail = "this file was not added: try again later".to_owned();
+            Err(Problem {
+                detail,
+                ..error.into()
+            })
+        }
+        Err(error) => Err(error.into()),
+    }
+}

@@ -1,0 +1,335 @@
+//! Albums as people arrange them: their photos in order, and their settings. [`labels`](crate::labels) creates, renames
+//! and removes albums.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
+use kinfolio_catalog::{
+    FeatureLevel, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange, View,
+};
+use parking_lot::Mutex;
+
+use crate::edit::CommitState;
+use crate::error::LibraryError;
+use crate::household::change_settings;
+use crate::library::Library;
+use crate::query::{self, Found};
+use crate::{features, labels};
+
+/// The photos of this many albums are kept in memory.
+const CACHED_MAX: usize = 8;
+
+/// A search such as "last weekend" has other results later, without any change of the library.
+const CACHED_FOR: Duration = Duration::from_secs(60);
+
+type Albums = Arc<BTreeMap<String, Album>>;
+
+/// The albums of one revision of the catalogue, because each request of a visitor needs them.
+#[derive(Default)]
+pub(crate) struct Cache(Mutex<Cached>);
+
+#[derive(Default)]
+struct Cached {
+    revision: Option<Revision>,
+    settings: Albums,
+    photos: HashMap<String, (Instant, Arc<[PhotoId]>)>,
+}
+
+/// An album in the household's list.
+#[derive(Clone, Debug)]
+pub struct Listed {
+    /// Its name.
+    pub name: String,
+    /// Number of photos that were added to it, without the trash.
+    pub count: u64,
+    /// Its settings.
+    pub album: Album,
+    /// Its chosen cover, unless that photo has left it.
+    pub cover: Option<Photo>,
+}
+
+/// The settings of all albums that have any.
+pub(crate) fn settings(library: &Library) -> Result<Albums, LibraryError> {
+    let view = library.shown().view();
+    let mut cached = library.albums().0.lock();
+    if cached.revision != Some(view.revision()) {
+        *cached = Cached {
+            revision: Some(view.revision()),
+            settings: Arc::new(view.albums()?),
+            photos: HashMap::new(),
+        };
+    }
+    Ok(Arc::clone(&cached.settings))
+}
+
+/// All albums by name. With `of_items`, files that belong together count as one.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>, LibraryError> {
+    let counts = labels::list(library, LabelKind::Albums, of_items)
+        .await?
+        .value;
+    let settings = settings(library)?;
+    let read = move |view: &View| {
+        let listed = counts.into_iter().map(|label| {
+            let album = settings.get(&label.name).cloned().unwrap_or_default();
+            let cover = album.cover.map(|id| view.photo(&id)).transpose()?.flatten();
+            let belongs = |photo: &Photo| {
+                !photo.trashed && (album.search.is_some() || photo.albums.contains(&label.name))
+            };
+            Ok(Listed {
+                cover: cover.filter(belongs),
+                name: label.name,
+                count: label.count,
+                album,
+            })
+        });
+        listed.collect::<Result<_, LibraryError>>()
+    };
+    Ok(library.read(read).await?.value)
+}
+
+/// The query for the photos of an album.
+pub fn query(name: &str, album: &Album) -> String {
+    let added = query::term("album", name);
+    match &album.search {
+        Some(search) => format!("({added} OR ({search})) -is:trashed"),
+        None => added,
+    }
+}
+
+/// An album's name in the household's spelling.
+pub(crate) async fn known(library: &Library, name: &str) -> Result<String, LibraryError> {
+    let list = LabelKind::Albums;
+    let label = labels::known(
+        library,
+        list,
+        list.label(name).map_err(LibraryError::BadLabel)?,
+    )
+    .await?;
+    match labels::list(library, list, false)
+        .await?
+        .value
+        .iter()
+        .any(|one| one.name == label)
+    {
+        true => Ok(label),
+        false => Err(LibraryError::LabelUnknown { list, label }),
+    }
+}
+
+/// Changes settings of an album.
+///
+/// # Errors
+/// The album or the cover is unknown, a value is not valid, a device needs an update, or the ledger cannot write.
+pub async fn change(
+    library: &Library,
+    name: &str,
+    settings: Vec<AlbumSetting>,
+) -> Result<CommitState, LibraryError> {
+    let name = known(library, name).await?;
+    for setting in &settings {
+        match setting {
+            AlbumSetting::Cover(Some(id)) => drop(crate::browse::photo(library, *id).await?),
+            AlbumSetting::Search(search @ Some(alone)) => {
+                query::parse(library, alone)?;
+                query::parse(
+                    library,
+                    &query(
+                        &name,
+                        &Album {
+                            search: search.clone(),
+                            ..Album::default()
+                        },
+                    ),
+                )?;
+            }
+            _ => {}
+        }
+    }
+    write(library, &name, settings).await
+}
+
+pub(crate) async fn write(
+    library: &Library,
+    name: &str,
+    settings: Vec<AlbumSetting>,
+) -> Result<CommitState, LibraryError> {
+    features::need(library, FeatureLevel::ALBUM_SETTINGS).await?;
+    let albums = settings
+        .into_iter()
+        .map(|setting| (name.to_owned(), setting))
+        .collect();
+    change_settings(
+        library,
+        SettingsChange {
+            albums,
+            ..SettingsChange::default()
+        },
+    )
+    .await
+}
+
+/// Moves photos before another one, or to the end, and makes the album's order manual. The moved photos keep their
+/// order among each other.
+///
+/// # Errors
+/// The same as [`change`].
+pub async fn reorder(
+    library: &Library,
+    name: &str,
+    moved: HashSet<PhotoId>,
+    before: Option<PhotoId>,
+) -> Result<CommitState, LibraryError> {
+    let name = known(library, name).await?;
+    let now = photos(library, &name).await?;
+    let at = now
+        .iter()
+        .position(|id| Some(*id) == before)
+        .unwrap_or(now.len());
+    let staying = |ids: &[PhotoId]| {
+        ids.iter()
+            .copied()
+            .filter(|id| !moved.contains(id))
+            .collect::<Vec<_>>()
+    };
+    let moving = now
+        .iter()
+        .copied()
+        .filter(|id| moved.contains(id))
+        .collect();
+    let sequence = [staying(&now[..at]), moving, staying(&now[at..])].concat();
+    write(
+        library,
+        &name,
+        vec![
+            AlbumSetting::Order(AlbumOrder::Manual),
+            AlbumSetting::Sequence(sequence),
+        ],
+    )
+    .await
+}
+
+/// Up to `limit` photos of an album in its order, after skipping `from`. Files that belong together are one photo.
+///
+/// # Errors
+/// The album is unknown, or the index fails.
+pub async fn page(
+    library: &Library,
+    name: &str,
+    from: usize,
+    limit: usize,
+) -> Result<Found, LibraryError> {
+    let all = photos(library, &known(library, name).await?).await?;
+    page_of(library, all, from, limit).await
+}
+
+pub(crate) async fn page_of(
+    library: &Library,
+    all: Arc<[PhotoId]>,
+    from: usize,
+    limit: usize,
+) -> Result<Found, LibraryError> {
+    let read = move |view: &View| {
+        let end = from.saturating_add(limit).min(all.len());
+        let photos = view.photos(&all[from.min(end)..end])?;
+        Ok(Found {
+            height: view.height().unwrap_or(0),
+            total: all.len() as u64,
+            parts: photos
+                .iter()
+                .map(|photo| view.parts(&photo.id))
+                .collect::<Result<_, _>>()?,
+            photos,
+            next: (end < all.len()).then(|| end.to_string()),
+            facets: None,
+            phrases: Vec::new(),
+        })
+    };
+    Ok(library.read(read).await?.value)
+}
+
+/// All photos of the album with exactly this name, in its order.
+pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId]>, LibraryError> {
+    let album = settings(library)?.get(name).cloned().unwrap_or_default();
+    let revision = {
+        let cached = library.albums().0.lock();
+        match cached.photos.get(name) {
+            Some((read, photos)) if read.elapsed() < CACHED_FOR => return Ok(Arc::clone(photos)),
+            _ => cached.revision,
+        }
+    };
+    let found = query::all(library, &query(name, &album), true).await?;
+    let matching = match &album.search {
+        Some(search) => query::all(library, search, true).await?,
+        None => Vec::new(),
+    };
+    let label = LabelRename {
+        list: LabelKind::Albums,
+        from: name.to_owned(),
+        to: None,
+    };
+    let read = move |view: &View| {
+        // The search also finds albums whose names differ only in case or accents.
+        let mut members = view.labelled(&label)?;
+        members.extend(matching);
+        let mut photos = Vec::with_capacity(found.len());
+        for id in found {
+            if members.contains(&id) || view.item(&id)?.iter().any(|file| members.contains(file)) {
+                photos.push(id);
+            }
+        }
+        in_order(view, &album, photos)
+    };
+    let photos: Arc<[PhotoId]> = library.read(read).await?.value.into();
+    let mut cached = library.albums().0.lock();
+    if cached.revision == revision {
+        if cached.photos.len() >= CACHED_MAX {
+            cached.photos.clear();
+        }
+        cached
+            .photos
+            .insert(name.to_owned(), (Instant::now(), Arc::clone(&photos)));
+    }
+    Ok(photos)
+}
+
+/// Sorts photos that are given newest first.
+fn in_order(
+    view: &View,
+    album: &Album,
+    mut photos: Vec<PhotoId>,
+) -> Result<Vec<PhotoId>, LibraryError> {
+    if album.order != AlbumOrder::Newest {
+        photos.reverse();
+    }
+    match album.order {
+        AlbumOrder::Oldest | AlbumOrder::Newest => {}
+        AlbumOrder::Name => {
+            let names = photos
+                .iter()
+                .map(|id| Ok((*id, view.photo(id)?.map(|photo| natural(&photo.name)))));
+            let names = names.collect::<Result<HashMap<_, _>, LibraryError>>()?;
+            photos.sort_by_key(|id| &names[id]);
+        }
+        AlbumOrder::Manual => {
+            let places: HashMap<_, _> = album.sequence.iter().zip(0_usize..).collect();
+            photos.sort_by_key(|id| places.get(id).copied().unwrap_or(usize::MAX));
+        }
+    }
+    Ok(photos)
+}
+
+/// A key that sorts `Scan 2` before `scan 10`.
+fn natural(name: &str) -> String {
+    let letters: Vec<char> = name.to_lowercase().chars().collect();
+    let runs = letters.chunk_by(|one, other| one.is_ascii_digit() == other.is_ascii_digit());
+    let padded = |run: &[char]| match run[0].is_ascii_digit() {
+        true => format!("{:0>20}", String::from_iter(run)),
+        false => String::from_iter(run),
+    };
+    runs.map(padded).collect()
+}

@@ -1,0 +1,207 @@
+//! Street maps: `.pmtiles` files of regions that people add on this device. They are not in the ledger or the backup.
+
+mod pmtiles;
+
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+
+use bytes::Bytes;
+use futures_util::{Stream, StreamExt};
+use kinfolio_common::files::ignore_missing;
+use kinfolio_common::random;
+use tokio::io::AsyncWriteExt;
+
+use crate::error::{Code, LibraryError};
+use crate::library::Library;
+use pmtiles::Archive;
+pub use pmtiles::{ArchiveError, Coverage};
+
+const ENDING: &str = ".pmtiles";
+
+/// Longest name of a map in bytes.
+const NAME_BYTES_MAX: usize = 200;
+
+/// A street map on this device.
+#[derive(Debug)]
+pub struct StreetMap {
+    /// The name of its file.
+    pub name: String,
+    /// Its size in bytes.
+    pub size: u64,
+    /// What it shows, or why it cannot be read any more.
+    pub coverage: Result<Coverage, ArchiveError>,
+}
+
+/// Why a street map cannot be added or read.
+#[derive(Debug, thiserror::Error)]
+pub enum StreetsError {
+    /// The name cannot be that of a file.
+    #[error("a street map needs a short file name that ends with {ENDING}: choose such a file")]
+    Name,
+    /// It was never added, or was removed.
+    #[error("this device has no street map {0:?}: add it first")]
+    Unknown(String),
+    /// The file is not valid.
+    #[error(
+        "the street map {name:?} cannot be used, because {why}: download it again, or choose another"
+    )]
+    Archive {
+        /// Its name.
+        name: String,
+        /// The reason.
+        why: ArchiveError,
+    },
+    /// The library failed.
+    #[error(transparent)]
+    Library(#[from] LibraryError),
+}
+
+impl StreetsError {
+    /// The kind of error with its stable name.
+    pub fn code(&self) -> Code {
+        match self {
+            Self::Name | Self::Archive { .. } => Code::BadInput("bad_street_map"),
+            Self::Unknown(_) => Code::NotFound("street_map_unknown"),
+            Self::Library(error) => error.code(),
+        }
+    }
+}
+
+/// The maps by name.
+///
+/// # Errors
+/// Their folder cannot be read.
+pub async fn list(library: &Library) -> Result<Vec<StreetMap>, LibraryError> {
+    let folder = library.layout().streets();
+    let read = move || {
+        let entries = match fs::read_dir(&folder) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+            entries => entries.map_err(|source| LibraryError::io("read", &folder, source))?,
+        };
+        let map = |entry: fs::DirEntry| {
+            Some(StreetMap {
+                name: entry
+                    .file_name()
+                    .into_string()
+                    .ok()
+                    .filter(|name| is_name(name))?,
+                size: entry.metadata().ok()?.len(),
+                coverage: Archive::open(&entry.path()).map(|archive| archive.coverage),
+            })
+        };
+        let mut maps: Vec<_> = entries.flatten().filter_map(map).collect();
+        maps.sort_by(|one, other| one.name.cmp(&other.name));
+        Ok(maps)
+    };
+    library.blocking(read).await
+}
+
+/// Checks a file and adds it. It replaces a map with the same name. If this fails, nothing of it is kept.
+///
+/// # Errors
+/// It is not a complete map with vector tiles, the stream fails, or the disk is full.
+pub async fn add(
+    library: &Library,
+    name: &str,
+    bytes: impl Stream<Item = io::Result<Bytes>>,
+) -> Result<(), StreetsError> {
+    let to = path(library, name)?;
+    let folder = library.layout().streets();
+    let part = Part(folder.join(format!("{}.part", hex::encode(random::<8>()))));
+    let failed = |source| LibraryError::io("write", &folder, source);
+    tokio::fs::create_dir_all(&folder).await.map_err(failed)?;
+    let mut file = tokio::fs::File::create_new(&part.0).await.map_err(failed)?;
+    let mut bytes = std::pin::pin!(bytes);
+    while let Some(piece) = bytes.next().await {
+        let piece = piece.map_err(|error| LibraryError::UploadBroken {
+            detail: error.to_string(),
+        })?;
+        file.write_all(&piece).await.map_err(failed)?;
+    }
+    file.flush().await.map_err(failed)?;
+    file.sync_all().await.map_err(failed)?;
+    let written = part.0.clone();
+    let checked = library
+        .blocking(move || Ok(Archive::open(&written).and_then(|mut archive| archive.check())))
+        .await?;
+    checked.map_err(|why| StreetsError::Archive {
+        name: name.to_owned(),
+        why,
+    })?;
+    Ok(tokio::fs::rename(&part.0, to).await.map_err(failed)?)
+}
+
+/// The same for a file on this machine, which is copied.
+///
+/// # Errors
+/// The same as [`add`], or the file cannot be read.
+pub async fn copy(library: &Library, name: &str, from: &Path) -> Result<(), StreetsError> {
+    let file = tokio::fs::File::open(from).await;
+    let file = file.map_err(|error| StreetsError::Archive {
+        name: name.to_owned(),
+        why: error.into(),
+    })?;
+    add(
+        library,
+        name,
+        tokio_util::io::ReaderStream::with_capacity(file, 1 << 20),
+    )
+    .await
+}
+
+/// Removes a map, if it exists.
+///
+/// # Errors
+/// The name is not valid, or the file cannot be deleted.
+pub async fn remove(library: &Library, name: &str) -> Result<(), StreetsError> {
+    let path = path(library, name)?;
+    let removed = ignore_missing(tokio::fs::remove_file(&path).await);
+    Ok(removed.map_err(|source| LibraryError::io("delete", &path, source))?)
+}
+
+/// A vector tile of a map, uncompressed; `None` if the map has none there.
+///
+/// # Errors
+/// The map does not exist, or is damaged.
+pub async fn tile(
+    library: &Library,
+    name: &str,
+    zoom: u8,
+    x: u32,
+    y: u32,
+) -> Result<Option<Vec<u8>>, StreetsError> {
+    let path = path(library, name)?;
+    if matches!(tokio::fs::try_exists(&path).await, Ok(false)) {
+        return Err(StreetsError::Unknown(name.to_owned()));
+    }
+    let read = library.blocking(move || {
+        Ok(Archive::open(&path).and_then(|mut archive| archive.tile(zoom, x, y)))
+    });
+    read.await?.map_err(|why| StreetsError::Archive {
+        name: name.to_owned(),
+        why,
+    })
+}
+
+fn is_name(name: &str) -> bool {
+    let is_plain =
+        !name.starts_with('.') && !name.contains(|c: char| c.is_control() || "/\\:".contains(c));
+    is_plain && name.len() <= NAME_BYTES_MAX && name.to_lowercase().ends_with(ENDING)
+}
+
+fn path(library: &Library, name: &str) -> Result<PathBuf, StreetsError> {
+    is_name(name)
+        .then(|| library.layout().streets().join(name))
+        .ok_or(StreetsError::Name)
+}
+
+/// A file that is being added. It is deleted unless it was moved to its place.
+struct Part(PathBuf);
+
+impl Drop for Part {
+    fn drop(&mut self) {
+        // If it was moved, it is no longer here.
+        let _ = fs::remove_file(&self.0);
+    }
+}

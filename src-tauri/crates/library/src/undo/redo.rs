@@ -1,0 +1,140 @@
+//! Redo: writes the edits of an action that was undone again, as a new action.
+//!
+//! What can be redone is kept only in memory, and only until this device does something else.
+
+use bytes::Bytes;
+use kinfolio_catalog::{Action, ActionName, EditContext, EditId, LibraryEdit, View};
+
+use super::Undone;
+use crate::edit::{payloads, undoable_context, write};
+use crate::error::LibraryError;
+use crate::library::Library;
+
+/// Most undos that can be redone.
+const DEPTH_MAX: usize = 50;
+
+/// Bytes of edits that are submitted together. The ledger takes 4 MiB.
+const BATCH_BYTES_MAX: usize = 3_900_000;
+
+/// The undos of this device in a row, the last one on top.
+#[derive(Default)]
+pub(crate) struct RedoStack(Vec<Entry>);
+
+#[derive(Clone)]
+struct Entry {
+    action: Action,
+    edits: Vec<LibraryEdit>,
+    undo: EditId,
+    /// The device's last action after the undo. If that is another one now, people have gone on from there.
+    before: Option<ActionName>,
+}
+
+impl RedoStack {
+    /// Notes that `undo` has undone an action with these edits.
+    pub(super) fn push(
+        &mut self,
+        action: Action,
+        edits: Vec<LibraryEdit>,
+        undo: EditId,
+        before: Option<ActionName>,
+    ) {
+        if self
+            .0
+            .last()
+            .is_some_and(|last| last.before != Some(action.name))
+        {
+            self.0.clear();
+        }
+        self.0.drain(..self.0.len().saturating_sub(DEPTH_MAX - 1));
+        self.0.push(Entry {
+            action,
+            edits,
+            undo,
+            before,
+        });
+    }
+}
+
+impl Entry {
+    /// The edits for the photos that nobody else has changed since, with the numbers of those and of the others.
+    fn repeated(
+        self,
+        view: &View,
+        context: EditContext,
+    ) -> Result<(Vec<Bytes>, u64, u64), LibraryError> {
+        let (mut edits, mut redone, mut skipped) = (Vec::new(), 0, 0);
+        for mut edit in self.edits {
+            let (LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. }) =
+                &mut edit
+            else {
+                redone += self.action.photos;
+                edits.push(edit.encode_on(context));
+                continue;
+            };
+            for id in std::mem::take(photos) {
+                match view.contains_unpurged(&id)? && view.is_as_undone_by(&id, &self.undo)? {
+                    true => photos.push(id),
+                    false => skipped += 1,
+                }
+            }
+            redone += photos.len() as u64;
+            match &edit {
+                LibraryEdit::Change { photos, change } => {
+                    edits.extend(payloads(photos, change, context))
+                }
+                LibraryEdit::Found { photos, .. } if photos.is_empty() => {}
+                _ => edits.push(edit.encode_on(context)),
+            }
+        }
+        Ok((edits, redone, skipped))
+    }
+}
+
+/// Repeats the action that this device has undone last. `None` if there is none, or if it has done something else
+/// since. In the result, `undone` counts the photos on which the action was repeated.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn redo(library: &Library) -> Result<Option<Undone>, LibraryError> {
+    let mut stack = library.undoing().lock().await;
+    let Some(entry) = stack.0.last().cloned() else {
+        return Ok(None);
+    };
+    let (device, action) = (library.device(), entry.action.clone());
+    let repeated = library.read(move |view| match view.to_undo(device)?.1 == entry.before {
+        true => entry.repeated(view, undoable_context()).map(Some),
+        false => Ok(None),
+    });
+    let Some((mut edits, undone, skipped)) = repeated.await?.value else {
+        stack.0.clear();
+        return Ok(None);
+    };
+    let done = loop {
+        // Only an import can be larger than one batch.
+        let mut bytes = 0;
+        let fit = edits.iter().take_while(|edit| {
+            bytes += edit.len() + 8;
+            bytes <= BATCH_BYTES_MAX
+        });
+        let rest = edits.split_off(fit.count());
+        let done = write(library, std::mem::replace(&mut edits, rest), undone).await?;
+        if edits.is_empty() {
+            break done;
+        }
+    };
+    stack.0.pop();
+    let now = library
+        .read(move |view| Ok(view.to_undo(device)?.1))
+        .await?
+        .value;
+    if let Some(next) = stack.0.last_mut() {
+        next.before = now;
+    }
+    Ok(Some(Undone {
+        action,
+        undone,
+        skipped,
+        settled: done.settled,
+        height: done.height,
+    }))
+}

@@ -1,0 +1,209 @@
+//! Draws the adjustments of a photo. Previews, the viewer and exports all come through here, so they look the same.
+
+use kinfolio_metadata::{Adjustments, Crop, Tone};
+
+use super::pixels::Pixels;
+
+/// The share of the darkest and of the brightest values that an improvement may clip.
+const CLIPPED: f64 = 0.005;
+/// An improvement stretches no further than this, so that fog and night stay what they are.
+const BLACK_MAX: u8 = 48;
+const WHITE_MIN: u8 = 160;
+const GAMMAS: (f64, f64) = (0.9, 1.5);
+/// The brightness of a well exposed photo.
+const MEDIAN: f64 = 0.46;
+
+impl Pixels<'_> {
+    /// Adjusts an upright RGB image.
+    pub(super) fn adjusted(self, adjustments: Adjustments) -> Self {
+        let size = (self.width, self.height);
+        let orientation = [1, 6, 3, 8][usize::from(adjustments.turns % 4)];
+        let mut pixels = self.turned(orientation);
+        if adjustments.tilt != 0 || adjustments.crop != Crop::default() {
+            pixels = pixels.sampled(adjustments, size);
+        }
+        if adjustments.tone != Tone::default() {
+            let curve = curve(adjustments.tone);
+            for value in &mut pixels.data {
+                *value = curve[usize::from(*value)];
+            }
+        }
+        pixels
+    }
+
+    /// Straightens and crops an image that had `size` before it was turned.
+    fn sampled(self, adjustments: Adjustments, size: (u32, u32)) -> Self {
+        let (width, height) = adjustments.size(size);
+        let (width, height) = (width.max(1), height.max(1));
+        let (frame, zoom) = (adjustments.frame(size), adjustments.zoom(size));
+        let (sin, cos) = adjustments.angle().sin_cos();
+        // The corner of the crop, from the centre. Without a tilt it is a whole pixel, so that nothing is blurred.
+        let corner = |edge: u16, length: f64| {
+            ((f64::from(edge) / f64::from(Crop::FULL) * length).round() - length / 2.0) / zoom
+        };
+        let (left, top) = (
+            corner(adjustments.crop.left, frame.0),
+            corner(adjustments.crop.top, frame.1),
+        );
+        let mut data = Vec::with_capacity(width as usize * height as usize * 3);
+        for row in 0..height {
+            let y = top + f64::from(row) + 0.5;
+            for column in 0..width {
+                let x = left + f64::from(column) + 0.5;
+                data.extend(self.at(
+                    x * cos + y * sin + frame.0 / 2.0,
+                    y * cos - x * sin + frame.1 / 2.0,
+                ));
+            }
+        }
+        Self {
+            width,
+            height,
+            data,
+            ..self
+        }
+    }
+
+    /// The colour at a point, interpolated between the four nearest pixels.
+    fn at(&self, x: f64, y: f64) -> [u8; 3] {
+        let near = |position: f64, length: u32| {
+            let position = (position - 0.5).clamp(0.0, f64::from(length - 1));
+            let first = position as usize;
+            let weight = ((position - first as f64) * 256.0) as u32;
+            (first, (first + 1).min(length as usize - 1), weight)
+        };
+        let ((left, right, across), (top, bottom, down)) =
+            (near(x, self.width), near(y, self.height));
+        let pixels = self.data.as_chunks::<3>().0;
+        let row = |y: usize| {
+            (
+                pixels[y * self.width as usize + left],
+                pixels[y * self.width as usize + right],
+            )
+        };
+        let (upper, lower) = (row(top), row(bottom));
+        [0, 1, 2].map(|channel| {
+            let mixed = |(a, b): ([u8; 3], [u8; 3])| {
+                u32::from(a[channel]) * (256 - across) + u32::from(b[channel]) * across
+            };
+            ((mixed(upper) * (256 - down) + mixed(lower) * down + (1 << 15)) >> 16) as u8
+        })
+    }
+
+    /// The tone that uses the whole range of values, and moves the median towards that of a well exposed photo.
+    pub(super) fn improvement(&self) -> Tone {
+        let mut counts = [0_usize; 256];
+        for value in &self.data {
+            counts[usize::from(*value)] += 1;
+        }
+        let percentile = |share: f64| {
+            let mut sum = 0;
+            let reached = (0..=255_u8).find(|value| {
+                sum += counts[usize::from(*value)];
+                sum as f64 > share * self.data.len() as f64
+            });
+            reached.unwrap_or(255)
+        };
+        let (black, white) = (
+            percentile(CLIPPED).min(BLACK_MAX),
+            percentile(1.0 - CLIPPED).max(WHITE_MIN),
+        );
+        let median = f64::from(percentile(0.5).saturating_sub(black)) / f64::from(white - black);
+        // Half of the way: some photos are meant to be dark or bright.
+        let gamma = (median.clamp(0.01, 0.99).ln() / MEDIAN.ln())
+            .sqrt()
+            .clamp(GAMMAS.0, GAMMAS.1);
+        Tone {
+            black,
+            white,
+            gamma: (gamma * 100.0).round() as u16,
+        }
+    }
+}
+
+fn curve(
+    Tone {
+        black,
+        white,
+        gamma,
+    }: Tone,
+) -> [u8; 256] {
+    std::array::from_fn(|value| {
+        let level = (value as f64 - f64::from(black)) / f64::from(white - black);
+        (level.clamp(0.0, 1.0).powf(100.0 / f64::from(gamma)) * 255.0).round() as u8
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn grey(width: u32, height: u32, value: impl Fn(u32, u32) -> u8) -> Pixels<'static> {
+        let data = (0..width * height).flat_map(|at| [value(at % width, at / width); 3]);
+        Pixels::new((width, height), 3, data.collect())
+    }
+
+    #[test]
+    fn turning_and_cropping_keep_the_pixels() {
+        let check = |adjustments: &str, expect: (u32, &str)| {
+            let letters =
+                grey(4, 2, |x, y| b'a' + (y * 4 + x) as u8).adjusted(adjustments.parse().unwrap());
+            let text: String = letters
+                .data
+                .chunks(3)
+                .map(|pixel| char::from(pixel[0]))
+                .collect();
+            assert_eq!((letters.width, text.as_str()), expect, "{adjustments}");
+        };
+        check("none", (4, "abcdefgh"));
+        check("1_0_0_0_10000_10000_0_255_100", (2, "eafbgchd"));
+        check("0_0_2500_5000_7500_10000_0_255_100", (2, "fg"));
+        check("3_0_0_0_10000_2500_0_255_100", (2, "dh"));
+        check("0_0_9999_9999_10000_10000_0_255_100", (1, "h"));
+    }
+
+    #[test]
+    fn a_horizon_that_rises_to_the_right_is_straightened_clockwise() {
+        let slope = 10_f64.to_radians().tan();
+        let sky = |x, y| u8::from(f64::from(y) - 150.0 < (200.0 - f64::from(x)) * slope) * 200;
+        let level =
+            grey(400, 300, sky).adjusted("0_100_0_0_10000_10000_0_255_100".parse().unwrap());
+        let rows: Vec<_> = level.data.chunks(level.width as usize * 3).collect();
+        assert!(
+            rows[..rows.len() / 2 - 2]
+                .concat()
+                .iter()
+                .all(|value| *value == 200)
+        );
+        assert!(
+            rows[rows.len() / 2 + 3..]
+                .concat()
+                .iter()
+                .all(|value| *value == 0)
+        );
+    }
+
+    #[test]
+    fn a_dull_photo_is_improved_and_a_good_one_stays() {
+        let dull = grey(140, 1, |x, _| 30 + x as u8);
+        let tone = dull.improvement();
+        let improved = dull.adjusted(Adjustments {
+            tone,
+            ..Adjustments::default()
+        });
+        assert_eq!((improved.data[0], improved.data[139 * 3]), (0, 255));
+        let good = grey(256, 1, |x, _| x as u8).improvement();
+        assert!(
+            good.black <= 1 && good.white >= 254 && (90..=100).contains(&good.gamma),
+            "{good:?}"
+        );
+        assert!(
+            Adjustments {
+                tone: grey(9, 9, |_, _| 0).improvement(),
+                ..Adjustments::default()
+            }
+            .checked()
+            .is_ok()
+        );
+    }
+}
