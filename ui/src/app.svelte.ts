@@ -6,6 +6,7 @@ import { outdated } from './design/version';
 import { ExportState } from './export/export.svelte';
 import { ActionTracker } from './history/action-tracker';
 import { undoneLine } from './history/change-texts';
+import { redo } from './history/redo';
 import { Conflicts } from './household/conflicts.svelte';
 import { HouseholdState } from './household/household.svelte';
 import { atRest, Heights, longest } from './household/status-text';
@@ -24,6 +25,7 @@ import { RemovedPhotos } from './selection/removed-photos';
 import { Preferences } from './settings/preferences.svelte';
 import { ShellState } from './shell/shell.svelte';
 import { photosFirst } from './timeline/marks';
+import { OnThisDay } from './timeline/on-this-day.svelte';
 import { TimelineState } from './timeline/timeline.svelte';
 import { GridZoom } from './timeline/zoom.svelte';
 import { ViewerState } from './viewer/viewer.svelte';
@@ -52,13 +54,14 @@ export interface Notice {
     /** Whether the action undoes something that the library cannot undo. Ctrl+Z runs it too, until the next action. */
     undoes?: boolean;
   } | null;
-  /** Whether the action undoes the last change. */
+  /** Whether the action undoes or redoes the last change. */
   undoes?: boolean;
 }
 
 export class App {
   readonly backend: Backend;
   readonly timeline: TimelineState;
+  readonly onThisDay: OnThisDay;
   readonly search: SearchState;
   readonly saved: SavedSearches;
   readonly viewer: ViewerState;
@@ -109,6 +112,7 @@ export class App {
     const backend = this.acts.watch(library);
     this.backend = backend;
     this.timeline = new TimelineState(backend, trouble);
+    this.onThisDay = new OnThisDay(backend);
     this.search = new SearchState(backend, trouble, (query) => this.navigation.noteSearch(query));
     this.saved = new SavedSearches(backend, {
       notify: (text, tone, action) => this.notify(text, tone, action),
@@ -278,7 +282,7 @@ export class App {
       const undone = undoneLine(await this.backend.undo());
       // Their text is no longer true.
       this.notices = this.notices.filter((notice) => notice.tone !== 'done');
-      this.notify(undone, 'done');
+      this.notify(undone, 'done', { label: t('command.redo'), run: () => void redo(this) }, true);
     } catch (error) {
       if (codeOf(error) === 'nothing_to_undo') this.notify(t('undo.nothing'), 'done');
       else {
@@ -332,6 +336,7 @@ export class App {
     this.conflicts.stop();
     this.saved.stop();
     this.vanished.stop();
+    this.onThisDay.stop();
     this.navigation.stop();
   }
 
@@ -422,6 +427,7 @@ export class App {
   private tell(event: BackendEvent): void {
     this.organise.onEvent(event);
     this.vanished.onEvent(event);
+    this.onThisDay.onEvent(event);
     for (const listener of this.listeners) listener(event);
   }
 

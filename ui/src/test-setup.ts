@@ -2,6 +2,7 @@
 import { configure } from '@testing-library/svelte';
 import { beforeEach, vi } from 'vitest';
 import { loadTexts } from './i18n/i18n';
+import { delays } from './timeline/on-this-day.svelte';
 import { pace } from './timeline/render-budget';
 import { sawThumbnail } from './timeline/marks';
 
@@ -95,6 +96,9 @@ beforeEach(() => history.replaceState(null, '', '/'));
 
 // Thumbnails are never loaded here, so nothing may wait for the first one.
 sawThumbnail();
+
+// Otherwise the page would depend on today's date.
+delays.searchMs = Infinity;
 
 // Render all tiles at once.
 pace.perFrame = Infinity;

@@ -125,7 +125,7 @@
         >
           {#if seen}
             <img
-              src={backend.thumbnailUrl(photo.id, 1080)}
+              src={backend.thumbnailUrl(photo.id, 1080, photo.adjusted)}
               alt=""
               decoding="async"
               draggable="false"

@@ -40,7 +40,7 @@
   style:background-image={blurred && !loaded ? `url("${blurred}")` : undefined}
 >
   <img
-    src={backend.thumbnailUrl(photo.id, 1080)}
+    src={backend.thumbnailUrl(photo.id, 1080, photo.adjusted)}
     alt={photo.name}
     draggable="false"
     onload={() => (loaded = true)}
@@ -49,7 +49,7 @@
     <img
       class="original"
       class:loaded={original === 'loaded'}
-      src={backend.originalUrl(photo.id)}
+      src={photo.adjusted ? backend.pictureUrl(photo.id, photo.adjusted) : backend.originalUrl(photo.id)}
       alt=""
       decoding="async"
       draggable="false"

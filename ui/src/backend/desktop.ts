@@ -56,6 +56,13 @@ export class DesktopClient {
 
   closeVideo = (id: number) => request<undefined>('DELETE', `/shell/videos/${id}`);
 
+  /** Continues the drag of the mouse outside the window, with copies of these photos. Returns their paths. */
+  dragOut = async (ids: string[]) =>
+    (await request<{ paths: string[] }>('POST', '/shell/drag', { ids })).paths;
+
+  /** Sets the library of a removed device aside. The first start follows. */
+  startOver = () => request<{ folder: string }>('POST', '/shell/start-over');
+
   /** Writes the recovery key to the file at `path`. */
   saveRecoveryKey = (path: string) =>
     data(api.POST('/api/v1/household/recovery-key/file', { body: { path } }));

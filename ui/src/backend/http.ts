@@ -6,8 +6,10 @@ import createClient from 'openapi-fetch';
 import type { paths } from '../generated/api';
 import { t, texts, type LibraryMessage } from '../i18n/i18n';
 import { access } from './access';
+import { albums, links } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
 import { rowOf } from './row';
+import { streets } from './streets';
 import type {
   AboutUpload,
   Bounds,
@@ -15,6 +17,7 @@ import type {
   Counted,
   DeviceChange,
   EditState,
+  FileFormat,
   HouseholdSettingsChange,
   InvitationOptions,
   LabelList,
@@ -23,6 +26,7 @@ import type {
   SavedSearch,
   SearchOptions,
   SearchPage,
+  SearchResults,
   ThumbnailSize,
 } from './types';
 
@@ -49,12 +53,33 @@ export class HttpClient {
   };
 
   photo = (id: string) => data(api.GET('/api/v1/photos/{id}', at({ id })));
-  thumbnailUrl = (id: string, size: ThumbnailSize) =>
-    `/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}`;
+
+  /** `adjusted` is that of the photo's row or record. It is in the address, so that an edit shows at once. */
+  thumbnailUrl = (id: string, size: ThumbnailSize, adjusted?: string) =>
+    `/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}${adjusted ? `&adjust=${adjusted}` : ''}`;
+
   originalUrl = (id: string) => `/api/v1/photos/${id}/original`;
 
-  /** The photo as JPEG at full size, for originals that browsers do not show. */
-  pictureUrl = (id: string) => `/api/v1/photos/${id}/picture`;
+  /** The photo as JPEG at full size, for edited ones and for originals that browsers do not show. */
+  pictureUrl = (id: string, adjusted?: string) =>
+    `/api/v1/photos/${id}/picture${adjusted ? `?adjust=${adjusted}` : ''}`;
+
+  /** The file that an export in this format writes. */
+  exported = async (id: string, query: FileFormat, signal?: AbortSignal): Promise<File> => {
+    const options = {
+      params: { path: { id }, query: { ...query, size: query.size ?? undefined } },
+      signal,
+      parseAs: 'stream',
+    } as const;
+    const { response } = await api.GET('/api/v1/photos/{id}/export', options);
+    const [, name = id] =
+      /filename\*=UTF-8''(.+)$/.exec(response.headers.get('content-disposition') ?? '') ?? [];
+    const bytes = await response.blob();
+    return new File([bytes], decodeURIComponent(name), { type: bytes.type });
+  };
+
+  /** The tone that improves a photo. This changes nothing. */
+  improvement = (id: string) => data(api.GET('/api/v1/photos/{id}/improvement', at({ id })));
 
   /** The short video inside the file of a motion photo. */
   motionUrl = (id: string) => `/api/v1/photos/${id}/motion`;
@@ -82,9 +107,7 @@ export class HttpClient {
     { limit, cursor, sort = 'newest', signal }: SearchOptions,
   ): Promise<SearchPage> => {
     const query = { q, limit, sort, cursor: cursor ?? undefined, group };
-    const found = await data(api.GET('/api/v1/search', { params: { query }, signal }));
-    const { next = null, facets = null } = found;
-    return { ...found, next, facets, photos: found.photos.map(rowOf) };
+    return pageOf(await data(api.GET('/api/v1/search', { params: { query }, signal })));
   };
 
   /** Completions for the start of a word, the most frequent first. */
@@ -113,6 +136,10 @@ export class HttpClient {
   shift = (which: PhotoSelection, seconds: number) =>
     data(api.POST('/api/v1/shift', { body: { ...which, group, seconds } }));
 
+  /** Rotates photos clockwise by a multiple of 90 degrees. One undo reverts it. */
+  rotate = (which: PhotoSelection, degrees: number) =>
+    data(api.POST('/api/v1/rotate', { body: { ...which, group, degrees } }));
+
   /**
    * Deletes the originals of photos in the trash on all devices. Photos in `last_copies` are deleted even without
    * another known copy.
@@ -133,6 +160,9 @@ export class HttpClient {
 
   /** Undoes this device's last action for the whole household. Throws `nothing_to_undo` if there is none. */
   undo = () => data(api.POST('/api/v1/undo'));
+
+  /** Repeats what was undone last. Throws `nothing_to_redo` after any other action. */
+  redo = () => data(api.POST('/api/v1/redo'));
 
   /** A preview of the next undo, with the number of photos whose original is gone. */
   undoing = () => data(api.GET('/api/v1/undo'));
@@ -248,6 +278,14 @@ export class HttpClient {
   };
 
   readonly access = access;
+  readonly albums = albums;
+  readonly links = links;
+  readonly streets = streets;
+}
+
+export function pageOf(found: SearchResults): SearchPage {
+  const { next = null, facets = null } = found;
+  return { ...found, next, facets, photos: found.photos.map(rowOf) };
 }
 
 export const at = <T>(path: T) => ({ params: { path } });
@@ -260,7 +298,7 @@ export async function data<T>(call: Promise<{ data?: T }>): Promise<T> {
 }
 
 /** Whether a change has been agreed on or is pending. */
-async function state(call: Promise<{ data?: { state: EditState } }>): Promise<EditState> {
+export async function state(call: Promise<{ data?: { state: EditState } }>): Promise<EditState> {
   return (await data(call)).state;
 }
 

@@ -36,6 +36,8 @@ interface Remembered {
   /** The renamed label, and the labels of its list that were created explicitly. */
   moved: { label: Label; list: LabelList; made: Set<string> } | null;
   undone: boolean;
+  /** The photos before it was undone. */
+  after?: Photo[];
   height: number;
 }
 
@@ -149,6 +151,17 @@ export class MemoryLibrary {
     return { state: 'committed', height: this.height, photos: before.length };
   }
 
+  rotate(ids: readonly string[], degrees: number): Bulk {
+    const before = ids.map((id) => this.photo(id)).filter(({ kind }) => kind === 'photo' || kind === 'raw');
+    const turned = ({ adjustments }: Photo) => ({
+      ...adjustments,
+      rotate: ((adjustments?.rotate ?? 0) + degrees + 360) % 360,
+    });
+    this.remember(before, { adjustments: {} });
+    this.keep(before.map((photo) => applied(photo, { adjustments: turned(photo) })));
+    return { state: 'committed', height: this.height, photos: before.length };
+  }
+
   /** Merges the details of the others into one photo and moves the others to the trash, in one action. */
   keepBest(id: string, others: readonly string[]): Bulk {
     const kept = this.photo(id);
@@ -170,6 +183,7 @@ export class MemoryLibrary {
     const last = this.actions.findLast((action) => !action.undone);
     if (!last) throw new BackendError('nothing_to_undo', 'There is nothing to undo.', { status: 409 });
     last.undone = true;
+    last.after = last.before.map(({ id }) => this.photo(id));
     const { moved, change } = last;
     if (moved) this.made[moved.list] = moved.made;
     this.keep(last.before.map((photo) => structuredClone(photo)));
@@ -177,6 +191,21 @@ export class MemoryLibrary {
     return moved
       ? { ...done, what: 'label', label: moved.label }
       : { ...done, what: 'changed', ...(change ? { change } : {}) };
+  }
+
+  redo(): Undone {
+    const next = this.actions[this.actions.findLastIndex((action) => !action.undone) + 1];
+    if (!next?.after) throw new BackendError('nothing_to_redo', 'There is nothing to redo.', { status: 409 });
+    next.undone = false;
+    this.keep(next.after);
+    return {
+      what: 'changed',
+      change: next.change,
+      undone: next.after.length,
+      skipped: 0,
+      state: 'committed',
+      height: this.height,
+    };
   }
 
   undoing(): UndoPreview {
@@ -371,6 +400,10 @@ function applied(photo: Photo, change: Change): Photo {
     position: change.position === undefined ? (photo.position ?? null) : change.position,
     fields: Object.fromEntries(fields.filter((field): field is [string, string] => field[1] !== null)),
     trashed: change.trash ?? photo.trashed,
+    ...(change.adjustments && {
+      adjustments: change.adjustments,
+      adjusted: JSON.stringify(change.adjustments),
+    }),
     conflicts: photo.conflicts.filter(({ field }) => !(field in change)),
   };
 }

@@ -1,6 +1,7 @@
 /** A library in memory, for tests and for `npm run dev` with `?backend=memory` (`&photos=`, `&devices=`). */
 import { BackendError, type Backend, type Desktop } from './backend';
 import { MemoryAccess } from './memory-access';
+import { MemoryAlbums, MemoryLinks, MemoryStreets } from './memory-albums';
 import { MemoryExports } from './memory-exports';
 import { MemoryHousehold } from './memory-household';
 import { MemoryImports, planned, uploaded } from './memory-imports';
@@ -16,6 +17,7 @@ import type {
   Change,
   DeviceChange,
   EditState,
+  FileFormat,
   HouseholdSettingsChange,
   InvitationOptions,
   LabelList,
@@ -59,6 +61,9 @@ export class MemoryBackend implements Backend {
   savedTo: string | null = null;
 
   readonly access = new MemoryAccess();
+  readonly albums: MemoryAlbums;
+  readonly links = new MemoryLinks();
+  readonly streets = new MemoryStreets();
   readonly videos = new MemoryVideos();
   private readonly options: Required<MemoryOptions>;
   private readonly listeners = new Set<(event: BackendEvent) => void>();
@@ -77,6 +82,7 @@ export class MemoryBackend implements Backend {
       this.emit({ type: 'block', height: this.library.height, tip: this.library.tip() });
       this.emit({ type: 'photos', height: this.library.height, ids });
     });
+    this.albums = new MemoryAlbums(this.library, this.links, (act) => this.later(act));
     this.library.holders = this.others.ids();
     this.jobs = new MemoryImports(
       () => this.library.add(),
@@ -200,40 +206,32 @@ export class MemoryBackend implements Backend {
     return this.library.shift(this.named(which), seconds);
   }
 
+  async rotate(which: PhotoSelection, degrees: number) {
+    await this.edits();
+    return this.library.rotate(this.named(which), degrees);
+  }
+
+  improvement = () => this.later(() => ({ black: 10, white: 240, gamma: 1.1 }));
+  exported = (id: string, format: FileFormat) =>
+    this.later(() => new File([JSON.stringify(format)], this.recorded(id).name, { type: 'image/jpeg' }));
+
   async purge(which: PhotoSelection, lastCopies: string[]) {
     await this.edits();
     return this.library.purge(this.named(which), lastCopies, (id) => this.recorded(id).replicas.length);
   }
 
-  async alike(skip: number, limit: number) {
-    await this.answer();
-    return alikePage(this.library, skip, limit);
-  }
+  alike = (skip: number, limit: number) => this.later(() => alikePage(this.library, skip, limit));
 
   async keepBest(keep: string, others: string[]) {
     await this.edits();
     return this.library.keepBest(keep, others);
   }
 
-  async history(id: string) {
-    await this.answer();
-    return this.library.history(id, this.others.here.name);
-  }
-
-  async undo() {
-    await this.answer();
-    return this.library.undo();
-  }
-
-  async undoing() {
-    await this.answer();
-    return this.library.undoing();
-  }
-
-  async labels(list: LabelList) {
-    await this.answer();
-    return this.library.labels(list);
-  }
+  history = (id: string) => this.later(() => this.library.history(id, this.others.here.name));
+  undo = () => this.later(() => this.library.undo());
+  redo = () => this.later(() => this.library.redo());
+  undoing = () => this.later(() => this.library.undoing());
+  labels = (list: LabelList) => this.later(() => this.library.labels(list));
 
   async makeLabel(list: LabelList, name: string) {
     await this.edits();
@@ -250,25 +248,10 @@ export class MemoryBackend implements Backend {
     return this.library.moveLabel(list, name, null);
   }
 
-  async places() {
-    await this.answer();
-    return searchPage(this.library, '', { limit: 1 }).facets?.places ?? [];
-  }
-
-  async cameras() {
-    await this.answer();
-    return searchPage(this.library, '', { limit: 1 }).facets?.cameras ?? [];
-  }
-
-  async fields() {
-    await this.answer();
-    return this.library.ownFields();
-  }
-
-  async offeredFields() {
-    await this.answer();
-    return this.library.offeredFields();
-  }
+  places = () => this.later(() => searchPage(this.library, '', { limit: 1 }).facets?.places ?? []);
+  cameras = () => this.later(() => searchPage(this.library, '', { limit: 1 }).facets?.cameras ?? []);
+  fields = () => this.later(() => this.library.ownFields());
+  offeredFields = () => this.later(() => this.library.offeredFields());
 
   async defineField(field: OwnField): Promise<EditState> {
     await this.edits();
@@ -316,10 +299,7 @@ export class MemoryBackend implements Backend {
     return this.others.invite(options);
   }
 
-  async invitations() {
-    await this.answer();
-    return this.others.given();
-  }
+  invitations = () => this.later(() => this.others.given());
 
   async letIn(id: string, checkWords: string, token?: string): Promise<undefined> {
     await this.answer();
@@ -332,14 +312,12 @@ export class MemoryBackend implements Backend {
     this.others.withdraw(id);
   }
 
-  async householdSettings() {
-    await this.answer();
-    return this.others.householdSettings();
-  }
+  householdSettings = () => this.later(() => this.others.householdSettings());
 
   async changeHouseholdSettings(change: HouseholdSettingsChange, token?: string): Promise<EditState> {
     await this.answer();
     if (change.bucket !== undefined) this.expectToken(token);
+    if (change.public_address !== undefined) this.links.address = change.public_address;
     return this.others.changeHouseholdSettings(change);
   }
 
@@ -348,40 +326,13 @@ export class MemoryBackend implements Backend {
     return this.others.decideSetting(edit);
   }
 
-  async bucket() {
-    await this.answer();
-    return this.others.bucketState();
-  }
-
-  async recoveryKey() {
-    await this.answer();
-    return this.others.recoveryKey();
-  }
-
-  async imports() {
-    await this.answer();
-    return this.jobs.all();
-  }
-
-  async importJob(id: string) {
-    await this.answer();
-    return this.jobs.one(id);
-  }
-
-  async cancelImport(id: string) {
-    await this.answer();
-    return this.jobs.cancel(id);
-  }
-
-  async exportJob(id: string) {
-    await this.answer();
-    return this.exports.one(id);
-  }
-
-  async cancelExport(id: string) {
-    await this.answer();
-    return this.exports.cancel(id);
-  }
+  bucket = () => this.later(() => this.others.bucketState());
+  recoveryKey = () => this.later(() => this.others.recoveryKey());
+  imports = () => this.later(() => this.jobs.all());
+  importJob = (id: string) => this.later(() => this.jobs.one(id));
+  cancelImport = (id: string) => this.later(() => this.jobs.cancel(id));
+  exportJob = (id: string) => this.later(() => this.exports.one(id));
+  cancelExport = (id: string) => this.later(() => this.exports.cancel(id));
 
   async photoList(which: PhotoSelection) {
     await this.answer();
@@ -455,6 +406,8 @@ export class MemoryBackend implements Backend {
       },
       chooseSave: (_title, name) => Promise.resolve(`/home/anna/${name}`),
       saveRecoveryKey: (path) => this.saved(path),
+      dragOut: (ids) => this.later(() => ids.map((id) => `/dragged/${this.recorded(id).name}`)),
+      startOver: () => this.later(() => ({ folder: '/home/anna/Kinfolio-until-2026' })),
       shell: this.shell,
     };
   }
@@ -489,6 +442,10 @@ export class MemoryBackend implements Backend {
     if (this.tokenAgain === null || token === this.tokenAgain) return;
     const code = token === undefined ? 'token_needed_again' : 'unauthorized';
     throw new BackendError(code, 'The token is needed.', { status: token === undefined ? 403 : 401 });
+  }
+
+  private later<T>(act: () => T): Promise<T> {
+    return this.answer().then(act);
   }
 
   private async answer(signal?: AbortSignal): Promise<void> {

@@ -3,7 +3,20 @@ import type { Card, Photo, Row } from './types';
 /** Converts a photo for the grid. A photo of unknown size becomes a square. */
 export function rowOf(photo: Card | Photo): Row {
   const ratio = photo.width > 0 && photo.height > 0 ? photo.width / photo.height : 1;
-  const { id, taken_at, taken_precision, thumbhash, kind, favorite, rating, state, badges } = photo;
+  const { id, taken_at, taken_precision, thumbhash, kind, favorite, rating, state, badges, adjusted } = photo;
   const motion = photo.motion ?? undefined;
-  return { id, taken_at, taken_precision, thumbhash, kind, favorite, rating, state, ratio, badges, motion };
+  return {
+    id,
+    taken_at,
+    taken_precision,
+    thumbhash,
+    kind,
+    favorite,
+    rating,
+    state,
+    ratio,
+    badges,
+    motion,
+    adjusted,
+  };
 }

@@ -3,10 +3,12 @@
  * RFC 3339 in the camera's local time, with the offset `-00:00` if none is known. Sizes are in bytes, positions
  * `[lat, lon]` in degrees, ids and hashes lower-case hex.
  */
-import type { ExportJob, FacetsBody, ImportJob, PhraseBody, Row } from '../generated/api';
+import type { ExportJob, FacetsBody, FormatBody, ImportJob, PhraseBody, Row } from '../generated/api';
 
 export type * from '../generated/api';
 export type {
+  AdjustmentsBody as Adjustments,
+  AlbumBody as Album,
   AlikeBody as AlikePage,
   BucketBody as BucketState,
   ChangeBody as Change,
@@ -15,11 +17,13 @@ export type {
   EditsDone as Bulk,
   FacetsBody as Facets,
   FieldBody as OwnField,
+  FormatBody as FileFormat,
   HouseholdBody as HouseholdSettings,
   HouseholdChange as HouseholdSettingsChange,
   InvitationListed as InvitationEntry,
   InvitationMade as Invitation,
   LedgerStatus as Ledger,
+  LinkBody as Link,
   MapBody as MapView,
   MemberBody as Member,
   MovedBody as Label,
@@ -32,6 +36,7 @@ export type {
   RoleBody as Role,
   SettingConflictBody as SettingConflict,
   State as EditState,
+  StreetMapBody as StreetMap,
   SuggestionBody as Suggestion,
   UndoDone as Undone,
   UndoForeseen as UndoPreview,
@@ -49,6 +54,7 @@ export interface ExportDetails {
   adobe_names: boolean;
   /** Into the copies themselves, where possible. */
   embed: boolean;
+  files?: FormatBody;
 }
 
 /** Photos to change: a list of ids, or the results of a query with exceptions. */

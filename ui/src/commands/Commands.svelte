@@ -33,7 +33,7 @@
     prefixed = sequence === name && name === PREFIX && !event.repeat ? event.timeStamp : -Infinity;
     const command = commandOf(sequence, ['everywhere']);
     if (!command || event.repeat) return;
-    if (app.viewer.row && command !== 'undo' && command !== 'keys') return;
+    if (app.viewer.row && !['undo', 'redo', 'keys'].includes(command)) return;
     if (runEverywhere(app, command)) event.preventDefault();
   }
 

@@ -13,7 +13,7 @@ describe('keys', () => {
     ['Control', press('z', { ctrlKey: true }), ['everywhere'], 'undo'],
     ['Command on a Mac', press('z', { metaKey: true }), ['everywhere'], 'undo'],
     ['Shift and Control', press('O', { ctrlKey: true, shiftKey: true }), ['everywhere'], 'import.files'],
-    ['redo is none', press('Z', { ctrlKey: true, shiftKey: true }), ['everywhere'], null],
+    ['redo', press('Z', { ctrlKey: true, shiftKey: true }), ['everywhere'], 'redo'],
     ['a character that Shift makes', press('?', { shiftKey: true }), ['everywhere'], 'keys'],
     ['an arrow', press('ArrowLeft'), ['grid'], 'move.left'],
     ['an arrow with Shift', press('ArrowLeft', { shiftKey: true }), ['grid'], 'select.left'],

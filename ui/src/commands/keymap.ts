@@ -21,6 +21,7 @@ export const KEYMAP = [
   { id: 'import.folder', scope: 'everywhere', keys: ['Ctrl+O'] },
   { id: 'import.files', scope: 'everywhere', keys: ['Ctrl+Shift+O'] },
   { id: 'undo', scope: 'everywhere', keys: ['Ctrl+Z'] },
+  { id: 'redo', scope: 'everywhere', keys: ['Ctrl+Shift+Z', 'Ctrl+Y'] },
   { id: 'keys', scope: 'everywhere', keys: ['?', 'F1'] },
 
   { id: 'window.fullscreen', scope: 'window', keys: ['F11'] },
@@ -55,6 +56,10 @@ export const KEYMAP = [
   { id: 'photo.rate.0', scope: 'photo', keys: ['0'] },
   { id: 'photo.date', scope: 'photo', keys: ['d'] },
   { id: 'photo.place', scope: 'photo', keys: ['p'] },
+  { id: 'photo.edit', scope: 'photo', keys: ['c'] },
+  { id: 'photo.rotate.left', scope: 'photo', keys: ['l'] },
+  { id: 'photo.rotate.right', scope: 'photo', keys: ['r'] },
+  { id: 'photo.share', scope: 'photo', keys: ['h'] },
   { id: 'photo.export', scope: 'photo', keys: ['e'] },
   { id: 'photo.trash', scope: 'photo', keys: ['Delete', 'Backspace'] },
 

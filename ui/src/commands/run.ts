@@ -1,5 +1,6 @@
 /** Runs commands that work everywhere. The grid, the viewer and the map run their own. */
 import type { App } from '../app.svelte';
+import { redo } from '../history/redo';
 import { chooseFiles, chooseFolder } from '../import/choose';
 import { PAGES } from '../navigation/pages';
 import type { CommandId } from './keymap';
@@ -9,6 +10,7 @@ const EVERYWHERE: Partial<Record<CommandId, (app: App) => unknown>> = {
   'import.folder': chooseFolder,
   'import.files': chooseFiles,
   undo: (app) => app.takeBack(),
+  redo,
   keys: (app) => (app.keysShown = !app.keysShown),
   'window.fullscreen': (app) => app.shell?.desktop.toggleFullscreen(),
   'window.close': (app) => app.shell?.desktop.close(),

@@ -121,6 +121,12 @@
     width: calc(100vw - 32px);
   }
 
+  @media (max-width: 560px) {
+    .full .sheet {
+      padding-inline: var(--space-2);
+    }
+  }
+
   @media (prefers-reduced-motion: no-preference) {
     .sheet {
       animation: rise 180ms cubic-bezier(0.2, 0, 0, 1);

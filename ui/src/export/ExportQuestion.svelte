@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { getApp } from '../app.svelte';
-  import type { ExportJob } from '../backend/types';
+  import type { ExportJob, FileFormat } from '../backend/types';
   import CopyField from '../design/CopyField.svelte';
   import Dialog from '../design/Dialog.svelte';
   import Icon from '../design/Icon.svelte';
@@ -9,12 +9,15 @@
   import type { Subject } from '../selection/actions.svelte';
   import { exportCommand } from './command';
   import { DOWNLOADS_MAX, FILINGS, type Filing } from './export.svelte';
+  import ShareForm from './ShareForm.svelte';
 
   interface Props {
     subject: Subject;
+    /** Whether to offer JPEG copies instead of originals. */
+    sharing: boolean;
   }
 
-  const { subject }: Props = $props();
+  const { subject, sharing }: Props = $props();
   const app = getApp();
   const { actions, backend, exports } = app;
   const { desktop } = backend;
@@ -23,6 +26,7 @@
   let sidecars = $state(false);
   let adobeNames = $state(false);
   let embed = $state(false);
+  let originals = $state(false);
   let listed = $state(false);
   let tooMany = $state(false);
   const leaving = new AbortController();
@@ -38,11 +42,11 @@
     actions.dismiss();
   }
 
-  async function go() {
+  async function go(files: FileFormat) {
     actions.settle();
-    if (!desktop) return downloadAll();
+    if (!desktop) return downloadAll(files);
     const to = await desktop.chooseFolder(t('export.folder'));
-    const details = { sidecars, adobe_names: sidecars && adobeNames, embed };
+    const details = { sidecars, adobe_names: sidecars && adobeNames, embed, files };
     if (to !== null) await exports.start(subject.which, to, filing, details);
   }
 
@@ -50,12 +54,12 @@
     listed = await exports.saveList(subject.which, t('export.list.title'), t('export.list.file'));
   }
 
-  async function downloadAll() {
+  async function downloadAll(files: FileFormat) {
     const ids = await exports.named(subject.which, leaving.signal);
     tooMany = ids === null;
     if (!ids || ids.length === 0) return;
     // The downloads continue after the dialog is closed.
-    const done = await exports.download(ids, app.ledger);
+    const done = await exports.download(ids, files, app.ledger);
     if (done.state === 'done' && done.failed_count === 0) {
       if (leaving.signal.aborted) exports.forget();
       else close();
@@ -70,7 +74,11 @@
   }
 </script>
 
-<Dialog testid="ask-export" title={t('ask.export', { count: subject.count })} onclose={close}>
+<Dialog
+  testid="ask-export"
+  title={t(sharing ? 'ask.share' : 'ask.export', { count: subject.count })}
+  onclose={close}
+>
   {#if job}
     <div role="status" data-testid="export-state" data-state={job.state}>
       {#if job.state === 'running'}
@@ -84,6 +92,7 @@
             { count: job.exported },
           )}
         </p>
+        {#if job.edited}<p>{t('export.edited', { count: job.edited })}</p>{/if}
         {#if job.present > 0}<p>{t('export.present', { count: job.present })}</p>{/if}
         {#if job.sidecars_left > 0}<p>{t('export.sidecars.left', { count: job.sidecars_left })}</p>{/if}
         {#if job.not_embedded}<p>{t('export.embed.not', { count: job.not_embedded })}</p>{/if}
@@ -117,11 +126,17 @@
         <button class="button primary" data-testid="export-close" onclick={close}>{t('app.close')}</button>
       {/if}
     </div>
+  {:else if sharing}
+    <ShareForm {subject} onsave={(files) => void go(files)} />
+    {#if tooMany}
+      <p class="fault many" role="alert">{t('share.many', { max: texts.number(DOWNLOADS_MAX) })}</p>
+    {/if}
+    {#if exports.fault}<p class="fault" role="alert">{t('export.failed', { reason: exports.fault })}</p>{/if}
   {:else}
     <form
       onsubmit={(event) => {
         event.preventDefault();
-        void go();
+        void go({ format: originals ? 'originals' : 'shown' });
       }}
     >
       <p class="soft">{t(desktop ? 'export.lead' : 'export.lead.browser')}</p>
@@ -150,6 +165,10 @@
           <span>{t('export.embed')}<small>{t('export.embed.hint')}</small></span>
         </label>
       {/if}
+      <label class="choice" class:many={!desktop}>
+        <input type="checkbox" data-testid="export-originals" bind:checked={originals} />
+        <span>{t('export.originals')}<small>{t('export.originals.hint')}</small></span>
+      </label>
       {#if tooMany}
         <p class="fault many" role="alert">{t('export.many', { max: texts.number(DOWNLOADS_MAX) })}</p>
       {/if}

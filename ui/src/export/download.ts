@@ -1,5 +1,6 @@
 /** Downloads originals through the browser, one link after the other. */
 import type { Backend } from '../backend/backend';
+import type { FileFormat } from '../backend/types';
 
 /** A pause between downloads, so that the browser does not merge them. */
 const PAUSE_MS = 350;
@@ -11,6 +12,20 @@ export async function download(backend: Backend, id: string, signal: AbortSignal
   link.href = backend.originalUrl(id);
   link.download = '';
   link.click();
+  await new Promise((done) => setTimeout(done, PAUSE_MS));
+}
+
+/** The same for a photo in a format. Originals can be too large for the memory, so the browser loads those itself. */
+export async function downloadAs(
+  backend: Backend,
+  id: string,
+  files: FileFormat,
+  signal: AbortSignal,
+): Promise<void> {
+  const isDrawn = files.format === 'jpeg' || (files.format === 'shown' && (await backend.photo(id)).adjusted);
+  if (!isDrawn) return download(backend, id, signal);
+  const file = await backend.exported(id, files, signal);
+  save(file, file.name);
   await new Promise((done) => setTimeout(done, PAUSE_MS));
 }
 

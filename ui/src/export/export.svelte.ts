@@ -1,8 +1,16 @@
 /** Exports photos: to a folder on the desktop, or as downloads in a browser. One export runs at a time. */
 import { codeOf, isAbort, messageOf, type Backend } from '../backend/backend';
-import type { BackendEvent, ExportDetails, ExportJob, Ledger, Row, PhotoSelection } from '../backend/types';
+import type {
+  BackendEvent,
+  ExportDetails,
+  ExportJob,
+  FileFormat,
+  Ledger,
+  Row,
+  PhotoSelection,
+} from '../backend/types';
 import { originalFault } from '../viewer/facts';
-import { download, save } from './download';
+import { downloadAs, save } from './download';
 
 /** How exported files are sorted into folders: the text's key, and the template for the API. */
 export const FILINGS = {
@@ -88,14 +96,14 @@ export class ExportState {
   }
 
   /** Downloads originals one by one. The job reports progress like any other export. */
-  async download(ids: readonly string[], ledger: Ledger | null): Promise<ExportJob> {
+  async download(ids: readonly string[], files: FileFormat, ledger: Ledger | null): Promise<ExportJob> {
     const leaving = new AbortController();
     this.leaving = leaving;
     let job: ExportJob = { ...DOWNLOADS, state: 'running', found: ids.length };
     this.job = job;
     try {
       for (const id of ids) {
-        const missing = await this.lacking(id, ledger, leaving.signal);
+        const missing = await this.lacking(id, files, ledger, leaving.signal);
         if (missing) job = { ...job, failed: [...job.failed, missing], failed_count: job.failed_count + 1 };
         else job = { ...job, exported: job.exported + 1 };
         job = { ...job, processed: job.processed + 1 };
@@ -117,11 +125,12 @@ export class ExportState {
   /** Downloads one photo. Returns the error if it concerns only this photo, and throws it otherwise. */
   private async lacking(
     id: string,
+    files: FileFormat,
     ledger: Ledger | null,
     signal: AbortSignal,
   ): Promise<ExportJob['failed'][number] | null> {
     try {
-      await download(this.backend, id, signal);
+      await downloadAs(this.backend, id, files, signal);
       return null;
     } catch (error) {
       const code = codeOf(error);

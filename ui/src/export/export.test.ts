@@ -44,7 +44,7 @@ describe('exporting on the desktop', () => {
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() => expect(state()).toBe('done'));
-    expect(screen.getByTestId('export-state').textContent).toContain('11 originals exported');
+    expect(screen.getByTestId('export-state').textContent).toContain('11 files exported');
     expect(screen.getAllByTestId('export-failed')).toHaveLength(1);
     expect(screen.getByTestId('export-failed').textContent).toContain('Turn on one that does');
     expect(await faults()).toEqual([]);
@@ -69,7 +69,12 @@ describe('exporting on the desktop', () => {
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() => expect(start).toHaveBeenCalled());
-    expect(start.mock.calls[0]?.[3]).toEqual({ sidecars: true, adobe_names: true, embed: true });
+    expect(start.mock.calls[0]?.[3]).toEqual({
+      sidecars: true,
+      adobe_names: true,
+      embed: true,
+      files: { format: 'shown' },
+    });
   });
 
   it('stops when somebody says so', async () => {

@@ -27,7 +27,8 @@ async function tag(count: number, name: string) {
   app.actions.dismiss();
 }
 
-const undos = () => screen.queryAllByTestId('notice-action');
+const undos = () =>
+  screen.queryAllByTestId('notice-action').filter(({ textContent }) => !textContent.includes('Redo'));
 const tags = async () => (await backend.photo(ids[0] ?? '')).tags;
 
 describe('the undo of a notice', () => {

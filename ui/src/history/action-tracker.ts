@@ -9,6 +9,8 @@ const ACTING: ReadonlySet<keyof Backend> = new Set([
   'edit',
   'editMany',
   'shift',
+  'rotate',
+  'redo',
   'keepBest',
   'makeLabel',
   'renameLabel',

@@ -1,9 +1,18 @@
 /** Short texts for changes, values and undo results. */
-import type { Change, Label, Undone, Written } from '../backend/types';
+import type { Adjustments, Change, Label, Undone, Written } from '../backend/types';
 import { t, texts, type Key } from '../i18n/i18n';
 import { position } from '../viewer/facts';
 
-const FIELDS = ['caption', 'rating', 'favorite', 'taken_at', 'position', 'trash', 'separate'] as const;
+const FIELDS = [
+  'caption',
+  'rating',
+  'favorite',
+  'taken_at',
+  'position',
+  'trash',
+  'separate',
+  'adjustments',
+] as const;
 
 type Field = (typeof FIELDS)[number];
 
@@ -23,6 +32,7 @@ export function changeLine(change: Change): string {
     if (!(field in change)) continue;
     if (field === 'favorite' || field === 'trash' || field === 'separate')
       parts.push(t(change[field] === true ? `change.${field}` : `change.${field}.not`));
+    else if (field === 'adjustments') parts.push(valueText(field, change[field]));
     else parts.push(t('change.field', { field: fieldName(field), value: valueText(field, change[field]) }));
   }
   for (const [field, value] of Object.entries(change.fields ?? {}))
@@ -53,10 +63,27 @@ export function valueText(field: string, value: unknown): string {
   if (field === 'favorite') return t(value === true ? 'value.favorite' : 'value.favorite.not');
   if (field === 'trash') return t(value === true ? 'value.trash' : 'value.trash.not');
   if (field === 'rating' && typeof value === 'number' && value > 0) return t('value.stars', { count: value });
+  if (field === 'adjustments') return adjustmentsText(value as Adjustments);
   if (field === 'taken_at' && typeof value === 'string') return time(value);
   if (field === 'position' && Array.isArray(value)) return position(value as number[]);
   if (typeof value === 'string' && value !== '') return t('value.text', { text: value });
   return t('value.none');
+}
+
+/** Such as "rotated and cropped". */
+function adjustmentsText({ rotate, straighten, crop, tone }: Adjustments): string {
+  const done = [
+    rotate && t('edited.rotated'),
+    straighten && t('edited.straightened'),
+    crop && t('edited.cropped'),
+    tone && t('edited.improved'),
+  ];
+  return (
+    texts.list(
+      done.filter((text) => typeof text === 'string'),
+      'conjunction',
+    ) || t('edited.not')
+  );
 }
 
 /** A capture time, of which perhaps only the day, month or year is known. */
@@ -83,6 +110,15 @@ export function undoneLine(done: Undone): string {
   if (undone > 0 && skipped > 0) lines.push(t('undo.skipped', { count: skipped }));
   if (done.state === 'pending') lines.push(t('undo.waits'));
   return lines.join(' ');
+}
+
+/** The text of the notice after a redo. */
+export function redoneLine({ undone: count, skipped, change, label }: Undone): string {
+  if (label) return t('redo.label', { what: labelLine(label) });
+  const line = change
+    ? t('redo.done', { count, what: texts.list(changedParts(change), 'conjunction') })
+    : t('actions.restored', { count });
+  return skipped > 0 ? `${line} ${t('undo.skipped', { count: skipped })}` : line;
 }
 
 function changedBack(change: Change, count: number): string {
@@ -121,6 +157,7 @@ function singleChange(key: string, change: Change, count: number): string | null
     return change.rating
       ? t('did.rating', { count, stars: t('value.stars', { count: change.rating }) })
       : t('did.rating.not', { count });
+  if (key === 'adjustments') return t('did.adjustments', { count });
   if (key === 'taken_at') return t('did.taken_at', { count });
   if (key === 'position') return t(change.position ? 'did.position' : 'did.position.not', { count });
   return null;

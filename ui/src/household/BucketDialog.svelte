@@ -8,6 +8,7 @@
   import { t, texts } from '../i18n/i18n';
   import { ADDRESS_TYPED_MAX, isOwn, standing } from './bucket';
   import { whyNot } from './household.svelte';
+  import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
 
   interface Props {
     shared: HouseholdSettings;
@@ -24,7 +25,10 @@
 
   const before = untrack(() => shared.bucket ?? '');
   let address = $state(before);
-  let encrypted = $state(untrack(() => shared.bucket_encrypted));
+  const wasEncrypted = untrack(() => before !== '' && shared.bucket_encrypted);
+  let encrypted = $state(before === '' || wasEncrypted);
+  let hasKey = $state(false);
+  let keyShown = $state(false);
   let busy = $state(false);
   let fault = $state<string | null>(null);
   /** Whether the error is about the encryption checkbox. */
@@ -32,6 +36,9 @@
   let saved = $state<'not yet' | 'in force' | 'waits'>('not yet');
   let field = $state<HTMLInputElement>();
 
+  /** Without the recovery key, nobody can read an encrypted backup once the devices are lost. */
+  const needsKey = $derived(encrypted && !wasEncrypted);
+  const isComplete = $derived(address.trim() !== '' && (hasKey || !needsKey));
   const bucket = $derived(settings.bucket);
   const stands = $derived(bucket ? standing(bucket) : 'looking');
 
@@ -61,7 +68,7 @@
 
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    if (busy || address.trim() === '') return;
+    if (busy || !isComplete) return;
     void save({ bucket: address.trim(), bucket_encrypted: encrypted });
   }
 </script>
@@ -114,6 +121,17 @@
           {/if}
         </span>
       </label>
+      {#if needsKey}
+        <label class="choice">
+          <input type="checkbox" name="has-key" bind:checked={hasKey} disabled={busy} />
+          <span>{t('bucket.key')}<small>{t('bucket.key.hint')}</small></span>
+        </label>
+        {#if !hasKey}
+          <button class="button" type="button" data-testid="bucket-key" onclick={() => (keyShown = true)}
+            >{t('bucket.key.save')}</button
+          >
+        {/if}
+      {/if}
       <div class="end">
         {#if before}
           <button
@@ -127,12 +145,7 @@
           </button>
         {/if}
         <button class="button" type="button" onclick={onclose}>{t('ask.cancel')}</button>
-        <button
-          class="button primary"
-          type="submit"
-          data-testid="bucket-save"
-          disabled={busy || address.trim() === ''}
-        >
+        <button class="button primary" type="submit" data-testid="bucket-save" disabled={busy || !isComplete}>
           {t(busy ? 'settings.saving' : 'settings.save')}
         </button>
       </div>
@@ -166,6 +179,13 @@
     </div>
   {/if}
 </Dialog>
+{#if keyShown}
+  <RecoveryKeyDialog
+    household={shared.household}
+    onsaved={() => (hasKey = true)}
+    onclose={() => (keyShown = false)}
+  />
+{/if}
 
 <style>
   form,

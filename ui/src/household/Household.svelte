@@ -10,6 +10,7 @@
   import AddDevice from './AddDevice.svelte';
   import SharedSettings from './SharedSettings.svelte';
   import Attention from './Attention.svelte';
+  import StartOver from './StartOver.svelte';
   import { standing } from './bucket';
   import BucketCard from './BucketCard.svelte';
   import BucketDialog from './BucketDialog.svelte';
@@ -116,6 +117,8 @@
         {/if}
       </p>
     </section>
+
+    {#if ledger.standing === 'removed' && app.backend.desktop}<StartOver />{/if}
 
     <!-- Risks of losing photos come first. -->
     {#if settings.bucket && standing(settings.bucket) === 'trouble'}

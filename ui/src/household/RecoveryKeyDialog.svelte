@@ -11,10 +11,12 @@
 
   interface Props {
     household: string;
+    /** Called when the key is in a file. */
+    onsaved?: () => void;
     onclose: () => void;
   }
 
-  const { household, onclose }: Props = $props();
+  const { household, onsaved, onclose }: Props = $props();
 
   const app = getApp();
   const { backend } = app;
@@ -46,6 +48,7 @@
       if (path === null) return;
       await desktop.saveRecoveryKey(path);
       saved = path;
+      onsaved?.();
     } catch (error) {
       fault = t('key.save.failed', { reason: messageOf(error) });
     } finally {

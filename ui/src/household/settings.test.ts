@@ -39,6 +39,8 @@ async function setBucket(address: string): Promise<void> {
   await fireEvent.input(await screen.findByLabelText('Backup address'), {
     target: { value: address },
   });
+  const encrypted = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Encrypt/ });
+  if (encrypted.checked) await fireEvent.click(encrypted);
   await fireEvent.click(screen.getByTestId('bucket-save'));
 }
 
@@ -113,10 +115,11 @@ describe('the bucket', () => {
     expect(screen.queryByTestId('bucket-card')).toBeNull();
     await fireEvent.click(screen.getByTestId('change-bucket'));
     expect(await faults()).toEqual([]);
-    await fireEvent.click(screen.getByRole('checkbox'));
     await fireEvent.input(screen.getByLabelText('Backup address'), {
       target: { value: ' s3://home ' },
     });
+    expect(screen.getByTestId('bucket-save')).toHaveProperty('disabled', true);
+    await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
     await fireEvent.click(screen.getByTestId('bucket-save'));
     const after = await screen.findByTestId('bucket-after');
     await waitFor(() => expect(after.textContent).toMatch(/Backing up to .*s3:\/\/home/));
@@ -136,6 +139,7 @@ describe('the bucket', () => {
     backend.others.bucketHolds = 'plain';
     await fireEvent.click(screen.getByTestId('change-bucket'));
     await fireEvent.click(screen.getByRole('checkbox'));
+    await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
     await fireEvent.click(screen.getByTestId('bucket-save'));
     const fault = await screen.findByTestId('bucket-unfit');
     expect(fault.textContent).toContain('Choose a new, empty location');

@@ -58,6 +58,7 @@ describe('a browser that is signed in', () => {
     await fireEvent.click(screen.getByTestId('change-bucket'));
     const address = await screen.findByLabelText('Backup address');
     await fireEvent.input(address, { target: { value: 'file:///backup' } });
+    await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
     await fireEvent.click(screen.getByTestId('bucket-save'));
     await screen.findByTestId('token-dialog');
     await fireEvent.click(within(screen.getByTestId('token-dialog')).getByText('Cancel'));

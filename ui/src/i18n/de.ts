@@ -5,6 +5,8 @@ import { app } from './de/app';
 import { bucket } from './de/bucket';
 import { commands } from './de/commands';
 import { exporting } from './de/export';
+import { edit } from './de/edit';
+import { share } from './de/share';
 import { first } from './de/first';
 import { history } from './de/history';
 import { household } from './de/household';
@@ -49,4 +51,6 @@ export const de: Catalogue = {
   ...trash,
   ...preferences,
   ...alike,
+  ...share,
+  ...edit,
 };

@@ -5,6 +5,8 @@ import { app } from './en/app';
 import { bucket } from './en/bucket';
 import { commands } from './en/commands';
 import { exporting } from './en/export';
+import { edit } from './en/edit';
+import { share } from './en/share';
 import { first } from './en/first';
 import { history } from './en/history';
 import { household } from './en/household';
@@ -47,4 +49,6 @@ export const en = {
   ...trash,
   ...preferences,
   ...alike,
+  ...share,
+  ...edit,
 } as const;

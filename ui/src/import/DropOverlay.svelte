@@ -1,6 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { getApp } from '../app.svelte';
+  import { messageOf } from '../backend/backend';
+  import { DOWNLOADS_MAX } from '../export/export.svelte';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { collect } from './uploads';
@@ -20,8 +22,26 @@
     t('import.drop.where', { household: app.ledger?.household ?? '', device: app.ledger?.device.name ?? '' }),
   );
 
+  /** The copies of the photos that were last dragged out of the window. They are not imported again. */
+  let own: readonly string[] = [];
+
+  async function dragOut() {
+    try {
+      const ids = await app.exports.named(app.selection.which(), new AbortController().signal);
+      if (ids) own = (await desktop?.dragOut(ids)) ?? [];
+      else app.notify(t('share.drag.many', { max: DOWNLOADS_MAX }));
+    } catch (error) {
+      app.notify(t('share.failed', { reason: messageOf(error) }));
+    }
+  }
+
+  onMount(() => {
+    app.drag.onleave = desktop && (() => void dragOut());
+  });
+
   onMount(() =>
     desktop?.onNativeDrop((drop) => {
+      if ('paths' in drop && drop.paths.some((path) => own.includes(path))) return;
       if (drop.type === 'enter') held = drop.paths.length;
       else if (drop.type === 'leave') held = null;
       else if (drop.type === 'drop') {

@@ -18,14 +18,15 @@
   const compact = { notation: 'compact', maximumFractionDigits: 1 } as const;
   const shown = (count: number) => texts.number(count, count < 10_000 ? {} : compact);
 
+  /** Shows the photos of a group, and zooms in if that splits it. */
   async function open({ group, x, y }: Placed) {
     map.openGroup(group);
     // Wait until the photos appear above the map.
     await tick();
-    map.viewport.uncover({ x, y }, sizeOf(group.count));
+    if (!map.zoomTo(group)) map.viewport.uncover({ x, y }, sizeOf(group.count));
   }
 
-  /** Enter zooms in if that splits the group. The space bar and a click show its photos. */
+  /** Enter only zooms in, if that splits the group. */
   function onKey(event: KeyboardEvent, placed: Placed) {
     if (event.key !== 'Enter') return;
     event.preventDefault();
@@ -50,14 +51,13 @@
     style:height="{size}px"
     style:translate="{x - size / 2}px {y - size / 2}px"
     onclick={() => void open(place)}
-    ondblclick={() => map.zoomTo(group)}
     onkeydown={(event) => onKey(event, place)}
   >
     {#if failed.has(group.id)}
       <Icon name="photo" size={22} />
     {:else}
       <img
-        src={backend.thumbnailUrl(group.id, 256)}
+        src={backend.thumbnailUrl(group.id, 256, group.adjusted)}
         alt=""
         draggable="false"
         onerror={() => (failed = new Set([...failed, group.id]))}

@@ -3,11 +3,14 @@
   import { getApp } from '../app.svelte';
   import type { Bounds } from '../backend/types';
   import { commandOf, keyName, type CommandId } from '../commands/keymap';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
   import { base } from './base.svelte';
   import { Gestures } from './gestures.svelte';
-  import { Painter } from './paint';
+  import { Painter, type Colours } from './paint';
   import { boundsBetween, boundsOf, positionAt, type Point, type Position } from './projection';
+  import Scale from './Scale.svelte';
+  import { StreetTiles } from './street-tiles.svelte';
+  import { CLOSE_FROM } from './surroundings';
   import type { Viewport } from './viewport.svelte';
   import type { Disc } from './name-placement';
 
@@ -59,9 +62,29 @@
     picked: onpick && ((at) => pick(at)),
   });
   let painter: Painter;
+  const tiles = new StreetTiles(app.backend);
 
   const view = $derived(viewport.view);
   const atlas = $derived(base.at(view.zoom));
+  const streets = $derived(tiles.within(view));
+
+  /** A canvas cannot read CSS variables, so take their computed values. */
+  const colours = $derived.by((): Colours => {
+    void [looks, app.preferences.theme];
+    const of = (name: string) => {
+      canvas.style.setProperty('color', `var(--map-${name})`);
+      return getComputedStyle(canvas).color;
+    };
+    const streetColours = { green: of('green'), building: of('building'), road: of('road') };
+    return {
+      land: of('land'),
+      water: of('water'),
+      border: of('border'),
+      country: of('name'),
+      town: of('town'),
+      ...streetColours,
+    };
+  });
 
   onMount(() => {
     painter = new Painter(getComputedStyle(canvas).fontFamily);
@@ -87,6 +110,11 @@
   });
 
   $effect(() => void base.need(view.zoom));
+  $effect(() => tiles.need(view));
+
+  $effect(() => {
+    if (app.online && !still) void tiles.open();
+  });
 
   // The map data comes from the same server as the library. Load it again after a reconnect.
   let missed = false;
@@ -99,16 +127,12 @@
   });
 
   $effect(() => {
-    void looks;
     const [width, height] = [Math.round(view.width * ratio), Math.round(view.height * ratio)];
     if (!atlas || width === 0 || height === 0) return;
     if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
     const context = canvas.getContext('2d');
     if (!context) return;
-    // A canvas cannot read CSS variables, so take the computed values.
-    const { fill, stroke, color, stopColor } = getComputedStyle(canvas);
-    const colours = { land: fill, border: stroke, country: color, town: stopColor };
-    const scene = { atlas, towns: base.gazetteer, discs, whole: still };
+    const scene = { atlas, streets, towns: base.gazetteer, discs, whole: still };
     painter.paint(context, scene, view, colours, ratio);
   });
 
@@ -190,6 +214,7 @@
   class:dragging={gestures.dragging}
   data-testid="map"
   data-zoom={view.zoom}
+  data-street-tiles={streets.length}
   role={still ? 'img' : 'application'}
   aria-label={label}
   tabindex={still ? undefined : 0}
@@ -223,8 +248,14 @@
         </button>
       {/if}
     </p>
+  {:else if tiles.damaged !== null}
+    <p class="failed" role="alert" data-on-map data-testid="streets-damaged">
+      <span>{t('streets.damaged', { name: texts.isolated(tiles.damaged) })}</span>
+      <button class="button" type="button" onclick={() => (tiles.damaged = null)}>{t('app.close')}</button>
+    </p>
   {/if}
-  <p class="credit">{t('map.credit')}</p>
+  {#if !still}<Scale {view} towns={view.zoom >= CLOSE_FROM && streets.length === 0} />{/if}
+  <p class="credit">{streets.length > 0 ? '© OpenStreetMap · ' : ''}{t('map.credit')}</p>
 </div>
 
 <style>
@@ -261,10 +292,6 @@
     display: block;
     width: 100%;
     height: 100%;
-    fill: var(--map-land);
-    stroke: var(--map-border);
-    color: var(--map-name);
-    stop-color: var(--map-town);
     pointer-events: none;
   }
 

@@ -6,6 +6,7 @@ import { joined, onScreen, toWorld, worldSize, type Point, type View } from './p
 export interface Group {
   /** The newest photo, which represents the group. */
   id: string;
+  adjusted?: string;
   count: number;
   at: Point;
   bounds: Bounds;
@@ -74,9 +75,9 @@ export function boxOf([south = 0, west = 0, north = 0, east = 0]: readonly numbe
   return [south, west, north, east];
 }
 
-function groupOf({ id, count, position, bbox }: Cluster): Group {
+function groupOf({ id, adjusted, count, position, bbox }: Cluster): Group {
   const bounds = boxOf(bbox);
-  return { id, count, at: toWorld(position), bounds, parts: [bounds] };
+  return { id, adjusted, count, at: toWorld(position), bounds, parts: [bounds] };
 }
 
 /** Merges two groups. The result stays at the position of the larger one, so that it does not move into the next. */

@@ -56,15 +56,17 @@ describe('the map', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('shows the photos of a cluster at the side, as many as it says', async () => {
+  it('zooms in on a cluster and shows its photos at the side, as many as it says', async () => {
     await open();
     const [first] = await clusters();
+    const zoom = () => Number(screen.getByTestId('map').dataset['zoom']);
+    const [photos, before] = [count(first), zoom()];
     await fireEvent.click(first as HTMLElement);
     const side = await screen.findByTestId('map-side');
-    await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(count(first)));
+    await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(photos));
     expect(side.dataset['query']).toMatch(/^in:/);
     expect(within(side).getAllByTestId('photo-tile').length).toBeGreaterThan(0);
-    expect(first?.getAttribute('aria-pressed')).toBe('true');
+    await waitFor(() => expect(zoom()).toBeGreaterThan(before));
     expect(await faults()).toEqual([]);
     await key('Escape', side);
     expect(screen.queryByTestId('map-side')).toBeNull();

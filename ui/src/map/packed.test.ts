@@ -5,6 +5,8 @@ import { shapeOf } from './shapes';
 const ATLAS: Atlas = {
   land: [shapeOf([0, 0, 1, 0, 1, 1, 0, 1]), shapeOf([0.25, 0.5, 0.2501, 0.4999, 0.3, 0.6])],
   borders: [shapeOf([0.7, 0.1, 0.1, 0.9])],
+  lakes: [shapeOf([0.2, 0.2, 0.3, 0.2, 0.3, 0.3])],
+  rivers: [shapeOf([0.4, 0.1, 0.5, 0.3])],
   labels: [{ code: '276', name: 'Ünïty “Land” 🗺', at: { x: 0.5, y: 0.25 }, width: 0.1, area: 0.01 }],
 };
 
@@ -12,7 +14,7 @@ describe('a world in a file', () => {
   it('is what it was, but for two metres', async () => {
     const read = await unpack(pack(ATLAS), () => undefined);
     expect(read.labels).toEqual(ATLAS.labels);
-    for (const kind of ['land', 'borders'] as const) {
+    for (const kind of ['land', 'borders', 'lakes', 'rivers'] as const) {
       expect(read[kind].length).toBe(ATLAS[kind].length);
       read[kind].forEach((shape, index) => {
         const before = ATLAS[kind][index];
@@ -29,7 +31,7 @@ describe('a world in a file', () => {
       pauses += 1;
       return Promise.resolve();
     });
-    expect(pauses).toBe(3);
+    expect(pauses).toBe(5);
     expect(read.land).toHaveLength(2);
   });
 

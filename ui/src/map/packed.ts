@@ -11,6 +11,8 @@ import { shapeOf, type Shape } from './shapes.ts';
 export interface Atlas {
   land: readonly Shape[];
   borders: readonly Shape[];
+  lakes: readonly Shape[];
+  rivers: readonly Shape[];
   /** Sorted by size, largest country first. */
   labels: readonly Label[];
 }
@@ -18,17 +20,25 @@ export interface Atlas {
 interface Head {
   land: number[];
   borders: number[];
+  lakes: number[];
+  rivers: number[];
   labels: Label[];
 }
 
 const GRID = 2 ** 24;
 
-export function pack({ land, borders, labels }: Atlas): Uint8Array {
+export function pack({ land, borders, lakes, rivers, labels }: Atlas): Uint8Array {
   const counts = (shapes: readonly Shape[]) => shapes.map(({ points }) => points.length / 2);
-  const head: Head = { land: counts(land), borders: counts(borders), labels: [...labels] };
+  const head: Head = {
+    land: counts(land),
+    borders: counts(borders),
+    lakes: counts(lakes),
+    rivers: counts(rivers),
+    labels: [...labels],
+  };
   const text = new TextEncoder().encode(JSON.stringify(head));
   const bytes: number[] = [];
-  for (const { points } of [...land, ...borders]) {
+  for (const { points } of [...land, ...borders, ...lakes, ...rivers]) {
     let [x, y] = [0, 0];
     for (let i = 0; i < points.length; i += 2) {
       const [nextX, nextY] = [
@@ -61,7 +71,13 @@ export async function unpack(packed: Uint8Array, pause: () => Promise<void> | vo
     }
     return shapes;
   };
-  return { land: await read(head.land), borders: await read(head.borders), labels: head.labels };
+  return {
+    land: await read(head.land),
+    borders: await read(head.borders),
+    lakes: await read(head.lakes),
+    rivers: await read(head.rivers),
+    labels: head.labels,
+  };
 }
 
 class Reader {

@@ -1,19 +1,18 @@
 /** Draws the map on a canvas. It clips the shapes around the view once and reuses them while the view moves. */
 import type { Atlas } from './packed';
+import { paintStreets, type StreetColours } from './paint-streets';
 import { worldSize, type View } from './projection';
 import { cutLines, cutRings, type Frame } from './shapes';
+import type { LoadedTile } from './street-tiles.svelte';
+import { CLOSE_FROM, gridOf } from './surroundings';
 import { placeNames, type Name, type MeasureText, type NamesToPlace } from './name-placement';
 
-export interface Colours {
-  land: string;
-  border: string;
-  country: string;
-  town: string;
-}
+export type Colours = StreetColours & { country: string };
 
 /** The content of a map. */
 export interface Scene extends Omit<NamesToPlace, 'countries'> {
   atlas: Atlas;
+  streets: readonly LoadedTile[];
   /** Whether to leave out names that cross the edge, for a map that cannot be moved. */
   whole: boolean;
 }
@@ -27,6 +26,8 @@ const NAMES_BEYOND = 0.15;
 /** Names are placed again this many times per zoom level. */
 const STEPS_PER_ZOOM = 4;
 const DOT = 2.2;
+/** The rivers are accurate to a few kilometres, which would mislead at closer zooms. */
+const RIVERS = { from: 3.5, to: 10.5 };
 
 /** Placed names, and the view that they were placed for, which is larger than the visible one. */
 interface PlacedNames extends NamesToPlace {
@@ -35,7 +36,8 @@ interface PlacedNames extends NamesToPlace {
 }
 
 export class Painter {
-  private cut: { atlas: Atlas; frame: Frame; land: Path2D; borders: Path2D } | null = null;
+  private cut:
+    ({ atlas: Atlas; frame: Frame } & Record<'land' | 'borders' | 'lakes' | 'rivers', Path2D>) | null = null;
   private placed: PlacedNames | null = null;
   private readonly font: string;
   private readonly widths = new Map<string, number>();
@@ -46,12 +48,12 @@ export class Painter {
 
   paint(
     context: CanvasRenderingContext2D,
-    { atlas, whole, ...rest }: Scene,
+    { atlas, streets, whole, ...rest }: Scene,
     view: View,
     colours: Colours,
     ratio: number,
   ): void {
-    const { frame, land, borders } = this.cutFor(atlas, view);
+    const { frame, land, borders, lakes, rivers } = this.cutFor(atlas, view);
     const size = worldSize(view.zoom);
     const stretch = size / frame.scale;
     const x = (copyOf(frame, view) - view.x) * size + view.width / 2;
@@ -61,11 +63,17 @@ export class Painter {
     context.setTransform(ratio * stretch, 0, 0, ratio * stretch, ratio * x, ratio * y);
     context.fillStyle = colours.land;
     context.fill(land);
+    context.fillStyle = context.strokeStyle = colours.water;
+    context.fill(lakes);
+    context.lineWidth = (view.zoom * 0.3) / stretch;
+    if (view.zoom >= RIVERS.from && view.zoom <= RIVERS.to) context.stroke(rivers);
     context.lineWidth = (view.zoom < 4 ? 0.8 : 1.1) / stretch;
     context.lineJoin = 'round';
     context.strokeStyle = colours.border;
     context.stroke(borders);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    if (view.zoom >= CLOSE_FROM) paintGrid(context, view, colours.border);
+    paintStreets(context, streets, view, colours, this.font);
     this.write(context, { countries: atlas.labels, ...rest }, view, colours, whole);
   }
 
@@ -141,13 +149,23 @@ export class Painter {
       bottom: Math.min(1, view.y + down),
       scale: size,
     };
-    const land = new Path2D();
-    const borders = new Path2D();
+    const [land, borders, lakes, rivers] = [new Path2D(), new Path2D(), new Path2D(), new Path2D()];
+    cutRings(atlas.lakes, frame, lakes);
+    cutLines(atlas.rivers, frame, rivers);
     cutRings(atlas.land, frame, land);
     cutLines(atlas.borders, frame, borders);
-    this.cut = { atlas, frame, land, borders };
+    this.cut = { atlas, frame, land, borders, lakes, rivers };
     return this.cut;
   }
+}
+
+function paintGrid(context: CanvasRenderingContext2D, view: View, colour: string): void {
+  const { xs, ys } = gridOf(view);
+  context.fillStyle = colour;
+  context.globalAlpha = 0.5;
+  for (const x of xs) context.fillRect(x, 0, 1, view.height);
+  for (const y of ys) context.fillRect(0, y, view.width, 1);
+  context.globalAlpha = 1;
 }
 
 /** Whether a view is inside a larger one, or inside one of its copies. */

@@ -13,8 +13,9 @@ import { shapeOf, type Shape } from './shapes.ts';
 
 type Named = { name: string };
 export type World = Topology<{ countries: GeometryCollection<Named> }>;
+export type Waters = Topology<{ lakes: GeometryCollection; rivers: GeometryCollection }>;
 
-export function projected(world: World): Atlas {
+export function projected(world: World, waters: Waters): Atlas {
   const trace = new Trace();
   // Straight lines between the points, as on other web maps. Only the date line needs clipping.
   const projection = geoMercator()
@@ -32,8 +33,12 @@ export function projected(world: World): Atlas {
     const label = labelOf(rings, regionOf(String(country.id ?? '')), name);
     if (label) labels.push(label);
   }
+  path(feature(waters, waters.objects.lakes));
+  const lakes = trace.take().filter((ring) => !isWorld(ring));
+  path(feature(waters, waters.objects.rivers));
+  const rivers = trace.take();
   path(mesh(world, world.objects.countries, (a, b) => a !== b));
-  return { land, borders: trace.take(), labels: labels.sort((a, b) => b.area - a.area) };
+  return { land, borders: trace.take(), lakes, rivers, labels: labels.sort((a, b) => b.area - a.area) };
 }
 
 /** Converts the atlas's numeric country codes to two letters. Not all browsers know both. */

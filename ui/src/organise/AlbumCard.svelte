@@ -1,17 +1,17 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
-  import type { Counted } from '../backend/types';
+  import type { Album } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import Menu from '../design/Menu.svelte';
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
-  import { addressOf, queryOf, type Page } from '../navigation/pages';
+  import { addressOf, type Page } from '../navigation/pages';
   import { dropTarget } from '../selection/drag.svelte';
   import { placeholder } from '../timeline/placeholder';
   import { menuOf, type Ask } from './menu';
 
   interface Props {
-    album: Counted;
+    album: Album;
     onask: (ask: Ask) => void;
   }
 
@@ -24,16 +24,22 @@
   let failed = $state(false);
 
   const page = $derived<Page & { label: string }>({ name: 'album', label: album.name });
-  const query = $derived(queryOf({ name: 'album', label: album.name }));
+  const query = $derived(album.query);
   const glance = $derived(glances.at(query));
-  const cover = $derived(album.count > 0 && !failed ? (glance?.value.row ?? null) : null);
+  const total = $derived(album.search ? (glance?.value.total ?? album.count) : album.count);
+  const cover = $derived(total > 0 && !failed ? (album.cover ?? glance?.value.row ?? null) : null);
   const blurred = $derived(cover ? placeholder(cover.thumbhash) : null);
-  const count = $derived(t('app.photos', { count: album.count }));
+  const count = $derived(t('app.photos', { count: total }));
+  const marks = $derived([
+    ...(album.search ? [t('album.is.smart')] : []),
+    ...(album.shared ? [t('album.is.shared')] : []),
+  ]);
   const newest = $derived(glance?.value.row?.id);
 
   // Runs again when the preview becomes stale and after a reconnect.
   $effect(() => {
-    const wanted = seen && app.online && album.count > 0 && (glance === null || glance.stale);
+    const wanted =
+      seen && app.online && (album.count > 0 || !!album.search) && (glance === null || glance.stale);
     if (wanted) glances.want(query);
     return () => glances.forgo(query);
   });
@@ -57,14 +63,14 @@
   <a
     href={addressOf(page)}
     draggable="false"
-    aria-label={t('organise.labelled', { name: album.name, count })}
+    aria-label={t('organise.labelled', { name: album.name, count: [count, ...marks].join(', ') })}
     title={album.name}
     onclick={(event) => app.follow(event, page)}
   >
     <span class="cover" style:background-image={blurred ? `url("${blurred}")` : undefined}>
       {#if cover && cover.kind !== 'file'}
         <img
-          src={backend.thumbnailUrl(cover.id, 256)}
+          src={backend.thumbnailUrl(cover.id, 256, cover.adjusted)}
           alt=""
           decoding="async"
           draggable="false"
@@ -76,7 +82,7 @@
       {/if}
     </span>
     <strong dir="auto">{album.name}</strong>
-    <small>{texts.number(album.count)}</small>
+    <small>{[texts.number(total), ...marks].join(' · ')}</small>
   </a>
   <div class="more">
     <Menu

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
-  import { t } from '../i18n/i18n';
+  import Icon from '../design/Icon.svelte';
+  import { t, texts } from '../i18n/i18n';
   import AlbumCard from './AlbumCard.svelte';
   import Listing from './Listing.svelte';
   import type { Ask } from './menu';
-  import { byName } from './organise.svelte';
+  import { byName, collator } from './organise.svelte';
 
   interface Props {
     onask: (ask: Ask) => void;
@@ -20,10 +21,27 @@
   let room = $state(BATCH);
   let list = $state<HTMLElement>();
 
-  const sorted = $derived([...(organise.albums ?? [])].sort(byName));
+  /** Albums without a folder come first. */
+  const sorted = $derived(
+    [...(organise.albums ?? [])].sort(
+      (a, b) => collator.compare(a.folder ?? '', b.folder ?? '') || byName(a, b),
+    ),
+  );
   const wanted = $derived(typed.trim().toLocaleLowerCase());
-  const matching = $derived(sorted.filter(({ name }) => name.toLocaleLowerCase().includes(wanted)));
-  const shown = $derived(matching.slice(0, room));
+  const matching = $derived(
+    sorted.filter(({ name, folder = '' }) => `${folder}/${name}`.toLocaleLowerCase().includes(wanted)),
+  );
+  const isOpen = (folder = '') => wanted !== '' || !organise.closedFolders.has(folder);
+  /** The albums, each with whether it is the first of its folder. A closed folder has only that one. */
+  const entries = $derived(
+    matching
+      .map((album, at) => ({ album, isFirst: album.folder !== matching[at - 1]?.folder }))
+      .filter(({ album, isFirst }) => isFirst || isOpen(album.folder)),
+  );
+
+  function toggle(folder: string) {
+    if (!organise.closedFolders.delete(folder)) organise.closedFolders.add(folder);
+  }
 
   /** Moves between cards with the arrow keys. */
   function onKey(event: KeyboardEvent) {
@@ -51,12 +69,26 @@
   }
 </script>
 
-<Listing list="albums" bind:typed bind:room batch={BATCH} found={matching.length} {onask}>
+<Listing list="albums" bind:typed bind:room batch={BATCH} found={entries.length} {onask}>
   <!-- The cards are the controls. Arrow keys move between them. -->
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <ul bind:this={list} aria-label={t('organise.albums')} onkeydown={onKey}>
-    {#each shown as album (album.name)}
-      <AlbumCard {album} {onask} />
+    {#each entries.slice(0, room) as { album, isFirst } (album.name)}
+      {@const { folder } = album}
+      {#if folder && isFirst}
+        <li class="folder">
+          <button
+            data-testid="album-folder-heading"
+            aria-expanded={isOpen(folder)}
+            onclick={() => toggle(folder)}
+          >
+            <Icon name="forward" size={14} /><Icon name="folder" />
+            <strong dir="auto">{folder}</strong>
+            <small>{texts.number(matching.filter((one) => one.folder === folder).length)}</small>
+          </button>
+        </li>
+      {/if}
+      {#if isOpen(folder)}<AlbumCard {album} {onask} />{/if}
     {/each}
   </ul>
 </Listing>
@@ -67,6 +99,30 @@
     grid-template-columns: repeat(auto-fill, minmax(min(190px, 100%), 1fr));
     gap: var(--space-5) var(--space-4);
     padding-bottom: var(--space-6);
+  }
+
+  .folder {
+    grid-column: 1 / -1;
+    margin-bottom: calc(var(--space-3) * -1);
+    border-top: 1px solid var(--line);
+  }
+
+  button {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    width: 100%;
+    min-height: 44px;
+    overflow-wrap: anywhere;
+    text-align: start;
+  }
+
+  button[aria-expanded='true'] > :global(svg:first-child) {
+    rotate: 90deg;
+  }
+
+  small {
+    color: var(--ink-soft);
   }
 
   /* Two columns on a phone. */

@@ -1,4 +1,7 @@
 <script lang="ts">
+  import { getApp } from '../app.svelte';
+  import LinkDialog from '../links/LinkDialog.svelte';
+  import AlbumDialog from './AlbumDialog.svelte';
   import type { Ask } from './menu';
   import NameDialog from './NameDialog.svelte';
   import RemoveLabel from './RemoveLabel.svelte';
@@ -11,10 +14,17 @@
   }
 
   const { ask, onclose, ondone }: Props = $props();
+  const { organise } = getApp();
+
+  const album = $derived(organise.albums?.find(({ name }) => name === ask.name));
 </script>
 
 {#if ask.what === 'remove'}
   <RemoveLabel list={ask.list} name={ask.name} {onclose} ondone={() => ondone(ask, null)} />
+{:else if ask.what === 'share'}
+  {#if album}<LinkDialog {album} {onclose} />{/if}
+{:else if ask.what === 'settings'}
+  {#if album}<AlbumDialog {album} {onclose} />{/if}
 {:else}
   <NameDialog
     list={ask.list}

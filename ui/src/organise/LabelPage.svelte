@@ -1,15 +1,18 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { getApp } from '../app.svelte';
+  import { codeOf } from '../backend/backend';
+  import type { SearchOptions, SearchPage } from '../backend/types';
   import Empty from '../design/Empty.svelte';
   import Icon from '../design/Icon.svelte';
-  import Menu from '../design/Menu.svelte';
+  import Menu, { type MenuItem } from '../design/Menu.svelte';
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
   import { addressOf, queryOf, type LabelledName } from '../navigation/pages';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import { dropTarget } from '../selection/drag.svelte';
+  import { attempt } from './album-items';
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
   import { collator } from './organise.svelte';
@@ -24,12 +27,18 @@
   const app = getApp();
   const { organise } = app;
 
-  const found = new Found(app.backend, (error) => app.trouble(error));
+  const ORDERS = ['oldest', 'newest', 'name', 'manual'] as const;
+
+  const found = new Found({ search }, (error) => app.trouble(error));
   let asking = $state.raw<Ask | null>(null);
 
   const list = $derived(page.name === 'album' ? 'albums' : 'tags');
-  const query = $derived(queryOf(page));
   const label = $derived(page.label);
+  const album = $derived(
+    page.name === 'album' ? organise.albums?.find(({ name }) => name === label) : undefined,
+  );
+  const query = $derived(album?.search ? album.query : queryOf(page));
+  const order = $derived(album?.order);
   const branch = $derived(
     page.name === 'tag' ? branchAt(treeOf(organise.tags ?? [], collator.compare), label) : null,
   );
@@ -45,6 +54,54 @@
   );
 
   onMount(() => organise.show());
+
+  // These changes send no event about photos.
+  let arrangement = '';
+  $effect(() => {
+    const [before, now] = [arrangement, order ? `${order} ${organise.arranged}` : ''];
+    arrangement = now;
+    if (before !== '' && before !== now) untrack(() => void found.refresh());
+  });
+
+  onMount(() =>
+    app.listen((event) => {
+      // Another device may have moved photos.
+      if (event.type === 'block' && order === 'manual')
+        found.onEvent({ type: 'photos', height: event.height });
+    }),
+  );
+
+  async function search(text: string, options: SearchOptions): Promise<SearchPage> {
+    if (page.name === 'tag') return app.backend.search(text, options);
+    return app.backend.albums.photos(label, options).catch((error: unknown) => {
+      if (!['label_unknown', 'bad_label'].includes(codeOf(error))) throw error;
+      return { total: 0, photos: [], next: null, facets: null };
+    });
+  }
+
+  const orders = $derived(
+    ORDERS.map((one): MenuItem => ({
+      label: t(`album.order.${one}`),
+      ...(one === 'manual' && { hint: t('album.order.manual.hint') }),
+      icon: one === order ? 'check' : 'blank',
+      testid: `album-order-${one}`,
+      choose: () => attempt(app, () => organise.arrange(label, { order: one })),
+    })),
+  );
+
+  /** Moves the selected photos next to the one on which they are dropped. */
+  function moveTo(x: number, y: number) {
+    const tile = document.elementFromPoint(x, y)?.closest<HTMLElement>('[data-photo-id]');
+    const which = app.selection.which();
+    const target = tile?.dataset['photoId'];
+    if (!tile || !target || !('ids' in which) || which.ids.includes(target)) return;
+    const { left, width } = tile.getBoundingClientRect();
+    attempt(app, async () => {
+      const before = x < left + width / 2 ? target : ((await found.grid.neighbour(target, 1))?.id ?? null);
+      await organise.reorder(label, which.ids, before);
+      app.selection.clear();
+    });
+  }
 
   /** Puts this page's query into the search box, so that the user can add words. */
   async function searchWithin() {
@@ -92,6 +149,19 @@
 {/snippet}
 
 {#snippet actions()}
+  {#if album}
+    <button
+      class="button"
+      data-testid="album-share"
+      title={t('album.share')}
+      onclick={() => (asking = { what: 'share', list, name: label })}
+    >
+      <Icon name="share" size={17} /><span>{t(album.shared ? 'album.is.shared' : 'bulk.share')}</span>
+    </button>
+    <Menu testid="album-order" label={t('album.order')} look="icon-button" items={orders}
+      ><Icon name="sort" /></Menu
+    >
+  {/if}
   {#if known}
     <button class="button" data-testid="search-within" title={t('organise.within')} onclick={searchWithin}>
       <Icon name="search" size={17} /><span>{t('organise.within')}</span>
@@ -143,7 +213,7 @@
         {/each}
       </ul>
     {/if}
-    <div class="grid">
+    <div class="grid" use:dropTarget={{ accepts: album !== undefined, drop: moveTo }}>
       <FoundGrid
         {found}
         {query}

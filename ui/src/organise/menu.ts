@@ -5,7 +5,7 @@ import type { NameList } from './names';
 
 /** A dialog about a label. */
 export interface Ask {
-  what: 'make' | 'rename' | 'remove';
+  what: 'make' | 'rename' | 'remove' | 'share' | 'settings';
   list: NameList;
   /** The label, or the start of the new name for `make`. */
   name: string;
@@ -27,7 +27,23 @@ export function menuOf(list: NameList, name: string, ask: (ask: Ask) => void): M
       choose: () => ask({ what: 'remove', list, name }),
     },
   ];
-  if (list === 'albums') return items;
+  if (list === 'albums') {
+    return [
+      {
+        label: t('album.share'),
+        icon: 'share',
+        testid: 'label-share',
+        choose: () => ask({ what: 'share', list, name }),
+      },
+      {
+        label: t('album.settings'),
+        icon: 'folder',
+        testid: 'label-settings',
+        choose: () => ask({ what: 'settings', list, name }),
+      },
+      ...items,
+    ];
+  }
   const below: MenuItem = {
     label: t('organise.tags.below'),
     icon: 'plus',

@@ -1,6 +1,7 @@
 /** The household's albums and tags: loading, creating, renaming and removing them. */
+import { SvelteSet } from 'svelte/reactivity';
 import { messageOf, type Backend } from '../backend/backend';
-import type { BackendEvent, Bulk, Counted } from '../backend/types';
+import type { Album, AlbumChange, BackendEvent, Bulk, Counted } from '../backend/types';
 import { texts } from '../i18n/i18n';
 import { queryOf } from '../navigation/pages';
 import { QueryPreviews } from './query-previews.svelte';
@@ -24,12 +25,16 @@ const PAGE = { albums: 'album', tags: 'tag' } as const;
 
 export class Organise {
   /** Null until they are loaded. */
-  albums = $state.raw<readonly Counted[] | null>(null);
+  albums = $state.raw<readonly Album[] | null>(null);
   tags = $state.raw<readonly Counted[] | null>(null);
   /** The error if they cannot be loaded. */
   fault = $state<string | null>(null);
   /** The expanded tags, until the window closes. */
   opened = $state.raw<ReadonlySet<string>>(new Set());
+  /** The folders of albums that are closed, until the window closes. */
+  readonly closedFolders = new SvelteSet<string>();
+  /** Counts the changes of albums' settings on this page. */
+  arranged = $state(0);
   readonly glances: QueryPreviews;
 
   private readonly backend: Backend;
@@ -54,7 +59,7 @@ export class Organise {
 
   async load(): Promise<void> {
     try {
-      const [albums, tags] = await Promise.all([this.backend.labels('albums'), this.backend.labels('tags')]);
+      const [albums, tags] = await Promise.all([this.backend.albums.list(), this.backend.labels('tags')]);
       this.touchChanged('albums', albums);
       this.touchChanged('tags', tags);
       this.albums = albums;
@@ -96,7 +101,18 @@ export class Organise {
     return this.changing(() => this.backend.removeLabel(list, name));
   }
 
-  private async changing(change: () => Promise<Bulk>): Promise<Bulk> {
+  async arrange(name: string, change: AlbumChange): Promise<void> {
+    await this.changing(() => this.backend.albums.change(name, change));
+    this.arranged += 1;
+  }
+
+  /** Moves photos of an album before another one, or to the end. */
+  async reorder(name: string, ids: string[], before: string | null): Promise<void> {
+    await this.changing(() => this.backend.albums.reorder(name, ids, before));
+    this.arranged += 1;
+  }
+
+  private async changing<T>(change: () => Promise<T>): Promise<T> {
     try {
       const done = await change();
       await this.load();

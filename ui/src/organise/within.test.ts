@@ -15,7 +15,7 @@ afterEach(() => {
 async function openAlbum(photo?: number): Promise<{ backend: MemoryBackend; ids: string[] }> {
   const backend = new MemoryBackend({ photos: 700 });
   await backend.editMany({ query: '' }, { add_albums: ['All'] });
-  const ids = (await backend.search('album:All', { limit: 1000 })).photos.map(({ id }) => id);
+  const ids = (await backend.search('album:All', { limit: 1000 })).photos.map(({ id }) => id).reverse();
   history.replaceState(null, '', `#/album/All${photo === undefined ? '' : `?photo=${ids[photo]}`}`);
   app = new App(backend);
   render(Root, { app });

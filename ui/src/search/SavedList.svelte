@@ -6,9 +6,11 @@
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
+  import { makeSmartAlbum } from '../organise/smart-album';
   import { normalised } from './tokens';
 
-  const { saved, search, selection } = getApp();
+  const app = getApp();
+  const { saved, search, selection } = app;
 
   const id = $props.id();
   let renaming = $state.raw<SavedSearch | null>(null);
@@ -34,6 +36,12 @@
         icon: 'edit',
         testid: 'saved-rename',
         choose: () => (renaming = one),
+      },
+      {
+        label: t('album.smart'),
+        icon: 'album',
+        testid: 'saved-album',
+        choose: () => makeSmartAlbum(app, one),
       },
       {
         label: t('saved.forget'),
@@ -77,6 +85,21 @@
       {/each}
     </ul>
   </section>
+  <div class="compact">
+    <Menu
+      testid="saved-compact"
+      label={t('saved.title')}
+      items={saved.list.map((one) => ({
+        label: one.name,
+        testid: `saved-${one.name}`,
+        choose: () => open(one),
+      }))}
+      look="icon-button"
+      above
+    >
+      <Icon name="bookmark" />
+    </Menu>
+  </div>
 {/if}
 {#if renaming}
   {@const { query, name } = renaming}
@@ -184,10 +207,20 @@
     }
   }
 
+  .compact {
+    display: none;
+    place-items: center;
+    margin-top: var(--space-2);
+  }
+
   /* The icons alone would not distinguish the searches. */
   @media (max-width: 1000px) {
     section {
       display: none;
+    }
+
+    .compact {
+      display: grid;
     }
   }
 </style>

@@ -20,7 +20,7 @@ export class Found {
   sort = $state<Sort>('newest');
   readonly grid: GridState;
 
-  private readonly backend: Backend;
+  private readonly backend: Pick<Backend, 'search'>;
   private readonly trouble: (error: unknown) => void;
   private query: string | null = null;
   private rows: Row[] = [];
@@ -33,7 +33,8 @@ export class Found {
   /** Counts searches, so that a late page is not added to the results of another search. */
   private round = 0;
 
-  constructor(backend: Backend, trouble: (error: unknown) => void) {
+  /** `backend` can be another source of pages, such as an album. */
+  constructor(backend: Pick<Backend, 'search'>, trouble: (error: unknown) => void) {
     this.backend = backend;
     this.trouble = trouble;
     this.grid = new GridState({
@@ -52,6 +53,11 @@ export class Found {
   /** Repeats the last search. */
   async retry(): Promise<void> {
     if (this.query !== null) await this.run(this.query, false);
+  }
+
+  /** Repeats it and keeps the scroll position. */
+  async refresh(): Promise<void> {
+    if (this.query !== null) await this.run(this.query, this.answered === this.query);
   }
 
   clear(): void {
@@ -77,7 +83,7 @@ export class Found {
     this.refreshing = setTimeout(() => {
       this.refreshing = undefined;
       // Repeat a running search too. Its results may be out of date.
-      if (this.query !== null) void this.run(this.query, this.answered === this.query);
+      void this.refresh();
     }, REFRESH_MS);
   }
 

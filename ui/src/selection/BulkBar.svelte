@@ -2,7 +2,9 @@
   import { getApp } from '../app.svelte';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
+  import { phone } from '../design/screen';
   import { t } from '../i18n/i18n';
+  import { albumItems } from '../organise/album-items';
   import type { Question } from './actions.svelte';
 
   const app = getApp();
@@ -12,15 +14,39 @@
   const busy = $derived(actions.changing > 0);
 
   const QUESTIONS: { question: Question; icon: IconName; label: string }[] = [
+    { question: 'share', icon: 'share', label: t('bulk.share') },
     { question: 'tag', icon: 'tag', label: t('bulk.tag') },
     { question: 'album', icon: 'album', label: t('bulk.album') },
-    { question: 'person', icon: 'person', label: t('bulk.person') },
   ];
+  /** A phone has these in the menu. */
   const LATER: typeof QUESTIONS = [
+    { question: 'person', icon: 'person', label: t('bulk.person') },
     { question: 'date', icon: 'calendar', label: t('bulk.date') },
     { question: 'place', icon: 'pin', label: t('bulk.place') },
     { question: 'export', icon: 'export', label: t('bulk.export') },
   ];
+
+  const more = $derived<MenuItem[]>([
+    ...(phone.current ? LATER : []).map(({ question, icon, label }) => ({
+      label,
+      icon,
+      testid: `bulk-${question}`,
+      choose: () => actions.ask(question),
+    })),
+    {
+      label: t('command.photo.rotate.left'),
+      icon: 'restore',
+      testid: 'bulk-rotate-left',
+      choose: () => void actions.rotate(-90),
+    },
+    {
+      label: t('command.photo.rotate.right'),
+      icon: 'rotate',
+      testid: 'bulk-rotate-right',
+      choose: () => void actions.rotate(90),
+    },
+    ...(page?.name === 'album' ? albumItems(app, page.label) : []),
+  ]);
 
   const favorites: MenuItem[] = [
     {
@@ -88,12 +114,12 @@
     {:else}
       {#each QUESTIONS as question (question.question)}{@render ask(question)}{/each}
       <Menu testid="bulk-favorite" label={t('bulk.favorite')} look="tool" items={favorites} disabled={busy}>
-        <Icon name="heart" size={19} /><span>{t('bulk.favorite')}</span>
+        <Icon name="heart" size={19} /><span class="obvious">{t('bulk.favorite')}</span>
       </Menu>
       <Menu testid="bulk-rating" label={t('bulk.rating')} look="tool" items={ratings} disabled={busy}>
-        <Icon name="star" size={19} /><span>{t('bulk.rating')}</span>
+        <Icon name="star" size={19} /><span class="obvious">{t('bulk.rating')}</span>
       </Menu>
-      {#each LATER as question (question.question)}{@render ask(question)}{/each}
+      {#each phone.current ? [] : LATER as question (question.question)}{@render ask(question)}{/each}
       {#if page?.name === 'album'}
         <button
           class="tool"
@@ -102,7 +128,7 @@
           title={t('bulk.take.out')}
           onclick={() => void actions.takeOut(page.label)}
         >
-          <Icon name="minus" size={19} /><span>{t('bulk.take.out')}</span>
+          <Icon name="minus" size={19} /><span class="obvious">{t('bulk.take.out')}</span>
         </button>
       {/if}
       <button
@@ -112,8 +138,11 @@
         title={t('bulk.trash')}
         onclick={() => void actions.trash()}
       >
-        <Icon name="trash" size={19} /><span>{t('bulk.trash')}</span>
+        <Icon name="trash" size={19} /><span class="obvious">{t('bulk.trash')}</span>
       </button>
+      <Menu testid="bulk-more" label={t('page.more')} look="icon-button" items={more} disabled={busy}>
+        <Icon name="more" />
+      </Menu>
     {/if}
   </div>
   {#if busy}<div
@@ -193,6 +222,17 @@
     }
   }
 
+  /* Tools with well-known icons lose their names first. */
+  @media (max-width: 1700px) {
+    .obvious {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+
   @media (max-width: 1270px) {
     header :global(.tool span) {
       position: absolute;
@@ -224,11 +264,6 @@
       flex-wrap: wrap;
       justify-content: space-around;
       gap: 0;
-    }
-
-    /* Nine tools fit 390 px. */
-    header :global(.tool) {
-      min-width: min(44px, 100vw / 9 - 0.1px);
     }
   }
 </style>

@@ -42,7 +42,7 @@
       <tr>
         <td>
           <div>
-            {#if photo}<img src={backend.thumbnailUrl(photo.id, 256)} alt="" />{texts.taken(
+            {#if photo}<img src={backend.thumbnailUrl(photo.id, 256, photo.adjusted)} alt="" />{texts.taken(
                 photo,
                 STYLE,
               )}{/if}

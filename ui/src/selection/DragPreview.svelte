@@ -10,7 +10,7 @@
   {@const { count, sample } = drag.carried}
   <div class="carried" aria-hidden="true" style:translate="{drag.x + 14}px {drag.y + 14}px">
     {#each sample as row, index (row.id)}
-      <img src={backend.thumbnailUrl(row.id, 256)} alt="" style:rotate="{index * 5 - 4}deg" />
+      <img src={backend.thumbnailUrl(row.id, 256, row.adjusted)} alt="" style:rotate="{index * 5 - 4}deg" />
     {/each}
     <span>{texts.number(count)}</span>
   </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Editor from '../edit/Editor.svelte';
   import ExportQuestion from '../export/ExportQuestion.svelte';
   import type { Question, Subject } from './actions.svelte';
   import DateQuestion from './DateQuestion.svelte';
@@ -21,8 +22,10 @@
   <LabelQuestion list="people" {subject} />
 {:else if question === 'date'}
   <DateQuestion {subject} />
-{:else if question === 'export'}
-  <ExportQuestion {subject} />
+{:else if question === 'edit' && subject.row}
+  <Editor row={subject.row} />
+{:else if question === 'export' || question === 'share'}
+  <ExportQuestion {subject} sharing={question === 'share'} />
 {:else if question === 'purge'}
   <PurgeQuestion {subject} />
 {/if}

@@ -8,7 +8,7 @@ import { RecentAlbums } from './recent.svelte';
 import type { SelectionState } from './selection.svelte';
 
 /** An action that opens a dialog first. */
-export type Question = 'tag' | 'album' | 'person' | 'date' | 'place' | 'export' | 'purge';
+export type Question = 'tag' | 'album' | 'person' | 'date' | 'place' | 'edit' | 'share' | 'export' | 'purge';
 
 /** The photos of an action. */
 export interface Subject {
@@ -43,6 +43,7 @@ const QUESTIONS: Partial<Record<CommandId, Question>> = {
   'photo.album': 'album',
   'photo.date': 'date',
   'photo.place': 'place',
+  'photo.share': 'share',
   'photo.export': 'export',
 };
 
@@ -63,6 +64,7 @@ export class PhotoActions {
   private readonly around: ActionHost;
   /** Running actions. A second key press or click does not repeat them. */
   private readonly underWay = new Set<string>();
+  private rotations = 0;
 
   constructor(backend: Backend, around: ActionHost) {
     this.backend = backend;
@@ -82,6 +84,8 @@ export class PhotoActions {
     if (question) this.ask(question);
     else if (command === 'photo.favorite')
       void this.change({ favorite: !(subject.row?.favorite ?? this.around.selection.favorite) });
+    else if (command === 'photo.edit') this.edit(subject);
+    else if (command.startsWith('photo.rotate.')) void this.rotate(command.endsWith('left') ? -90 : 90);
     else if (command === 'photo.trash') void this.trash();
     else if (command.startsWith('photo.rate.')) void this.change({ rating: Number(command.slice(-1)) });
     else return false;
@@ -121,6 +125,27 @@ export class PhotoActions {
     );
     if (done?.photos === 0) this.around.notify(t('ask.shift.none'), 'warning');
     else if (done) this.around.undoable(t('did.taken_at', { count: done.photos }), done.state);
+  }
+
+  /** Opens the editor, if the subject is one picture. */
+  edit({ count, row }: Subject): void {
+    const one = row ?? (count === 1 ? this.around.selection.sample[0] : undefined);
+    if (one?.kind === 'photo' || one?.kind === 'raw')
+      this.ask('edit', { which: { ids: [one.id] }, count, row: one });
+    else this.around.notify(t('edit.one'), 'warning');
+  }
+
+  /** Rotates the selected or open photos clockwise. */
+  async rotate(degrees: number): Promise<void> {
+    const subject = this.subject();
+    if (!subject) return;
+    const { which, count, row } = subject;
+    // Each press counts, even while the last one is running.
+    const done = await this.orNotify(
+      this.once(`rotate ${(this.rotations += 1)}`, count, () => this.backend.rotate(which, degrees)),
+    );
+    if (done?.photos === 0) this.around.notify(t('edit.rotate.none'), 'warning');
+    else if (done && !row) this.around.undoable(t('did.rotate', { count: done.photos }), done.state);
   }
 
   /** Moves photos to the trash. If they are already there, opens the dialog for deleting them permanently. */

@@ -17,11 +17,17 @@ const OVER = 'drop-over';
 /** A shorter movement, in pixels, counts as a click. */
 export const DRAG_MIN = 6;
 
+/** Above the page is the window's own menu. */
+const MENU_PX = 40;
+
 export class DragState {
   /** The dragged photos with a few samples to show. Null while nothing is dragged. */
   carried = $state.raw<{ count: number; sample: readonly Row[] } | null>(null);
   x = $state(0);
   y = $state(0);
+
+  /** Called when photos are dragged out of the window. The drag within the page has ended then. */
+  onleave: (() => void) | null = null;
 
   private over: Element | null = null;
 
@@ -30,6 +36,11 @@ export class DragState {
   }
 
   move(x: number, y: number): void {
+    if (!this.carried) return;
+    if (this.onleave && (x < 0 || y < -MENU_PX || x > innerWidth || y > innerHeight)) {
+      this.cancel();
+      return this.onleave();
+    }
     this.x = x;
     this.y = y;
     const below = document.elementFromPoint(x, y)?.closest('[data-drop-target]') ?? null;

@@ -109,6 +109,15 @@
       oninput={(event) => zoom.choose(event.currentTarget.valueAsNumber)}
     />
   </Row>
+  <Row title={t('day.title')} id="{id}-day" lead={t('day.setting')}>
+    <input
+      type="checkbox"
+      data-testid="prefs-day"
+      aria-labelledby="{id}-day"
+      checked={app.onThisDay.enabled}
+      onchange={(event) => app.onThisDay.enable(event.currentTarget.checked)}
+    />
+  </Row>
 </Section>
 
 <style>

@@ -10,6 +10,7 @@
   import FieldsSettings from './FieldsSettings.svelte';
   import Row from './Row.svelte';
   import Section from './Section.svelte';
+  import StreetSettings from './StreetSettings.svelte';
 
   const app = getApp();
 
@@ -27,6 +28,7 @@
     <ShellSettings />
   {/if}
   <FieldsSettings />
+  <StreetSettings />
   <AccessSettings />
   <Section testid="settings-more" title={t('prefs.more')}>
     <Row title={t('prefs.storage')} lead={t('prefs.storage.lead')}>

@@ -71,6 +71,11 @@
     untrack(() => void shell.onProblems(householdProblems(ledger, texts), ledger.device.id));
   });
 
+  $effect(() => {
+    const { day, years, checks } = app.onThisDay;
+    if (checks > 0) untrack(() => void shell.onThisDay(day, years));
+  });
+
   function take() {
     void shell.takeOpenedFiles((paths) => imports.startPaths(paths));
   }

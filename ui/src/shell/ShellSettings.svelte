@@ -6,7 +6,7 @@
 
   const { shell } = getApp();
 
-  type Setting = 'login' | 'tray' | 'notices' | 'offer';
+  type Setting = 'login' | 'tray' | 'notices' | 'day' | 'offer';
 
   let busy = $state<Setting | null>(null);
   let fault = $state.raw<{ of: Setting; text: string } | null>(null);
@@ -37,6 +37,13 @@
         hint: t('desktop.notices.hint'),
         on: shell.notices,
         set: (on: boolean) => shell.setNotices(on),
+      },
+      {
+        id: 'day' as const,
+        label: t('day.notices'),
+        hint: t('day.notices.hint'),
+        on: shell.dayNotices,
+        set: (on: boolean) => shell.setDayNotices(on),
       },
       {
         id: 'offer' as const,

@@ -28,6 +28,7 @@ describe('the menu', () => {
       '  Quit [Ctrl+Q]',
       '&Edit',
       '  Undo',
+      '  Redo',
       '  –',
       '  Select all',
       '  Deselect all',

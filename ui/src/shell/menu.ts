@@ -17,7 +17,7 @@ const GROUPS: readonly Group[] = [
     text: 'menu.file',
     choices: ['import.folder', 'import.files', 'separator', 'window.close', 'window.quit'],
   },
-  { text: 'menu.edit', choices: ['undo', 'separator', 'select.all', 'select.none'] },
+  { text: 'menu.edit', choices: ['undo', 'redo', 'separator', 'select.all', 'select.none'] },
   {
     text: 'menu.view',
     choices: [
@@ -33,7 +33,7 @@ const GROUPS: readonly Group[] = [
 ];
 
 /** Shortcuts that text fields need. A menu would take them first. */
-const FIELDS_OWN = ['Ctrl+A', 'Ctrl+Z'];
+const FIELDS_OWN = ['Ctrl+A', 'Ctrl+Z', 'Ctrl+Shift+Z', 'Ctrl+Y'];
 
 /** `open`: whether a library is open. */
 export function menu(words: Texts, open: boolean): MenuGroup[] {

@@ -11,12 +11,18 @@ import type { ImportJob } from '../backend/types';
 import { isOver } from '../import/progress';
 import { receiptLine } from '../import/receipt';
 import { t, texts } from '../i18n/i18n';
+import { read, write } from '../settings/stored';
+import type { Year } from '../timeline/on-this-day.svelte';
 import { news, type HouseholdProblem } from './household-problems';
 
 const KEPT_KEY = 'kinfolio.shell.kept';
 const NOTICES_KEY = 'kinfolio.shell.notices';
+const DAY_KEY = 'kinfolio.shell.day';
+const DAY_TOLD_KEY = 'kinfolio.shell.day.told';
 const TOLD_KEY = 'kinfolio.shell.told';
 
+/** Photos of earlier years are not worth a notification before this hour. */
+const MORNING = 8;
 /** Minimum time between updates of the tray. */
 const TRAY_MS = 1000;
 /** After login the desktop may start its tray later than the app. Check for it this many times, at this interval. */
@@ -33,6 +39,8 @@ export class ShellState {
   fault = $state<string | null>(null);
   keepInTray = $state(read(KEPT_KEY, false));
   notices = $state(read(NOTICES_KEY, true));
+  /** Whether to notify of photos from this day in earlier years. */
+  dayNotices = $state(read(DAY_KEY, true));
   aboutShown = $state(false);
 
   private readonly notify: (text: string) => void;
@@ -68,6 +76,27 @@ export class ShellState {
   setNotices(on: boolean): void {
     this.notices = on;
     write(NOTICES_KEY, on);
+  }
+
+  setDayNotices(on: boolean): void {
+    this.dayNotices = on;
+    write(DAY_KEY, on);
+  }
+
+  /** Notifies of the photos from earlier years, once a day. */
+  async onThisDay(day: string, years: readonly Year[]): Promise<void> {
+    const isDue = read(DAY_TOLD_KEY, '') !== day && new Date().getHours() >= MORNING;
+    if (!this.dayNotices || years.length === 0 || !isDue) return;
+    write(DAY_TOLD_KEY, day);
+    const count = years.reduce((sum, year) => sum + year.count, 0);
+    const body = t('day.notice', {
+      count,
+      years: texts.list(
+        years.map(({ year }) => String(year)),
+        'conjunction',
+      ),
+    });
+    await this.quietly(() => this.desktop.notify(t('day.title'), body));
   }
 
   async raise(): Promise<void> {
@@ -181,21 +210,4 @@ function named(paths: readonly string[]): string {
   const more = paths.length - names.length;
   if (more > 0) names.push(t('handed.more', { count: more }));
   return texts.list(names, 'conjunction');
-}
-
-function read<T>(key: string, usual: T): T {
-  try {
-    const kept = localStorage.getItem(key);
-    return kept === null ? usual : (JSON.parse(kept) as T);
-  } catch {
-    return usual;
-  }
-}
-
-function write(key: string, value: unknown): void {
-  try {
-    localStorage.setItem(key, JSON.stringify(value));
-  } catch {
-    // Without storage, the choice lasts until the window closes.
-  }
 }

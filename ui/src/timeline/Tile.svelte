@@ -148,7 +148,7 @@
       </span>
     {:else if begun}
       <img
-        src={backend.thumbnailUrl(row.id, 256)}
+        src={backend.thumbnailUrl(row.id, 256, row.adjusted)}
         alt=""
         decoding="async"
         draggable="false"
@@ -162,7 +162,7 @@
       />
       {#if sharpBegun && loaded}
         <img
-          src={backend.thumbnailUrl(row.id, 1080)}
+          src={backend.thumbnailUrl(row.id, 1080, row.adjusted)}
           alt=""
           decoding="async"
           draggable="false"

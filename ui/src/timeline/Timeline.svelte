@@ -2,32 +2,43 @@
   import { getApp } from '../app.svelte';
   import { t } from '../i18n/i18n';
   import Grid from './Grid.svelte';
+  import OnThisDayStrip from './OnThisDayStrip.svelte';
   import Scrubber from './Scrubber.svelte';
 
-  const { timeline } = getApp();
+  const { timeline, onThisDay } = getApp();
 </script>
 
-<div class="timeline">
-  {#if timeline.ready || !timeline.fault}
-    <Grid
-      grid={timeline.grid}
-      testid="timeline"
-      label={t('timeline.label')}
-      query=""
-      total={timeline.total}
-      dated
-      placeOf={(day) => timeline.placeOf(day)}
-    />
-    <Scrubber {timeline} />
-  {:else}
-    <p class="fault" role="alert">{t('timeline.failed', { reason: timeline.fault })}</p>
-  {/if}
+<div class="page">
+  {#if onThisDay.visible}<OnThisDayStrip />{/if}
+  <div class="timeline">
+    {#if timeline.ready || !timeline.fault}
+      <Grid
+        grid={timeline.grid}
+        testid="timeline"
+        label={t('timeline.label')}
+        query=""
+        total={timeline.total}
+        dated
+        placeOf={(day) => timeline.placeOf(day)}
+      />
+      <Scrubber {timeline} />
+    {:else}
+      <p class="fault" role="alert">{t('timeline.failed', { reason: timeline.fault })}</p>
+    {/if}
+  </div>
 </div>
 
 <style>
-  .timeline {
+  .page {
     position: absolute;
     inset: 0;
+    display: flex;
+    flex-direction: column;
+  }
+
+  .timeline {
+    position: relative;
+    flex: 1;
   }
 
   .fault {

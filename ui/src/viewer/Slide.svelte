@@ -24,7 +24,7 @@
   let playback = $state.raw<Playback | null>(null);
 
   const id = $derived(slide.row.id);
-  const preview = $derived(backend.thumbnailUrl(id, 1080));
+  const preview = $derived(backend.thumbnailUrl(id, 1080, slide.row.adjusted));
   const source = $derived(failed === 0 ? slide.picture : preview);
   const lost = $derived(failed > 1 || (failed === 1 && slide.picture === preview));
 

@@ -59,7 +59,10 @@
   const gone = $derived(record.gone);
   /** Whether the original has more detail than the preview. */
   const isFiner = $derived(
-    photo !== null && Math.max(photo.width, photo.height) > PREVIEW && !gone && lingered,
+    photo !== null &&
+      (Math.max(photo.width, photo.height) > PREVIEW || !!photo.adjusted) &&
+      !gone &&
+      lingered,
   );
   const isShown = $derived(photo !== null && photo.kind === 'photo' && browserShows(photo.mime));
   const originalUrl = $derived(original.url);
@@ -77,8 +80,10 @@
   });
 
   $effect(() => {
+    original.follow(row.adjusted);
     if (!photo || !isFiner) return;
-    if (!isShown) {
+    if (photo.adjusted) original.wantPicture();
+    else if (!isShown) {
       // Drawing it can take seconds, so wait until somebody wants to see more.
       if (view.scale > 1 && photo.kind !== 'video') original.wantPicture();
     } else if (app.ledger) original.want(photo, app.ledger.device.id);
@@ -199,7 +204,7 @@
       style:background-image={blurred && !previewLoaded ? `url("${blurred}")` : undefined}
     >
       <img
-        src={backend.thumbnailUrl(row.id, 1080)}
+        src={backend.thumbnailUrl(row.id, 1080, row.adjusted)}
         alt={photo?.caption || photo?.name || ''}
         draggable="false"
         data-testid={drawn ? undefined : 'viewer-image'}

@@ -71,6 +71,8 @@
     </Menu>
     <!-- A deleted photo cannot be exported, moved to the trash or restored. -->
     {#if !gone}
+      {#if pictured}{@render tool('photo.edit', 'crop', t('command.photo.edit'), 'viewer-edit')}{/if}
+      {@render tool('photo.share', 'share', t('bulk.share'), 'viewer-share')}
       {@render tool('photo.export', 'export', t('bulk.export'), 'viewer-export')}
       {#if photo?.trashed}
         <button
@@ -204,8 +206,9 @@
     }
   }
 
-  /* Fingers zoom by pinching. */
-  @media (max-width: 560px) and (pointer: coarse) {
+  /* Fingers zoom by pinching and a mouse with its wheel. Sharing leads to the export. */
+  @media (max-width: 560px) {
+    [data-testid='viewer-export'],
     [data-testid^='viewer-zoom'],
     .gap {
       display: none;

@@ -40,7 +40,7 @@
   // Preload the previews of the neighbours, so that the arrow keys show them at once.
   $effect(() => {
     for (const near of [viewer.next, viewer.previous]) {
-      if (near && near.kind !== 'file') new Image().src = backend.thumbnailUrl(near.id, 1080);
+      if (near && near.kind !== 'file') new Image().src = backend.thumbnailUrl(near.id, 1080, near.adjusted);
     }
   });
 
@@ -120,7 +120,7 @@
 >
   <Toolbar {run} />
   {#if row && viewer.record && viewer.original}
-    {#key row.id}
+    {#key `${row.id} ${row.adjusted}`}
       <Stage bind:this={stage} {row} record={viewer.record} original={viewer.original} />
     {/key}
     <button

@@ -30,6 +30,7 @@ export class OriginalState {
   private size = 0;
   /** Whether the library draws it. */
   private drawn = false;
+  private adjusted: string | undefined;
   private stopped = false;
   private controller: AbortController | null = null;
   private held: string | null = null;
@@ -39,6 +40,16 @@ export class OriginalState {
     this.backend = backend;
     this.id = id;
     this.trouble = trouble;
+  }
+
+  /** Forgets what is loaded if the photo has other adjustments now. */
+  follow(adjusted: string | undefined): void {
+    if (adjusted === this.adjusted) return;
+    this.adjusted = adjusted;
+    this.drawn = false;
+    this.controller?.abort();
+    this.release();
+    this.state = { is: 'none' };
   }
 
   /** Starts loading. `here` is the id of this device. */
@@ -54,7 +65,7 @@ export class OriginalState {
   wantPicture(): void {
     if (this.stopped || this.state.is !== 'none') return;
     this.drawn = true;
-    this.load(this.backend.pictureUrl(this.id));
+    this.load(this.backend.pictureUrl(this.id, this.adjusted));
   }
 
   /** Null until the original can be displayed. */
@@ -79,7 +90,7 @@ export class OriginalState {
   /** Tries again if a device was offline. */
   retry(): void {
     if (this.stopped || this.state.is !== 'failed') return;
-    if (this.drawn) return this.load(this.backend.pictureUrl(this.id));
+    if (this.drawn) return this.load(this.backend.pictureUrl(this.id, this.adjusted));
     if (this.state.code === 'undrawn') return;
     if (this.size > HELD_BYTES_MAX) this.load(this.backend.originalUrl(this.id));
     else void this.fetch();

@@ -15,9 +15,10 @@ export interface Shown {
 
 /** Without a record, the preview is used. */
 export async function slideOf(row: Row, backend: Backend, ledger: Ledger | null): Promise<Shown> {
-  const preview = backend.thumbnailUrl(row.id, 1080);
+  const preview = backend.thumbnailUrl(row.id, 1080, row.adjusted);
   const photo = await backend.photo(row.id).catch(() => null);
-  const picture = photo && atHand(photo, ledger) ? backend.originalUrl(row.id) : preview;
+  const whole = photo?.adjusted ? backend.pictureUrl(row.id, photo.adjusted) : backend.originalUrl(row.id);
+  const picture = photo && atHand(photo, ledger) ? whole : preview;
   return { row, picture, alt: photo?.caption || (photo?.name ?? '') };
 }
 

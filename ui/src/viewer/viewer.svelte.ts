@@ -51,8 +51,17 @@ export class ViewerState {
     const row = this.opened;
     const photo = this.record?.photo;
     if (!row || !photo) return row;
-    const { taken_at, taken_precision, favorite, rating, state, motion } = photo;
-    return { ...row, taken_at, taken_precision, favorite, rating, state, motion: motion ?? undefined };
+    const { taken_at, taken_precision, favorite, rating, state, motion, adjusted } = photo;
+    return {
+      ...row,
+      taken_at,
+      taken_precision,
+      favorite,
+      rating,
+      state,
+      motion: motion ?? undefined,
+      adjusted,
+    };
   }
 
   open(row: Row, grid: GridState): void {

@@ -194,4 +194,7 @@ export const bucket: In<typeof english> = {
   'recover.going': 'Einen Moment …',
   'recover.done': 'Der Haushalt macht ohne die verlorenen Geräte weiter.',
   'recover.failed': 'Es wurde nichts geändert: {reason}',
+  'bucket.key': 'Ich habe den Wiederherstellungsschlüssel gesichert',
+  'bucket.key.hint': 'Wenn alle Ihre Geräte verloren sind, öffnet nur dieser Schlüssel das Backup.',
+  'bucket.key.save': 'Wiederherstellungsschlüssel sichern …',
 };

@@ -93,4 +93,9 @@ export const commands: In<typeof english> = {
   'command.map.down': 'Nach Süden',
   'command.map.zoom.in': 'Vergrößern',
   'command.map.zoom.out': 'Verkleinern',
+  'command.redo': 'Wiederholen',
+  'command.photo.edit': 'Foto bearbeiten',
+  'command.photo.rotate.left': 'Nach links drehen',
+  'command.photo.rotate.right': 'Nach rechts drehen',
+  'command.photo.share': 'Teilen …',
 };

@@ -13,10 +13,13 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieser Name ist nicht möglich. Geben Sie mindestens einen Buchstaben, höchstens 100 Zeichen und keine unsichtbaren Zeichen ein.',
   bad_password: 'Ein Passwort braucht 8 bis 200 Zeichen. Wählen Sie ein anderes.',
   bad_path: 'Das ist kein vollständiger Pfad. Geben Sie den ganzen Pfad ein, zum Beispiel /home/anna/fotos.',
+  bad_public_address: 'Diese Adresse ist nicht möglich. Sie sieht so aus: https://fotos.example.org.',
   bad_setting:
     'Diese Angabe ist nicht möglich. Der Name eines Feldes besteht aus 1 bis 40 Buchstaben, Ziffern, - und _. Ein Zeitraum sieht so aus: 30d. Die Adresse eines Backups sieht so aus: s3://bucket/prefix, az://container/prefix oder file:///ordner.',
   bad_settings:
     'Die Datei library.toml im Ordner der Bibliothek enthält einen Fehler. Korrigieren Sie ihn, und starten Sie Kinfolio neu.',
+  bad_street_map:
+    'Diese Straßenkarte ist beschädigt oder keine .pmtiles-Datei mit Vektorkacheln. Laden Sie sie neu herunter, oder wählen Sie eine andere.',
   bad_template:
     'Diese Vorlage für die Dateinamen ist nicht gültig. Möglich sind {yyyy}, {mm}, {dd}, {name}, {stem}, {ext}, {id}, {album} und {folder}, zum Beispiel {yyyy}/{name}.',
   bad_token_name: 'Ein Token braucht einen Namen aus 1 bis 60 Zeichen. Wählen Sie einen anderen.',
@@ -69,6 +72,10 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'ffmpeg kam nicht voran und wurde beendet. Installieren Sie eine aktuelle Version von ffmpeg, und spielen Sie das Video noch einmal ab.',
   insufficient_scope:
     'Dafür fehlt Ihnen die Berechtigung. Melden Sie sich mit dem Zugangscode an, oder nutzen Sie die App.',
+  link_unknown: 'Diesen Link gibt es nicht mehr. Öffnen Sie die Liste der Links neu.',
+  no_public_address:
+    'Kein Gerät ist aus dem Internet erreichbar. Senden Sie die Fotos als Dateien, oder geben Sie die öffentliche Adresse an.',
+  nothing_to_redo: 'Es gibt nichts zu wiederholen.',
   tls_required:
     'Passwörter und Tokens brauchen eine verschlüsselte Verbindung. Öffnen Sie dieselbe Adresse mit https://.',
   token_name_taken:
@@ -153,6 +160,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   upload_broken: 'Die Übertragung wurde unterbrochen. Versuchen Sie es noch einmal.',
   upload_too_large:
     'Diese Datei ist zu groß. Wählen Sie eine kleinere, oder erhöhen Sie in der Datei library.toml den Wert upload_bytes_max.',
+  video_has_place:
+    'Dieses Video enthält seinen Aufnahmeort, der sich nicht entfernen lässt. Teilen Sie es mit Aufnahmeort, oder lassen Sie es weg.',
   voters_away:
     'Zu viele der Geräte, die Änderungen bestätigen, sind offline. Schalten Sie zuerst ein weiteres ein.',
   wrong_key:

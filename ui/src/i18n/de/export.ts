@@ -4,8 +4,8 @@ import type { In } from '../i18n';
 
 export const exporting: In<typeof english> = {
   'ask.export': { one: '{count} Foto exportieren', other: '{count} Fotos exportieren' },
-  'export.lead': 'Kopiert die unveränderten Originale in einen Ordner Ihrer Wahl.',
-  'export.lead.browser': 'Lädt die unveränderten Originale mit Ihrem Browser herunter.',
+  'export.lead': 'Kopiert die Originale in einen Ordner Ihrer Wahl.',
+  'export.lead.browser': 'Lädt die Originale mit Ihrem Browser herunter.',
   'export.filing': 'Ordner',
   'export.filing.plain': 'Alle in einem Ordner',
   'export.filing.month': 'Nach Jahr und Monat',
@@ -39,7 +39,7 @@ export const exporting: In<typeof english> = {
   'export.running': '{processed} von {found} exportiert',
   'export.progress': 'Exportfortschritt',
   'export.background': 'Im Hintergrund fortsetzen',
-  'export.done': { one: '{count} Original exportiert', other: '{count} Originale exportiert' },
+  'export.done': { one: '{count} Datei exportiert', other: '{count} Dateien exportiert' },
   'export.done.browser': { one: '{count} Download gestartet', other: '{count} Downloads gestartet' },
   'export.present': { one: '{count} war schon da.', other: '{count} waren schon da.' },
   'export.sidecars.left': {
@@ -62,4 +62,11 @@ export const exporting: In<typeof english> = {
     other: '{count} Originale konnten nicht exportiert werden.',
   },
   'export.show': 'Details anzeigen',
+  'export.originals': 'Bearbeitungen ignorieren',
+  'export.originals.hint':
+    'Exportiert auch von bearbeiteten Fotos die Originale. Sonst werden sie als JPEG exportiert, so wie Sie sie sehen.',
+  'export.edited': {
+    one: '{count} bearbeitetes Foto wurde als JPEG gespeichert.',
+    other: '{count} bearbeitete Fotos wurden als JPEG gespeichert.',
+  },
 };

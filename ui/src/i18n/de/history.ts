@@ -64,4 +64,12 @@ export const history: In<typeof english> = {
   'conflict.use': 'Übernehmen',
   'conflict.use.of': '{value} von {device} übernehmen',
   'conflict.failed': 'Die Auswahl wurde nicht gespeichert: {reason}',
+  'redo.nothing': 'Es gibt nichts zu wiederholen.',
+  'redo.none': 'Nichts wurde wiederholt: Die Fotos wurden inzwischen geändert.',
+  'redo.failed': 'Wiederholen ist fehlgeschlagen: {reason}',
+  'redo.label': 'Wiederholt: {what}.',
+  'redo.done': {
+    one: 'Wiederholt: {what} bei {count} Foto.',
+    other: 'Wiederholt: {what} bei {count} Fotos.',
+  },
 };

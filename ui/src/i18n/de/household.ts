@@ -129,4 +129,12 @@ export const household: In<typeof english> = {
   'remove.kept': 'Die Fotos, die auf dem Gerät selbst gespeichert sind, werden nicht gelöscht.',
   'remove.go': 'Gerät entfernen',
   'remove.going': 'Wird entfernt …',
+  'over.offer':
+    'Um wieder beizutreten oder einen neuen Haushalt zu gründen, braucht dieses Gerät eine leere Bibliothek.',
+  'over.go': 'Neu anfangen',
+  'over.title': 'Mit einer leeren Bibliothek neu anfangen?',
+  'over.meaning': 'Kinfolio startet dann wie beim ersten Mal.',
+  'over.kept':
+    'Nichts wird gelöscht. Der Ordner der Bibliothek bleibt erhalten, mit „-until-“ und dem heutigen Datum am Ende seines Namens. Fotos, die nur dieses Gerät hat, bleiben dort: Exportieren Sie sie vorher, wenn Sie sie mitnehmen möchten.',
+  'over.failed': 'Neu anfangen ist fehlgeschlagen: {reason}',
 };

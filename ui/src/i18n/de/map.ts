@@ -53,4 +53,12 @@ export const map: In<typeof english> = {
   'place.fault.letters': 'Geben Sie eine Zahl für Nord oder Süd und eine für Ost oder West ein.',
   'place.fault.latitude': 'Die Breite muss zwischen 90° Süd und 90° Nord liegen.',
   'place.fault.longitude': 'Die Länge muss zwischen 180° West und 180° Ost liegen.',
+  'map.nearest': 'Nächste Orte',
+  'streets.title': 'Straßen auf der Karte',
+  'streets.add': 'Straßenkarte hinzufügen',
+  'streets.lead':
+    'Eine .pmtiles-Datei einer Region, zum Beispiel von Protomaps. Sie bleibt auf diesem Gerät und funktioniert offline.',
+  'streets.choose': 'Datei auswählen …',
+  'streets.damaged':
+    'Die Straßenkarte {name} ist beschädigt. Fügen Sie sie in den Einstellungen neu hinzu, oder entfernen Sie sie dort.',
 };

@@ -24,4 +24,10 @@ export const timeline: In<typeof english> = {
   'burst.opened': '{photo}. Teil einer Serie aus {count} Fotos: S schließt sie',
   'burst.open': 'Serie aus {count} Fotos öffnen (S)',
   'burst.close': 'Serie aus {count} Fotos schließen (S)',
+  'day.title': 'An diesem Tag',
+  'day.hide': 'Für heute ausblenden',
+  'day.setting': 'Zeigt Fotos von diesem Tag in früheren Jahren über der Zeitleiste.',
+  'day.notice': { one: '{count} Foto aus {years}', other: '{count} Fotos aus {years}' },
+  'day.notices': 'An „An diesem Tag“ erinnern',
+  'day.notices.hint': 'Eine Benachrichtigung an Tagen mit Fotos aus früheren Jahren.',
 };

@@ -180,4 +180,7 @@ export const bucket = {
   'recover.going': 'Continuing…',
   'recover.done': 'The household continues without the lost devices.',
   'recover.failed': 'Nothing was changed: {reason}',
+  'bucket.key': 'I have saved the recovery key',
+  'bucket.key.hint': 'If all your devices are lost, only this key opens the backup.',
+  'bucket.key.save': 'Save the recovery key…',
 } as const;

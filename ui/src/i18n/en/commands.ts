@@ -89,4 +89,9 @@ export const commands = {
   'command.map.down': 'Move south',
   'command.map.zoom.in': 'Zoom in',
   'command.map.zoom.out': 'Zoom out',
+  'command.redo': 'Redo',
+  'command.photo.edit': 'Edit photo',
+  'command.photo.rotate.left': 'Rotate left',
+  'command.photo.rotate.right': 'Rotate right',
+  'command.photo.share': 'Share…',
 } as const;

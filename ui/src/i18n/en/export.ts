@@ -1,8 +1,8 @@
 /** Texts of exporting photos, in English. */
 export const exporting = {
   'ask.export': { one: 'Export {count} photo', other: 'Export {count} photos' },
-  'export.lead': 'Copies the unchanged originals into a folder of your choice.',
-  'export.lead.browser': 'Downloads the unchanged originals with your browser.',
+  'export.lead': 'Copies the originals into a folder of your choice.',
+  'export.lead.browser': 'Downloads the originals with your browser.',
   'export.filing': 'Folders',
   'export.filing.plain': 'All in one folder',
   'export.filing.month': 'By year and month',
@@ -35,7 +35,7 @@ export const exporting = {
   'export.running': '{processed} of {found} exported',
   'export.progress': 'Export progress',
   'export.background': 'Continue in the background',
-  'export.done': { one: '{count} original exported', other: '{count} originals exported' },
+  'export.done': { one: '{count} file exported', other: '{count} files exported' },
   'export.done.browser': { one: '{count} download started', other: '{count} downloads started' },
   'export.present': { one: '{count} was already there.', other: '{count} were already there.' },
   'export.sidecars.left': {
@@ -55,4 +55,11 @@ export const exporting = {
     other: '{count} originals could not be exported.',
   },
   'export.show': 'Show details',
+  'export.originals': 'Ignore edits',
+  'export.originals.hint':
+    'Exports the originals of edited photos too. Otherwise they are exported as JPEG, as you see them.',
+  'export.edited': {
+    one: '{count} edited photo was saved as JPEG.',
+    other: '{count} edited photos were saved as JPEG.',
+  },
 } as const;

@@ -61,4 +61,12 @@ export const history = {
   'conflict.use': 'Use this',
   'conflict.use.of': 'Use {value} from {device}',
   'conflict.failed': 'The choice was not saved: {reason}',
+  'redo.nothing': 'There is nothing to redo.',
+  'redo.none': 'Nothing was redone: the photos have been changed since.',
+  'redo.failed': 'Could not redo: {reason}',
+  'redo.label': 'Redone: {what}.',
+  'redo.done': {
+    one: 'Redone: {what} change on {count} photo.',
+    other: 'Redone: {what} change on {count} photos.',
+  },
 } as const;

@@ -120,4 +120,11 @@ export const household = {
   'remove.kept': 'The photos on its own disk are not deleted.',
   'remove.go': 'Remove device',
   'remove.going': 'Removing…',
+  'over.offer': 'To join again, or to start a new household, this device needs an empty library.',
+  'over.go': 'Start over',
+  'over.title': 'Start over with an empty library?',
+  'over.meaning': 'Kinfolio then starts as it did the first time.',
+  'over.kept':
+    'Nothing is deleted. The library’s folder is kept, with “-until-” and today’s date at the end of its name. Photos that only this device has stay there: export them first if you want to bring them along.',
+  'over.failed': 'Could not start over: {reason}',
 } as const;

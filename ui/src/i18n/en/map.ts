@@ -46,4 +46,11 @@ export const map = {
   'place.fault.letters': 'Enter one number for north or south and one for east or west.',
   'place.fault.latitude': 'The latitude must be between 90° south and 90° north.',
   'place.fault.longitude': 'The longitude must be between 180° west and 180° east.',
+  'map.nearest': 'Nearest towns',
+  'streets.title': 'Streets on the map',
+  'streets.add': 'Add a street map',
+  'streets.lead':
+    'A .pmtiles file of a region, for example from Protomaps. It stays on this device and works offline.',
+  'streets.choose': 'Choose a file…',
+  'streets.damaged': 'The street map {name} is damaged. Add it again in the settings, or remove it there.',
 } as const;

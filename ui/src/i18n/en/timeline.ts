@@ -21,4 +21,10 @@ export const timeline = {
   'burst.opened': '{photo}. One of a burst of {count} photos: S closes it',
   'burst.open': 'Open the burst of {count} photos (S)',
   'burst.close': 'Close the burst of {count} photos (S)',
+  'day.title': 'On this day',
+  'day.hide': 'Hide for today',
+  'day.setting': 'Shows photos from this day in earlier years above the timeline.',
+  'day.notice': { one: '{count} photo from {years}', other: '{count} photos from {years}' },
+  'day.notices': 'Remind me of “On this day”',
+  'day.notices.hint': 'One notification on days with photos from earlier years.',
 } as const;

@@ -1,0 +1,29 @@
+/** The calls about the settings of albums, and about the links that share them. */
+import { api, at, data, pageOf, state } from './http';
+import type { AlbumChange, NewLinkBody, SearchOptions } from './types';
+
+export const albums = {
+  list: async () => (await data(api.GET('/api/v1/albums', { params: { query: { group: true } } }))).albums,
+
+  /** A page of an album in its order. Throws `label_unknown` if there is no such album. */
+  photos: async (name: string, { limit, cursor, signal }: SearchOptions) => {
+    const params = { path: { name }, query: { limit, from: Number(cursor ?? 0) } };
+    return pageOf(await data(api.GET('/api/v1/albums/{name}/photos', { params, signal })));
+  },
+
+  change: (name: string, body: AlbumChange) =>
+    state(api.PATCH('/api/v1/albums/{name}/settings', { ...at({ name }), body })),
+
+  /** Moves photos before another one, or to the end. */
+  reorder: (name: string, ids: string[], before: string | null) =>
+    state(api.POST('/api/v1/albums/{name}/reorder', { ...at({ name }), body: { ids, before } })),
+};
+
+export const links = {
+  list: () => data(api.GET('/api/v1/links')),
+  create: (body: NewLinkBody) => data(api.POST('/api/v1/links', { body })),
+  revoke: (id: string) => state(api.DELETE('/api/v1/links/{id}', at({ id }))),
+};
+
+export type AlbumCalls = typeof albums;
+export type LinkCalls = typeof links;

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import { messageOf } from '../backend/backend';
+  import Confirm from '../design/Confirm.svelte';
+  import { t } from '../i18n/i18n';
+  import Attention from './Attention.svelte';
+
+  const { backend } = getApp();
+
+  let asking = $state(false);
+
+  async function startOver() {
+    await backend.desktop?.startOver();
+    // Everything that the page knows is about the old library.
+    history.replaceState(null, '', '/');
+    location.reload();
+  }
+</script>
+
+<Attention testid="start-over" text={t('over.offer')} go={t('over.go')} onclick={() => (asking = true)} />
+{#if asking}
+  <Confirm
+    testid="start-over-dialog"
+    title={t('over.title')}
+    go={t('over.go')}
+    act={startOver}
+    why={(error) => t('over.failed', { reason: messageOf(error) })}
+    onclose={() => (asking = false)}
+  >
+    <p>{t('over.meaning')}</p>
+    <p>{t('over.kept')}</p>
+  </Confirm>
+{/if}

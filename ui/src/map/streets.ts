@@ -1,0 +1,130 @@
+/**
+ * Turns vector tiles into shapes to draw, and finds the tiles for a view. Pure. It knows the layers of Protomaps,
+ * OpenMapTiles and Shortbread.
+ */
+import { VectorTile } from '@mapbox/vector-tile';
+import { PbfReader } from 'pbf';
+import type { StreetMap } from '../backend/types';
+import { toWorld, worldSize, type Point, type View } from './projection';
+import type { Pen } from './shapes';
+
+/** In the order in which they are drawn. */
+export const KINDS = ['green', 'water', 'stream', 'building', 'path', 'minor', 'major'] as const;
+export type Kind = (typeof KINDS)[number];
+
+/** Shapes have coordinates from 0 to this within their tile. */
+export const EXTENT = 4096;
+/** At lower zooms, the base map with its borders says more. */
+export const STREETS_FROM = 9;
+
+export interface StreetName extends Point {
+  text: string;
+  /** The direction of the street, in radians, so that the text is not upside down. */
+  angle: number;
+  /** The length of the street around this point. */
+  room: number;
+}
+
+export interface Tile<P extends Pen> {
+  shapes: Partial<Record<Kind, P>>;
+  names: StreetName[];
+}
+
+export interface TileAddress extends Point {
+  map: string;
+  zoom: number;
+}
+
+const LINE = 2;
+const POLYGON = 3;
+const GREEN = /park|forest|wood|grass|meadow|garden|cemetery|pitch/;
+const MAJOR = /highway|major_road|motorway|trunk|primary|secondary/;
+const PATH = /path|track|foot|cycle|steps|rail|transit/;
+
+function kindOf(layer: string, type: number, of: string): Kind | null {
+  if (type === POLYGON) {
+    if (/^(water|water_polygons|ocean)$/.test(layer)) return 'water';
+    if (/^buildings?$/.test(layer)) return 'building';
+    return /^land(use|cover)?$/.test(layer) && GREEN.test(of) ? 'green' : null;
+  }
+  if (type !== LINE) return null;
+  if (/^(water|waterway|water_lines)$/.test(layer)) return 'stream';
+  if (!/^(roads|transportation|streets)$/.test(layer) || /ferry|aerial/.test(of)) return null;
+  return MAJOR.test(of) ? 'major' : PATH.test(of) ? 'path' : 'minor';
+}
+
+/** Throws if the tile is damaged. */
+export function readTile<P extends Pen>(bytes: ArrayBuffer, newPen: () => P): Tile<P> {
+  const tile: Tile<P> = { shapes: {}, names: [] };
+  for (const [name, layer] of Object.entries(new VectorTile(new PbfReader(new Uint8Array(bytes))).layers)) {
+    const scale = EXTENT / layer.extent;
+    for (let at = 0; at < layer.length; at += 1) {
+      const feature = layer.feature(at);
+      const { kind: of, class: other, name: text } = feature.properties;
+      const kind = kindOf(name, feature.type, String(of ?? other));
+      const isNamed = feature.type === LINE && /^(roads|transportation_name|street_labels)$/.test(name);
+      if (!kind && !isNamed) continue;
+      for (const line of feature.loadGeometry()) {
+        const points = line.map(({ x, y }) => ({ x: x * scale, y: y * scale }));
+        if (isNamed && typeof text === 'string') tile.names.push(nameAlong(points, text));
+        if (!kind) continue;
+        const pen = (tile.shapes[kind] ??= newPen());
+        for (const [index, { x, y }] of points.entries()) pen[index === 0 ? 'moveTo' : 'lineTo'](x, y);
+      }
+    }
+  }
+  tile.names.sort((a, b) => b.room - a.room);
+  return tile;
+}
+
+/** In the middle of the longest segment. */
+function nameAlong(points: readonly Point[], text: string): StreetName {
+  let [best, longest, room] = [{ x: 0, y: 0, angle: 0 }, 0, 0];
+  for (const [index, to] of points.entries()) {
+    const from = points[index - 1] ?? to;
+    const length = Math.hypot(to.x - from.x, to.y - from.y);
+    room += length;
+    if (length <= longest) continue;
+    longest = length;
+    best = {
+      x: (from.x + to.x) / 2,
+      y: (from.y + to.y) / 2,
+      angle: Math.atan((to.y - from.y) / (to.x - from.x)),
+    };
+  }
+  return { ...best, text, room };
+}
+
+/** The tiles in a view, each of the smallest map that has it. They are made for a width of 512 pixels. */
+export function tilesFor(maps: readonly StreetMap[], view: View): TileAddress[] {
+  const tiles = new Map<string, TileAddress>();
+  const size = worldSize(view.zoom);
+  const area = ({ bbox }: StreetMap) =>
+    ((bbox?.[2] ?? 0) - (bbox?.[0] ?? 0)) * ((bbox?.[3] ?? 0) - (bbox?.[1] ?? 0));
+  for (const { name, bbox, zooms } of view.zoom < STREETS_FROM
+    ? []
+    : maps.toSorted((a, b) => area(b) - area(a))) {
+    const [[south = 0, west = 0, north = 0, east = 0], [lowest = Infinity, highest = 0]] = [
+      bbox ?? [],
+      zooms ?? [],
+    ];
+    const zoom = Math.min(highest, Math.floor(view.zoom - 0.5));
+    if (zoom < lowest) continue;
+    const [first, last] = [toWorld([north, west]), toWorld([south, east])];
+    const span = (centre: number, pixels: number, from: number, to: number) => {
+      const [start, end] = [
+        Math.max(from, centre - pixels / size / 2),
+        Math.min(to, centre + pixels / size / 2),
+      ];
+      const begin = Math.floor(start * 2 ** zoom);
+      return Array.from(
+        { length: start < end ? Math.ceil(end * 2 ** zoom) - begin : 0 },
+        (_, at) => begin + at,
+      );
+    };
+    for (const y of span(view.y, view.height, first.y, last.y))
+      for (const x of span(view.x, view.width, first.x, last.x))
+        tiles.set(`${zoom}/${x}/${y}`, { map: name, zoom, x, y });
+  }
+  return [...tiles.values()];
+}

@@ -1,0 +1,99 @@
+/** Photos from today's date in earlier years. */
+import type { Backend } from '../backend/backend';
+import type { BackendEvent, Row } from '../backend/types';
+import { read, write } from '../settings/stored';
+
+const SHOWN_KEY = 'kinfolio.day.shown';
+const HIDDEN_KEY = 'kinfolio.day.hidden';
+const YEARS_MAX = 12;
+
+/** How long after the start or a change of photos they are searched, and how often the date is checked. */
+export const delays = { searchMs: 1200, dateMs: 600_000 };
+
+export interface Year {
+  year: number;
+  count: number;
+  /** The search for its photos. */
+  query: string;
+  row: Row;
+}
+
+/** As `yyyy-mm-dd`, by this computer's time zone. */
+function today(): string {
+  const now = new Date();
+  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}
+
+export class OnThisDay {
+  /** The latest first. */
+  years = $state.raw<readonly Year[]>([]);
+  /** The date that they are for. */
+  day = $state('');
+  /** Counts the searches. */
+  checks = $state(0);
+  enabled = $state(read(SHOWN_KEY, true));
+
+  private hiddenOn = $state(read(HIDDEN_KEY, ''));
+  private readonly backend: Backend;
+  private soon: ReturnType<typeof setTimeout> | undefined;
+  private later: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(backend: Backend) {
+    this.backend = backend;
+  }
+
+  get visible(): boolean {
+    return this.enabled && this.years.length > 0 && this.hiddenOn !== this.day;
+  }
+
+  enable(on: boolean): void {
+    this.enabled = on;
+    this.hiddenOn = '';
+    write(SHOWN_KEY, on);
+    write(HIDDEN_KEY, '');
+    void this.load();
+  }
+
+  hideForToday(): void {
+    this.hiddenOn = this.day;
+    write(HIDDEN_KEY, this.day);
+  }
+
+  onEvent(event: BackendEvent): void {
+    if (event.type === 'photos' && delays.searchMs < Infinity)
+      this.soon ??= setTimeout(() => void this.load(), delays.searchMs);
+  }
+
+  stop(): void {
+    clearTimeout(this.soon);
+    clearTimeout(this.later);
+    this.soon = undefined;
+  }
+
+  private async load(): Promise<void> {
+    this.stop();
+    // Another tab may have changed it.
+    this.enabled = read(SHOWN_KEY, this.enabled);
+    if (!this.enabled) return;
+    this.later = setTimeout(() => void this.load(), delays.dateMs);
+    const day = today();
+    // The timeline reports it if the library does not answer.
+    const years = await this.search(day).catch(() => null);
+    if (years) [this.day, this.years, this.checks] = [day, years, this.checks + 1];
+  }
+
+  /** `day:` leaves out photos of which only the month or the year is known. */
+  private async search(day: string): Promise<Year[]> {
+    const { facets } = await this.backend.search(`day:${day.slice(5)} taken:<${day.slice(0, 4)}`, {
+      limit: 1,
+    });
+    const years: Year[] = [];
+    for (const { name } of facets?.years.slice(0, YEARS_MAX) ?? []) {
+      const query = `day:${day.slice(5)} taken:${name}`;
+      const { photos, total } = await this.backend.search(query, { limit: 20 });
+      const row = photos.find(({ favorite }) => favorite) ?? photos.find(({ kind }) => kind !== 'file');
+      if (row) years.push({ year: Number(name), count: total, query, row });
+    }
+    return years;
+  }
+}
