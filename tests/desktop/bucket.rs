@@ -31,12 +31,14 @@ fn what_is_set_in_the_app_is_in_force_on_the_other_device() -> Result<(), Failur
     page.click(&page.wait("[data-testid=change-bucket]")?)?;
     let field = page.wait("[data-testid=bucket-dialog] input[name=bucket]")?;
     page.type_into(&field, "s3:/nothing")?;
+    page.wait("[data-testid=bucket-save]:disabled")?;
+    page.picture("settings-0-recovery-key-first")?;
+    page.click(&page.wait("[data-testid=bucket-dialog] input[name=has-key]")?)?;
     page.click(&page.wait("[data-testid=bucket-save]")?)?;
     page.wait("[data-testid=bucket-fault]")?;
     page.picture("settings-1-no-address")?;
     page.clear(&field)?;
     page.type_into(&field, &address)?;
-    page.click(&page.wait("[data-testid=bucket-dialog] input[name=encrypted]")?)?;
     page.click(&page.wait("[data-testid=bucket-save]")?)?;
     page.wait("[data-testid=bucket-after]:not([data-standing=looking])")?;
     page.picture("settings-2-bucket-in-use")?;
@@ -53,7 +55,7 @@ fn what_is_set_in_the_app_is_in_force_on_the_other_device() -> Result<(), Failur
         (same && agreed["scrub_every"] == "7d").then_some(())
     });
     all_is_there(&one);
-    assert!(place.join("encrypted").exists(), "as it was chosen");
+    assert!(place.join("encrypted").exists(), "by default");
     page.until("the card says that all is there", || {
         let card = page.wait("[data-testid=bucket-card]")?;
         let originals = page.wait("[data-testid=bucket-originals]")?;

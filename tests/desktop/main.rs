@@ -4,6 +4,7 @@
 
 mod bucket;
 mod evening;
+mod handing_over;
 mod household;
 mod integration;
 mod videos;

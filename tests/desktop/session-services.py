@@ -2,7 +2,7 @@
 
 Stands in for panel and file manager on the session bus of a test. Prints one line of JSON for each
 notification, whenever the tray's menu has become another one, and for files that are to be shown;
-`ready` comes first.
+`ready` comes first. It prefers the dark style, and says so in the way that GNOME does.
 """
 
 import json
@@ -44,6 +44,14 @@ FILES = """
 </interface></node>
 """
 
+SETTINGS = """
+<node><interface name="org.freedesktop.portal.Settings">
+  <method name="Read">
+    <arg type="s" direction="in"/><arg type="s" direction="in"/><arg type="v" direction="out"/>
+  </method>
+</interface></node>
+"""
+
 ITEM = "org.kde.StatusNotifierItem"
 MENU = "com.canonical.dbusmenu"
 PROPERTIES = "org.freedesktop.DBus.Properties"
@@ -76,6 +84,14 @@ class Files:
         items, _startup = given.unpack()
         say({"files": items})
         call.return_value(None)
+
+
+class DarkStyle:
+    def called(self, _bus, _sender, _path, _interface, _method, given, call) -> None:
+        if given.unpack() == ("org.freedesktop.appearance", "color-scheme"):
+            call.return_value(GLib.Variant("(v)", (GLib.Variant("v", GLib.Variant("u", 1)),)))
+        else:
+            call.return_dbus_error("org.freedesktop.portal.Error.NotFound", "no such setting")
 
 
 class Tray:
@@ -136,6 +152,7 @@ def main():
         ("org.freedesktop.Notifications", "/org/freedesktop/Notifications", NOTIFICATIONS, Notifications()),
         ("org.freedesktop.FileManager1", "/org/freedesktop/FileManager1", FILES, Files()),
         ("org.kde.StatusNotifierWatcher", "/StatusNotifierWatcher", WATCHER, Tray(bus)),
+        ("org.freedesktop.portal.Desktop", "/org/freedesktop/portal/desktop", SETTINGS, DarkStyle()),
     ]
     for name, path, described, served in offers:
         interface = Gio.DBusNodeInfo.new_for_xml(described).interfaces[0]

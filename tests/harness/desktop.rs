@@ -116,6 +116,7 @@ impl Desktop {
         let args: Vec<_> = args.iter().map(|arg| arg.to_string_lossy()).collect();
         let request = json!({ "tauri:options": { "application": app, "args": args } });
         let page = Page::open(port, &request, || driver.has_ended())?;
+        page.show_on_this_day(false)?;
         Ok(App { page, driver })
     }
 
@@ -158,6 +159,23 @@ impl Desktop {
     /// A window does not show, or the drag did not happen.
     pub fn drop_files(&self, files: &[PathBuf], title: &str) -> Result<(), Failure> {
         pointer::drop_files(&self.display, files, title)
+    }
+
+    /// Drags with the mouse from a point in the window `title`, counted from its lower left corner, into another
+    /// program. Returns the files that it gets.
+    ///
+    /// # Errors
+    /// A window does not show, or nothing is dropped.
+    pub fn drag_out(&self, title: &str, from: (f64, f64)) -> Result<Vec<PathBuf>, Failure> {
+        pointer::drag_out(&self.display, title, from)
+    }
+
+    /// The picture on the clipboard as PNG, as another program gets it.
+    ///
+    /// # Errors
+    /// There is none.
+    pub fn pasted_picture(&self) -> Result<Vec<u8>, Failure> {
+        run(pointer::receiver(&self.display).arg("paste"))
     }
 
     /// Closes the window `title` as a person does: by the window manager, with a key.

@@ -61,6 +61,7 @@ impl UiSession {
                 let node = household.serve();
                 let (page, chromium) = Chromium::open(preferences)?;
                 page.go(&format!("http://{}/", node.address))?;
+                page.show_on_this_day(false)?;
                 sign_in(&page, node.token())?;
                 let running = Running::Browser {
                     _chromium: chromium,
@@ -138,6 +139,15 @@ impl UiSession {
         self.page.type_into(&input, token)?;
         self.page
             .click(&self.page.wait("[data-testid=token-go]:enabled")?)
+    }
+
+    /// The address that the browser is at; `None` at a window.
+    #[must_use]
+    pub fn address(&self) -> Option<&str> {
+        match &self.running {
+            Running::Browser { node, .. } => node.as_ref().map(Node::api),
+            Running::Window { .. } => None,
+        }
     }
 
     /// Keeps a picture as `target/shots/NAME-window.png`, or `-browser`.

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use crate::tidy::sources;
 
 /// Codes without a German text, by the reason.
-const NEVER_SHOWN: [(&str, &[&str]); 5] = [
+const NEVER_SHOWN: [(&str, &[&str]); 6] = [
     (
         "only programs send such requests",
         &[
@@ -39,6 +39,7 @@ const NEVER_SHOWN: [(&str, &[&str]); 5] = [
             "other_offset",
             "range_not_satisfiable",
             "record_changed",
+            "street_map_unknown",
             "upload_unknown",
             "webhook_exists",
             "webhook_unknown",
@@ -47,6 +48,18 @@ const NEVER_SHOWN: [(&str, &[&str]); 5] = [
     ("the UI translates the message itself", &["bad_query"]),
     ("the desktop's own message is shown", &["desktop"]),
     ("another page is shown instead", &["no_library", "no_ui"]),
+    (
+        "the page for visitors has texts of its own",
+        &[
+            "guest_file_too_large",
+            "link_expired",
+            "link_full",
+            "link_password",
+            "no_uploads",
+            "not_a_photo",
+            "not_shared",
+        ],
+    ),
     ("people stopped it themselves", &["joining_stopped"]),
 ];
 
@@ -306,9 +319,11 @@ fn errors_of_several_devices_say_what_to_do() {
         both.map(|one| one.join().unwrap())
     });
     three.node(1).signal("CONT");
-    let refused = answers.iter().find(|one| one.status >= 400);
-    let refused = refused.unwrap_or_else(|| panic!("{answers:?}"));
-    told += &answer("POST /api/v1/devices/recover, twice at once", refused);
+    let (recovered, refused): (Vec<_>, Vec<_>) = answers.iter().partition(|one| one.status < 400);
+    assert_eq!(recovered.len(), 1, "{answers:?}");
+    // The reason depends on whether the first recovery has ended by then.
+    let code = refused[0].json()["code"].clone();
+    assert!(code == "recovering" || code == "quorum", "{answers:?}");
     assert_snapshot!("several", told);
 }
 

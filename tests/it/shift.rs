@@ -77,3 +77,51 @@ fn times_move_together_across_daylight_saving_and_one_undo_brings_them_back() {
     });
     assert_eq!(times()[2], "2020-12-31T23:26:00-05:00");
 }
+
+#[test]
+#[ignore = "takes minutes; `make soak` runs it"]
+fn ten_thousand_photos_cross_a_daylight_saving_change_together() {
+    let home = Household::found();
+    let folder = home.folder("photos");
+    std::fs::create_dir(&folder).unwrap();
+    let mut prng = harness::prng::Prng::new(1);
+    for n in 0..10_000 {
+        std::fs::write(
+            folder.join(format!("{n}.png")),
+            harness::pictures::small(&mut prng),
+        )
+        .unwrap();
+    }
+    home.json(["import".as_ref(), folder.as_os_str()]);
+    let node = home.serve();
+    let client = node.client();
+    let change = json!({ "taken_at": "2021-03-27T12:00:00+01:00", "position": [52.52, 13.4] });
+    assert_eq!(
+        client
+            .send(
+                "POST",
+                "/api/v1/edits",
+                &json!({ "query": "", "change": change })
+            )
+            .status,
+        200
+    );
+    let count = |time: &str| {
+        let found = client.get("/api/v1/search?limit=20000").json();
+        found["photos"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|photo| photo["taken_at"] == time)
+            .count()
+    };
+    let shifted = client.send(
+        "POST",
+        "/api/v1/shift",
+        &json!({ "query": "", "seconds": 86_400 }),
+    );
+    assert_eq!(shifted.is(200).json()["photos"], 10_000);
+    assert_eq!(count("2021-03-28T12:00:00+02:00"), 10_000);
+    home.run(["undo"]).succeeded();
+    assert_eq!(count("2021-03-27T12:00:00+01:00"), 10_000);
+}

@@ -26,7 +26,7 @@ const LIGHTROOM: &str = r#"<x:xmpmeta xmlns:x="adobe:ns:meta/" x:xmptk="Adobe XM
    </rdf:Bag></mwg-rs:RegionList></mwg-rs:Regions>
   </rdf:Description></rdf:RDF></x:xmpmeta>"#;
 
-fn exiftool(arguments: &[&str], path: &Path) -> String {
+pub(crate) fn exiftool(arguments: &[&str], path: &Path) -> String {
     let ran = Command::new("exiftool").args(arguments).arg(path).output();
     let ran = ran.expect("exiftool is installed for the tests");
     assert!(

@@ -155,6 +155,19 @@ pub(crate) fn until_shown(page: &Page, name: &str) -> Result<(), Failure> {
     page.wait(content).map(drop)
 }
 
+/// Takes pictures of what is open, and checks it at the sizes of a phone, a tablet and a desktop.
+pub(crate) fn look_at_all_sizes(page: &Page, name: &str) -> Result<(), Failure> {
+    for (width, height) in [(390, 844), (820, 1180), (1440, 900)] {
+        resize(page, width, height)?;
+        page.until("no movement", || {
+            Ok((page.eval("return document.getAnimations().length")? == 0).then_some(()))
+        })?;
+        assert_eq!(faults(page)?, [""; 0], "{name}, {width}");
+        page.picture(&format!("{name}-{width}"))?;
+    }
+    Ok(())
+}
+
 /// What axe-core, the UI's own copy of it, objects to.
 pub(crate) fn faults(page: &Page) -> Result<Vec<String>, Failure> {
     let folder = shots()?;

@@ -6,6 +6,7 @@
 mod access;
 mod alone;
 mod clock;
+mod editing;
 mod first_day;
 mod household;
 mod keyboard;
@@ -13,7 +14,9 @@ mod looks;
 mod many;
 mod organise;
 mod phone;
+mod sharing;
 mod steps;
+mod streets;
 mod trouble;
 mod videos;
 mod words;

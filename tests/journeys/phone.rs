@@ -4,7 +4,9 @@ use harness::desktop::{Failure, Page};
 use harness::session::{Kind, Preferences, UiSession, touch_screen};
 
 use crate::looks::{faults, organised, until_shown};
-use crate::steps::{TILES, click, library_of, named, until_attribute, until_drawn, until_found};
+use crate::steps::{
+    TILES, click, library_of, named, until_attribute, until_drawn, until_found, until_gone,
+};
 
 const PHONE: (u32, u32) = (390, 844);
 const TABLET: (u32, u32) = (820, 1180);
@@ -26,7 +28,7 @@ const OUT_OF_REACH: &str = "
     return [...controls].filter((control) => {
         const { width, height, left, right, top, bottom } = control.getBoundingClientRect();
         if (width === 0 || control.closest('[inert], main')) return false;
-        return Math.min(width, height) < 43 || left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
+        return Math.min(width, height) < 43.5 || left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
     }).map((control) => control.dataset.testid ?? control.outerHTML);
 ";
 
@@ -34,12 +36,6 @@ fn expect_in_reach(page: &Page, name: &str) -> Result<(), Failure> {
     page.picture(name)?;
     assert_eq!(page.eval(OUT_OF_REACH)?, serde_json::json!([]), "{name}");
     Ok(())
-}
-
-fn until_gone(page: &Page, testid: &str) -> Result<(), Failure> {
-    page.until(&format!("no {testid}"), || {
-        Ok(page.all(&named(testid))?.is_empty().then_some(()))
-    })
 }
 
 #[test]

@@ -79,3 +79,17 @@ pub(crate) fn ids(household: &Household) -> Vec<String> {
     ids.filter_map(|photo| Some(photo["id"].as_str()?.to_owned()))
         .collect()
 }
+
+/// Waits until nothing has this name.
+pub(crate) fn until_gone(page: &Page, testid: &str) -> Result<(), Failure> {
+    page.until(&format!("no {testid}"), || {
+        Ok(page.all(&named(testid))?.is_empty().then_some(()))
+    })
+}
+
+/// Waits until what has this name contains a text.
+pub(crate) fn until_said(page: &Page, testid: &str, text: &str) -> Result<(), Failure> {
+    page.until(text, || {
+        Ok(said(page, &named(testid))?.contains(text).then_some(()))
+    })
+}

@@ -25,6 +25,9 @@ const PAUSE: Duration = Duration::from_millis(60);
 /// The title that `drag-source.py` gives its window.
 const SOURCE_TITLE: &str = "kinfolio-drag-source";
 
+/// The title that `receiver.py` gives its window.
+const RECEIVER_TITLE: &str = "kinfolio-receiver";
+
 /// Where a window is on the screen, in pixels.
 #[derive(Clone, Copy, Debug)]
 struct Place {
@@ -57,9 +60,62 @@ pub(super) fn drop_files(display: &Display, files: &[PathBuf], title: &str) -> R
     xdotool(display, &["windowmove", &handle, "4", "4"])?;
     xdotool(display, &["windowraise", &handle])?;
     sleep(PAUSE * 3);
-    let (from_x, from_y) = place(display, &handle)?.middle();
-    let (to_x, to_y) = to.middle();
+    hold_and_move(display, place(display, &handle)?.middle(), to.middle())?;
+    hear(&said, "began")?;
+    sleep(PAUSE * 5);
+    xdotool(display, &["mouseup", "1"])?;
+    hear(&said, "ended")
+}
 
+pub(super) fn receiver(display: &Display) -> Command {
+    let mut command = display.command("/usr/bin/python3");
+    command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("desktop/receiver.py"));
+    command
+}
+
+#[expect(clippy::cast_possible_truncation, reason = "a point on the screen")]
+pub(super) fn drag_out(
+    display: &Display,
+    title: &str,
+    (x, y): (f64, f64),
+) -> Result<Vec<PathBuf>, Failure> {
+    let mut target = Group::spawn(receiver(display).arg("drop").stdout(Stdio::piped()))?;
+    let said = said(&mut target);
+    let (source, handle) = (
+        window(display, title, WINDOW_LIMIT)?,
+        window(display, RECEIVER_TITLE, WINDOW_LIMIT)?,
+    );
+    xdotool(display, &["windowmove", &source, "200", "30"])?;
+    xdotool(display, &["windowactivate", &source])?;
+    xdotool(display, &["windowmove", &handle, "4", "200"])?;
+    sleep(PAUSE * 10);
+    let (from, to) = (place(display, &source)?, place(display, &handle)?.middle());
+    hold_and_move(
+        display,
+        (from.x + x as i64, from.y + from.height - y as i64),
+        to,
+    )?;
+    // The files are written first. The receiver notices the drag with the next movement after that.
+    let mut jitter = 0;
+    wait_for("a drag over the receiver", WINDOW_LIMIT, || {
+        jitter = 1 - jitter;
+        point(display, to.0 + jitter, to.1)?;
+        Ok(said.try_recv().ok())
+    })?;
+    sleep(PAUSE * 5);
+    xdotool(display, &["mouseup", "1"])?;
+    let lines = std::iter::from_fn(|| said.recv_timeout(WINDOW_LIMIT).ok());
+    Ok(lines
+        .filter(|line| line != "over")
+        .map(PathBuf::from)
+        .collect())
+}
+
+fn hold_and_move(
+    display: &Display,
+    (from_x, from_y): (i64, i64),
+    (to_x, to_y): (i64, i64),
+) -> Result<(), Failure> {
     point(display, from_x, from_y)?;
     xdotool(display, &["mousedown", "1"])?;
     for step in 1..=MOVES {
@@ -70,10 +126,7 @@ pub(super) fn drop_files(display: &Display, files: &[PathBuf], title: &str) -> R
             from_y + (to_y - from_y) * step / MOVES,
         )?;
     }
-    hear(&said, "began")?;
-    sleep(PAUSE * 5);
-    xdotool(display, &["mouseup", "1"])?;
-    hear(&said, "ended")
+    Ok(())
 }
 
 pub(super) fn close_window(display: &Display, title: &str) -> Result<(), Failure> {

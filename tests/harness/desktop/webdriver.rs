@@ -35,6 +35,17 @@ pub struct Page {
 pub struct Element(String);
 
 impl Page {
+    /// Switches *On this day* on or off. It is off at first, so that tests see the same page on every day of the year.
+    ///
+    /// # Errors
+    /// No page is loaded.
+    pub fn show_on_this_day(&self, on: bool) -> Result<(), Failure> {
+        let script = format!(
+            "if (location.protocol === 'about:') return false; localStorage['kinfolio.day.shown'] = {on}; return true"
+        );
+        self.until("a page", || Ok((self.eval(&script)? == true).then_some(())))
+    }
+
     /// Has the driver at `port` start what `request` asks for, unless the driver `has_ended`.
     pub(crate) fn open(
         port: u16,

@@ -102,7 +102,8 @@ fn every_example_is_understood() {
             let answer = operation.send(&node.client());
             let is_understood = answer.status < 400
                 || matches!(answer.status, 401 | 403 | 404 | 409)
-                || answer.json()["code"] == "other_household";
+                // The examples are no real invitation and no real map.
+                || matches!(answer.json()["code"].as_str(), Some("other_household" | "bad_street_map"));
             assert!(
                 is_understood,
                 "{method} {route}: {}",

@@ -1,0 +1,122 @@
+//! The order, cover, folder and search of albums.
+
+use harness::http::Client;
+use harness::library::{Household, eventually};
+use serde_json::{Value, json};
+
+use crate::adjustments::{change, upload};
+
+fn add(client: &Client, name: &str, year: u32, more: &str) -> String {
+    let id = upload(client, name, name.as_bytes());
+    let mut values = json!({ "taken_at": format!("{year}-05-01T10:00:00") });
+    values[more] = json!(["Trip"]);
+    assert_eq!(change(client, &id, &values).status, 200);
+    id
+}
+
+/// The first letters of the names in an album, read in pages of two.
+fn letters(client: &Client, album: &str) -> String {
+    let (mut letters, mut from) = (String::new(), Some("0".to_owned()));
+    while let Some(at) = from {
+        let page = client
+            .get(&format!("/api/v1/albums/{album}/photos?limit=2&from={at}"))
+            .json();
+        let photos = page["photos"].as_array().into_iter().flatten();
+        letters.extend(photos.map(|photo| &photo["name"].as_str().unwrap()[..1]));
+        from = page["next"].as_str().map(str::to_owned);
+    }
+    letters
+}
+
+fn set(client: &Client, album: &str, settings: &Value) {
+    assert_eq!(
+        client
+            .send(
+                "PATCH",
+                &format!("/api/v1/albums/{album}/settings"),
+                settings
+            )
+            .status,
+        200
+    );
+}
+
+#[test]
+fn orders_and_settings_reach_other_devices_and_follow_a_rename_and_its_undo() {
+    let [(home, one), (_other, two)] = Household::two();
+    let (here, there) = (one.client(), two.client());
+    let [b, c, a] = [("b.txt", 2001), ("c.txt", 2002), ("a.txt", 2003)]
+        .map(|(name, year)| add(&here, name, year, "add_albums"));
+    assert_eq!(letters(&here, "Trip"), "bca");
+    for (order, expected) in [("newest", "acb"), ("name", "abc")] {
+        set(&here, "Trip", &json!({ "order": order }));
+        assert_eq!(letters(&here, "Trip"), expected);
+    }
+    let reorder = |ids: &[&String], before: Option<&String>| {
+        here.send(
+            "POST",
+            "/api/v1/albums/Trip/reorder",
+            &json!({ "ids": ids, "before": before }),
+        )
+        .status
+    };
+    assert_eq!(
+        (reorder(&[&c], Some(&a)), letters(&here, "Trip").as_str()),
+        (200, "cab")
+    );
+    assert_eq!(
+        (reorder(&[&a], None), letters(&here, "Trip").as_str()),
+        (200, "cba")
+    );
+    add(&here, "d.txt", 1999, "add_albums");
+    set(&here, "Trip", &json!({ "cover": b, "folder": "Holidays" }));
+
+    let expect_there = |name: &str| {
+        eventually("the other device has the album", || {
+            let albums = there.get("/api/v1/albums").json();
+            let album = &albums["albums"][0];
+            let is_set = album["name"] == name
+                && album["folder"] == "Holidays"
+                && album["cover"]["id"] == b.as_str();
+            (is_set && albums["albums"][1].is_null() && letters(&there, name) == "cbad")
+                .then_some(())
+        });
+    };
+    expect_there("Trip");
+    assert_eq!(
+        here.send("PATCH", "/api/v1/albums/Trip", &json!({ "name": "Crete" }))
+            .status,
+        200
+    );
+    expect_there("Crete");
+    home.run(["undo"]).succeeded();
+    expect_there("Trip");
+}
+
+#[test]
+fn a_smart_album_gains_the_photos_that_its_search_finds() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    add(&client, "a.txt", 2002, "add_albums");
+    add(&client, "b.txt", 2001, "add_tags");
+    add(&client, "x.txt", 2001, "add_people");
+    set(&client, "Trip", &json!({ "search": "tag:Trip" }));
+    assert_eq!(letters(&client, "Trip"), "ba");
+    let later = add(&client, "c.txt", 2003, "add_tags");
+    assert_eq!(letters(&client, "Trip"), "bac");
+    assert_eq!(
+        change(&client, &later, &json!({ "trash": true })).status,
+        200
+    );
+    assert_eq!(letters(&client, "Trip"), "ba");
+
+    let broken = client.send(
+        "PATCH",
+        "/api/v1/albums/Trip/settings",
+        &json!({ "search": "rating:many" }),
+    );
+    broken.is_problem(400, "bad_query");
+    set(&client, "Trip", &json!({ "search": null }));
+    assert_eq!(letters(&client, "Trip"), "a");
+}
