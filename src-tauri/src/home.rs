@@ -216,6 +216,8 @@ impl LibraryHost {
         tokio::spawn(serve_commands(library.clone(), router.clone()));
         tokio::spawn(resume_imports(library.clone()));
         tokio::spawn(kinfolio_http::webhooks::deliver(library.clone()));
+        tokio::spawn(kinfolio_http::phones::serve(library.clone()));
+        kinfolio_library::watched::start(&library);
         bucket::start(&library);
         self.stage
             .send_replace(Stage::Open(Box::new(Open { library, router })));

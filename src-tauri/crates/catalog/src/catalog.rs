@@ -18,6 +18,7 @@ mod row;
 mod snapshot;
 mod state;
 mod tables;
+mod upload_notes;
 mod view;
 mod writing;
 

@@ -39,6 +39,9 @@ impl FeatureLevel {
     pub const ADJUSTMENTS: Self = Self(2);
     /// The settings of albums, their links and the public address are supported.
     pub const ALBUM_SETTINGS: Self = Self(2);
+    /// Tokens of phones, the setting that allows them, and [`LibraryEdit::Uploads`](crate::LibraryEdit::Uploads) are
+    /// supported.
+    pub const PHONES: Self = Self(2);
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(2);
 }

@@ -16,6 +16,7 @@ pub mod payload;
 pub mod photo;
 pub mod photo_id;
 pub mod settings;
+mod upload_note;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
@@ -43,3 +44,4 @@ pub use photo_id::{ActionId, ImportId, PhotoId};
 pub use settings::{
     Placement, Setting, SettingConflict, Settings, SettingsChange, SettingsError, Span,
 };
+pub use upload_note::{InboxFile, SenderId, Sha1, UploadNote};

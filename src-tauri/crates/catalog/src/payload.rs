@@ -16,6 +16,7 @@ use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::photo_id::{ActionId, ImportId, PhotoId};
 use crate::settings::SettingsChange;
+use crate::upload_note::UploadNote;
 
 pub use change::{Change, ChangeError, labels};
 pub use wire::DecodeError;
@@ -124,6 +125,8 @@ pub enum LibraryEdit {
         /// The photos to purge.
         photos: Vec<PhotoId>,
     },
+    /// Notes about the uploads of phones. Needs [`FeatureLevel::PHONES`].
+    Uploads(Vec<UploadNote>),
     /// Household settings are changed.
     Settings(SettingsChange),
     /// An action is undone, on each photo except for values that have changed since.

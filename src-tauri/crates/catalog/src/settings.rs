@@ -79,6 +79,8 @@ pub struct Settings {
     pub secrets_version: u64,
     /// Where visitors from outside reach a device, such as `https://photos.example.org`; `None` if they cannot.
     pub public_address: Option<String>,
+    /// Whether phones may upload.
+    pub phones: bool,
 }
 
 impl Default for Settings {
@@ -95,6 +97,7 @@ impl Default for Settings {
             tokens: BTreeMap::new(),
             secrets_version: 0,
             public_address: None,
+            phones: false,
         }
     }
 }
@@ -122,6 +125,7 @@ impl Settings {
         if let Some(time_zone) = change.time_zone {
             self.time_zone = time_zone;
         }
+        self.phones = change.phones.unwrap_or(self.phones);
         if let Some(address) = change.public_address {
             self.public_address = address;
         }
@@ -165,6 +169,8 @@ pub struct SettingsChange {
     pub secrets_version: Option<u64>,
     /// [`Settings::public_address`]. Needs [`FeatureLevel::ALBUM_SETTINGS`](crate::FeatureLevel::ALBUM_SETTINGS).
     pub public_address: Option<Option<String>>,
+    /// [`Settings::phones`]. Needs [`FeatureLevel::PHONES`](crate::FeatureLevel::PHONES).
+    pub phones: Option<bool>,
     /// Settings of albums, each with the album's name. Needs the same.
     pub albums: Vec<(String, AlbumSetting)>,
 }
@@ -229,7 +235,7 @@ pub enum SettingsError {
     Token,
     /// The public address is not valid.
     #[error(
-        "the public address must be like https://photos.example.org, without a path: correct it"
+        "this is not a public address: write it like https://photos.example.org, without a path"
     )]
     Address,
     /// An album's name or link is not valid.

@@ -91,6 +91,14 @@ impl Api {
         matches!(self.way, Connection::Socket(_))
     }
 
+    /// The library, if this process has it open.
+    pub(crate) fn library(&self) -> Option<&Library> {
+        match &self.way {
+            Connection::Here { library, .. } => Some(library),
+            Connection::Socket(_) => None,
+        }
+    }
+
     /// Closes the library if this process has it open.
     pub(crate) async fn close(self) {
         if let Connection::Here { library, .. } = self.way {

@@ -20,6 +20,7 @@ pub(crate) mod labels;
 pub(crate) mod ledger;
 pub(crate) mod links;
 pub(crate) mod manual;
+pub(crate) mod phones;
 pub(crate) mod purge;
 pub(crate) mod recovery_key;
 pub(crate) mod reindex;
@@ -32,6 +33,7 @@ pub(crate) mod status;
 pub(crate) mod tokens;
 pub(crate) mod undo;
 pub(crate) mod verify;
+pub(crate) mod watch;
 pub(crate) mod webhooks;
 
 use std::process::ExitCode;
@@ -95,6 +97,8 @@ pub(crate) enum Command {
     Cameras,
     /// List the household's custom fields, or define or remove one
     Fields(fields::FieldsArgs),
+    /// List the phones that upload; allow them, or add or revoke one
+    Phones(phones::PhonesArgs),
     /// List the links to albums; add or revoke one
     Links(links::LinksArgs),
     /// Undo this device's last change on every device; run it again to undo the change before that
@@ -150,6 +154,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failu
         Command::People(args) => labels::run(&folder(data)?, PEOPLE, &args, output).await,
         Command::Cameras => labels::list(&folder(data)?, CAMERAS, output).await,
         Command::Fields(args) => fields::run(&folder(data)?, &args, output).await,
+        Command::Phones(args) => phones::run(&folder(data)?, &args, output).await,
         Command::Links(args) => links::run(&folder(data)?, &args, output).await,
         Command::Undo(args) => undo::run(&folder(data)?, &args, output).await,
         Command::Purge(args) => purge::run(&folder(data)?, &args, output).await,

@@ -12,8 +12,8 @@ use axum::extract::{MatchedPath, Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Credential, Grant, Scope, sessions, tokens};
+use kinfolio_library::{Library, phones};
 
 use crate::App;
 use crate::dto::access::ScopeBody;
@@ -170,7 +170,14 @@ async fn check_network(
             or sign in",
         ));
     };
-    if grant.scope < needed {
+    if needed == Scope::Phone && grant.scope == Scope::Phone {
+        phones::Sender::of(&app.library, grant)?;
+    }
+    expect_scope(grant, needed).map(|()| caller)
+}
+
+pub(crate) fn expect_scope(grant: Grant, needed: Scope) -> Result<(), Problem> {
+    if !grant.scope.allows(needed) {
         let (needed, given) = (ScopeBody::from(needed), ScopeBody::from(grant.scope));
         let detail = format!(
             "this needs the scope {needed}, and you have the scope {given}: use a token with the scope {needed}"
@@ -181,7 +188,7 @@ async fn check_network(
             detail,
         ));
     }
-    Ok(caller)
+    Ok(())
 }
 
 /// What a token allows. Wrong ones are logged and answered late.
@@ -208,7 +215,7 @@ pub(crate) async fn check_token(app: &App, client: &Client, token: &str) -> Resu
     }
 }
 
-fn bearer(headers: &HeaderMap) -> Option<&str> {
+pub(crate) fn bearer(headers: &HeaderMap) -> Option<&str> {
     let (scheme, token) = text(headers, header::AUTHORIZATION)?.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
 }

@@ -18,7 +18,7 @@ pub(crate) fn complete(declared: &utoipa::openapi::OpenApi) -> Value {
             "type": "http",
             "scheme": "bearer",
             "description": "The token in the library's file `api-token`, or a named token. Each operation names the \
-                lowest scope for it: `metrics`, `read`, `add`, `edit` or `admin`.",
+                lowest scope for it: `phone`, `metrics`, `read`, `add`, `edit` or `admin`.",
         },
         "session": {
             "type": "apiKey",

@@ -16,11 +16,13 @@ pub mod ledger;
 pub mod links;
 pub mod map;
 pub mod names;
+pub mod phones;
 pub mod photo;
 pub mod said;
 pub mod search;
 pub mod tasks;
 pub mod timeline;
+pub mod watched;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};

@@ -6,6 +6,7 @@
 
 mod access;
 mod consistent;
+mod dav;
 mod description;
 pub mod dto;
 pub mod event;
@@ -15,6 +16,7 @@ pub mod media;
 mod metrics;
 mod observe;
 mod outgoing;
+pub mod phones;
 pub mod problem;
 mod range;
 mod routes;
@@ -49,6 +51,7 @@ pub(crate) struct App {
     pub(crate) library: Library,
     pub(crate) access: Access,
     pub(crate) throttle: access::throttle::Throttle,
+    pub(crate) dav: dav::Shared,
 }
 
 #[derive(OpenApi)]
@@ -76,10 +79,13 @@ pub fn router(library: Library, access: Access) -> Router {
         library,
         access,
         throttle: access::throttle::Throttle::default(),
+        dav: dav::Shared::default(),
     });
     let (api, declared) = routes::all().split_for_parts();
     let docs = SwaggerUi::new("/docs").config(Config::from("/openapi.json"));
     api.merge(docs)
+        .merge(phones::immich(&app))
+        .merge(dav::router())
         .route(
             "/openapi.json",
             axum::routing::get(async move || Json(description::complete(&declared))),

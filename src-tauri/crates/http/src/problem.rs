@@ -6,8 +6,10 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::access::AccessError;
 use kinfolio_library::links::LinkError;
+use kinfolio_library::phones::PhoneError;
 use kinfolio_library::streets::StreetsError;
 use kinfolio_library::upload::resumable::ResumeError;
+use kinfolio_library::watched::WatchError;
 use kinfolio_library::{Code, LibraryError};
 use serde::{Deserialize, Serialize};
 use utoipa::{ToResponse, ToSchema};
@@ -92,6 +94,18 @@ impl From<AccessError> for Problem {
 
 impl From<LinkError> for Problem {
     fn from(error: LinkError) -> Self {
+        Self::of(error.code(), &error)
+    }
+}
+
+impl From<PhoneError> for Problem {
+    fn from(error: PhoneError) -> Self {
+        Self::of(error.code(), &error)
+    }
+}
+
+impl From<WatchError> for Problem {
+    fn from(error: WatchError) -> Self {
         Self::of(error.code(), &error)
     }
 }

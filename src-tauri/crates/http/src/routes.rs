@@ -16,6 +16,7 @@ mod labels;
 mod ledger;
 mod links;
 mod map;
+mod phones;
 mod photos;
 mod pictures;
 mod recovery;
@@ -30,6 +31,7 @@ mod upload_plan;
 pub(crate) mod uploads;
 mod videos;
 mod visits;
+mod watched;
 mod webhooks;
 
 use std::sync::Arc;
@@ -121,6 +123,20 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(tasks::claimed))
         .routes(routes!(imports::list, imports::start, imports::give_up))
         .routes(routes!(imports::get, imports::cancel))
+        .routes(routes!(
+            watched::watched_folders,
+            watched::watch,
+            watched::unwatch
+        ))
+        .routes(routes!(watched::cards))
+        .routes(routes!(
+            phones::list_phones,
+            phones::allow_phones,
+            phones::connect_phone
+        ))
+        .routes(routes!(phones::this_phone))
+        .routes(routes!(phones::known_photos))
+        .routes(routes!(phones::own_uploads))
         .routes(routes!(exports::exports, exports::start_export))
         .routes(routes!(exports::export_job, exports::cancel_export))
         .routes(routes!(exports::photo_list))

@@ -23,6 +23,7 @@ pub(crate) async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Respo
     let path = match uri.path().trim_start_matches('/') {
         // The page for visitors of a shared album.
         "share" => "share.html",
+        "phone" => "phone.html",
         path => path,
     };
     if !matches!(method, Method::GET | Method::HEAD) || path.starts_with("api/") || path == "api" {

@@ -52,6 +52,24 @@ pub(crate) fn context(import: ImportId) -> EditContext {
     }
 }
 
+/// The same unless nobody at this device has asked for the import: people who undo mean what they did themselves.
+pub(crate) fn context_of(import: ImportId, is_automatic: bool) -> EditContext {
+    if is_automatic {
+        edit_context()
+    } else {
+        context(import)
+    }
+}
+
+/// Whether the household has deleted a photo for good. Only people can add it again.
+pub(crate) fn is_purged(library: &Library, id: &PhotoId) -> bool {
+    let view = library.shown().view();
+    matches!(
+        (view.contains(id), view.contains_unpurged(id)),
+        (Ok(true), Ok(false))
+    )
+}
+
 /// The edit that adds an original to the library.
 pub(crate) fn added(
     id: PhotoId,
@@ -210,6 +228,7 @@ pub(crate) fn pipeline(library: &Library, zone: Option<TimeZone>) -> Pipeline {
         options.workers = threads;
     }
     options.zone = self::zone(&library, zone);
+    options.scratch = library.layout().scratch();
     Pipeline::new(
         library.originals().clone(),
         library.previews().clone(),

@@ -1,6 +1,6 @@
 //! Exports originals from the library, byte for byte, with their metadata in sidecar files.
-//! Optionally the metadata goes into the copies instead. Edited photos are drawn as JPEG. An export is a job that writes to a folder
-//! on this machine.
+//! Optionally the metadata goes into the copies instead. Edited photos are drawn as JPEG. An export is a job that
+//! writes to a folder on this machine.
 //!
 //! It never overwrites existing files, except its own sidecars and copies. If a photo cannot be read or
 //! written, the export reports that for the photo and continues. An export ends with its process.

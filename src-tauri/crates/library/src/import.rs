@@ -6,6 +6,7 @@
 //! never twice.
 
 mod batch;
+mod download;
 mod journal;
 pub mod path_text;
 mod run;
@@ -23,6 +24,7 @@ use tokio::sync::watch;
 use crate::error::LibraryError;
 use crate::jobs::{self, Jobs};
 use crate::library::Library;
+pub use download::Download;
 use journal::Plan;
 use source_snapshot::SourceSnapshot;
 
@@ -197,6 +199,7 @@ pub async fn start(library: &Library, request: Request) -> Result<Job, LibraryEr
                 paths: request.paths,
                 tags,
                 albums,
+                is_automatic: false,
             };
             // If a dead process left the same import behind, or the same import is waiting, this
             // one replaces it. An import whose card is missing goes on waiting: now there may be
@@ -219,6 +222,38 @@ pub async fn start(library: &Library, request: Request) -> Result<Job, LibraryEr
         cancel(library, id).await?;
     }
     Ok(begin(library, plan, false))
+}
+
+/// Imports files of a watched folder, and returns when that has ended.
+pub(crate) async fn automatically(
+    library: &Library,
+    Request {
+        paths,
+        tags,
+        albums,
+    }: Request,
+) -> Job {
+    let plan = Plan {
+        id: ImportId(random()),
+        paths,
+        tags,
+        albums,
+        seen: SourceSnapshot::default(),
+        is_automatic: true,
+    };
+    let (publisher, job) = watch::channel(Job::new(&plan));
+    // If the task fails, the job is not done, which the caller sees.
+    let _ = library
+        .tasks()
+        .spawn(run::run(
+            library.clone(),
+            plan,
+            publisher,
+            Cancel::new(),
+            false,
+        ))
+        .await;
+    job.borrow().clone()
 }
 
 /// Resumes every import that an earlier process did not finish.

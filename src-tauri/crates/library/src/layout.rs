@@ -220,6 +220,21 @@ impl Layout {
         self.root.join("dragged")
     }
 
+    /// Temporary files. They are deleted when the library is opened.
+    pub(crate) fn scratch(&self) -> PathBuf {
+        self.root.join("scratch")
+    }
+
+    /// The files in the inboxes of phones that are no photos.
+    pub(crate) fn inboxes(&self) -> PathBuf {
+        self.root.join("inbox")
+    }
+
+    /// The folders that this device watches, and the files that it has seen in them.
+    pub(crate) fn watched(&self) -> PathBuf {
+        self.root.join("watched")
+    }
+
     /// The street maps that people have added on this device.
     pub(crate) fn streets(&self) -> PathBuf {
         self.root.join("streets")

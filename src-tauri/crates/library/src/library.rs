@@ -80,6 +80,8 @@ struct Inner {
     access: AccessState,
     secrets: Arc<Secrets>,
     uploads: resumable::Active,
+    phones: crate::phones::State,
+    watched: crate::watched::State,
     imports: Imports,
     exports: Exports,
     claims: AddsInProgress,
@@ -261,6 +263,14 @@ impl Library {
 
     pub(crate) fn secrets(&self) -> &Secrets {
         &self.inner.secrets
+    }
+
+    pub(crate) fn phones(&self) -> &crate::phones::State {
+        &self.inner.phones
+    }
+
+    pub(crate) fn watched(&self) -> &crate::watched::State {
+        &self.inner.watched
     }
 
     pub(crate) fn uploads(&self) -> &resumable::Active {

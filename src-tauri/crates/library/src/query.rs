@@ -201,8 +201,8 @@ pub(crate) async fn count(library: &Library, query: &str) -> Result<u64, Library
     Ok(search(library, wanted).await?.total)
 }
 
-/// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that belong together
-/// count as one.
+/// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that
+/// belong together count as one.
 pub(crate) async fn all(
     library: &Library,
     query: &str,

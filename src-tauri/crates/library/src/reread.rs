@@ -99,7 +99,7 @@ async fn is_ready(library: &Library) -> Result<bool, LibraryError> {
 }
 
 /// The devices within reach that read a photo before this one does, if they hold its original.
-fn devices_ahead(library: &Library) -> Result<Vec<DeviceId>, LibraryError> {
+pub(crate) fn devices_ahead(library: &Library) -> Result<Vec<DeviceId>, LibraryError> {
     let here = library.device();
     let levels = library.catalog().snapshot()?.levels()?;
     let members = library.node().status().members.into_iter();
@@ -112,7 +112,7 @@ fn devices_ahead(library: &Library) -> Result<Vec<DeviceId>, LibraryError> {
 
 /// Those of the photos that this device has to read. Photos with pending edits are left for later: one of these may
 /// contain the result.
-fn mine(
+pub(crate) fn mine(
     view: &View,
     mut ids: Vec<PhotoId>,
     ahead: &[DeviceId],

@@ -32,6 +32,9 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// How often they are fetched if nothing is known to have changed.
 const INTERVAL: Duration = Duration::from_secs(600);
 
+/// The same while the ledger cannot say so. A revoked token depends on it.
+const INTERVAL_WITHOUT_QUORUM: Duration = Duration::from_millis(700);
+
 /// A secret. It has no `Debug`, so that it cannot be logged.
 #[derive(Clone)]
 pub struct Secret {
@@ -177,10 +180,15 @@ impl Worker for Fetching {
             is_other_device && member.reachable && !member.first_release
         });
         let members: Vec<DeviceId> = members.map(|member| member.id).collect();
+        let interval = if status.quorum || members.is_empty() {
+            INTERVAL
+        } else {
+            INTERVAL_WITHOUT_QUORUM
+        };
         self.asked.retain(|device, (known, when)| {
-            members.contains(device) && *known == version && when.elapsed() < INTERVAL
+            members.contains(device) && *known == version && when.elapsed() < interval
         });
-        let mut next = Next::Within(INTERVAL);
+        let mut next = Next::Within(interval);
         for device in members {
             if self.asked.contains_key(&device) {
                 continue;

@@ -143,3 +143,15 @@ pub async fn consequences(library: &Library) -> Result<Consequences, LibraryErro
     let foreseen = library.read(look).await?.value;
     foreseen.ok_or(LibraryError::NothingToUndo)
 }
+
+/// Whether this device's latest edit changed nothing, so that an undo would revert the one before it.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn latest_changed_nothing(library: &Library) -> Result<bool, LibraryError> {
+    let device = library.device();
+    Ok(library
+        .read(move |view| Ok(!view.to_undo(device)?.0.is_empty()))
+        .await?
+        .value)
+}

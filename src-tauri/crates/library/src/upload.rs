@@ -5,21 +5,26 @@ pub mod resumable;
 use std::time::SystemTime;
 
 use bytes::Bytes;
-use futures_util::Stream;
+use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{Change, ImportId, PhotoId};
+use kinfolio_catalog::{Change, EditContext, ImportId, LibraryEdit, PhotoId, SenderId, Sha1};
 use kinfolio_common::random;
 use kinfolio_messages::Message;
 use kinfolio_photos::Described;
+use kinfolio_photos::original_store::Staged;
+use kinfolio_photos::other_libraries::LibraryEntry;
 use kinfolio_photos::pipeline::upload_plan::{self, PlannedUpload};
+
+use ring::digest;
 
 use crate::arrival::{self, ImportSource};
 use crate::browse::is_stored;
-use crate::edit::{CommitState, edit_context, send};
+use crate::edit::{CommitState, send};
 use crate::error::LibraryError;
 use crate::household::settings;
 use crate::import::unite::{MetadataMerger, change_of};
 use crate::library::Library;
+use crate::phones;
 
 /// Longest name of an uploaded file in bytes, without and with its folders.
 const NAME_BYTES_MAX: usize = 1000;
@@ -40,6 +45,13 @@ pub struct Upload {
     pub import: Option<ImportId>,
     /// Set if it comes from a visitor of a shared album.
     pub guest: Option<Guest>,
+    /// Set if it comes from a phone or an app. It is no action of this device then, and does not bring back a photo
+    /// that was deleted for good.
+    pub sender: Option<SenderId>,
+    /// Its path in the sender's inbox.
+    pub inbox_path: Option<String>,
+    /// What the program that it comes from knows about it.
+    pub entry: Option<LibraryEntry>,
 }
 
 /// The limits for a visitor's file. The tags, albums and people in it are ignored, and it is no action of this device:
@@ -89,6 +101,32 @@ pub struct Uploaded {
     pub height: u64,
 }
 
+impl Uploaded {
+    fn known(id: PhotoId, height: u64) -> Self {
+        Self {
+            id,
+            new: false,
+            trashed: false,
+            returned: false,
+            repaired: false,
+            completed: false,
+            differing: Vec::new(),
+            warnings: Vec::new(),
+            settled: CommitState::Committed,
+            height,
+        }
+    }
+
+    /// The result after a further edit, if there is one.
+    async fn with(mut self, library: &Library, edit: Option<Bytes>) -> Result<Self, LibraryError> {
+        if let Some(edit) = edit {
+            let sent = send(library, vec![edit]).await?;
+            (self.settled, self.height) = (sent.settled, sent.height);
+        }
+        Ok(self)
+    }
+}
+
 /// Which of the files with these paths are uploaded, and with which sidecars.
 ///
 /// # Errors
@@ -111,6 +149,77 @@ pub async fn store<S>(library: &Library, upload: Upload, bytes: S) -> Result<Upl
 where
     S: Stream<Item = std::io::Result<Bytes>> + Send,
 {
+    check_name(&upload.name)?;
+    let max = upload
+        .guest
+        .as_ref()
+        .map_or(u64::MAX, |guest| guest.bytes_max);
+    let received = Received::with(library, bytes, max, upload.sender.is_some()).await?;
+    record(library, upload, received).await
+}
+
+/// The bytes of an upload whose description may still follow. Dropping it deletes them.
+#[derive(Debug)]
+pub struct Received {
+    file: Staged,
+    sha1: Option<Sha1>,
+}
+
+impl Received {
+    /// Writes the bytes of a sender's stream to a temporary file.
+    ///
+    /// # Errors
+    /// The stream failed or was too long, or the disk is full.
+    pub async fn from_sender<S>(library: &Library, bytes: S) -> Result<Self, LibraryError>
+    where
+        S: Stream<Item = std::io::Result<Bytes>> + Send,
+    {
+        Self::with(library, bytes, u64::MAX, true).await
+    }
+
+    async fn with<S>(
+        library: &Library,
+        bytes: S,
+        max: u64,
+        wants_sha1: bool,
+    ) -> Result<Self, LibraryError>
+    where
+        S: Stream<Item = std::io::Result<Bytes>> + Send,
+    {
+        let max = max.min(library.settings().limits.upload_bytes_max);
+        let mut sha1 = wants_sha1.then(|| digest::Context::new(&digest::SHA1_FOR_LEGACY_USE_ONLY));
+        let bytes = bounded(bytes, max)
+            .inspect_ok(|piece| sha1.iter_mut().for_each(|sha1| sha1.update(piece)));
+        match library.originals().stage_stream(bytes).await {
+            Ok(file) => Ok(Self {
+                file,
+                sha1: sha1.and_then(|sha1| sha1.finish().as_ref().try_into().ok()),
+            }),
+            Err(kinfolio_photos::OriginalError::Upload { reason }) if reason == TOO_LARGE => {
+                Err(LibraryError::UploadTooLarge { max })
+            }
+            Err(error) => Err(library.original_error(error)),
+        }
+    }
+
+    /// Their SHA-1, if they come from a sender.
+    pub fn sha1(&self) -> Option<Sha1> {
+        self.sha1
+    }
+}
+
+/// The second half of [`store`].
+///
+/// # Errors
+/// The name is too long, the disk is full, or the ledger cannot write.
+pub async fn record(
+    library: &Library,
+    upload: Upload,
+    received: Received,
+) -> Result<Uploaded, LibraryError> {
+    check_name(&upload.name)?;
+    let notes = phones::notes(library, &upload, received.file.id, received.sha1)?;
+    let notes = (!notes.is_empty()).then(|| LibraryEdit::Uploads(notes).encode());
     let Upload {
         name,
         modified,
@@ -118,18 +227,26 @@ where
         beside,
         import,
         guest,
+        sender,
+        entry,
+        ..
     } = upload;
-    check_name(&name)?;
-    let max = library.settings().limits.upload_bytes_max;
-    let max = guest.as_ref().map_or(max, |guest| guest.bytes_max.min(max));
-    let bytes = bounded(bytes, max);
-    let stored = match library.originals().put_stream(bytes).await {
-        Ok(stored) => stored,
-        Err(kinfolio_photos::OriginalError::Upload { reason }) if reason == TOO_LARGE => {
-            return Err(LibraryError::UploadTooLarge { max });
-        }
-        Err(error) => return Err(library.original_error(error)),
+    let import = import.unwrap_or_else(|| ImportId(random()));
+    let context = arrival::context_of(import, guest.is_some() || sender.is_some());
+    if sender.is_some() && arrival::is_purged(library, &received.file.id) {
+        let gone = Uploaded {
+            trashed: true,
+            ..Uploaded::known(received.file.id, library.height())
+        };
+        return gone.with(library, notes).await;
+    }
+    let here = library.clone();
+    let publish = move || {
+        here.originals()
+            .publish(vec![received.file])
+            .map_err(|error| here.original_error(error))
     };
+    let stored = library.blocking(publish).await?[0];
     let id = stored.id;
     while !library.claims().take(id) {
         library.claims().wait(id).await;
@@ -142,29 +259,34 @@ where
         }
         let here = library.clone();
         let told = move || {
-            let told = arrival::pipeline(&here, zone).met_stored(stored, &name, modified, &beside);
+            let told = arrival::pipeline(&here, zone)
+                .with_entry(entry)
+                .met_stored(stored, &name, modified, &beside);
             Ok(change_of(
                 &here,
                 told.map_err(|error| here.import_error(error))?,
             ))
         };
         let change = library.blocking(told).await?;
-        return unite(library, known, change, import).await;
+        return unite(library, known, change, context)
+            .await?
+            .with(library, notes)
+            .await;
     }
     if !is_stored(library, id) {
         // The file was here when the upload arrived, and was then deleted by a purge.
         let detail = "the original was being deleted at the same time: upload it again".to_owned();
         return Err(LibraryError::UploadBroken { detail });
     }
-    let import = import.unwrap_or_else(|| ImportId(random()));
     let here = library.clone();
     let describe = move || {
         let prepared = arrival::pipeline(&here, zone)
+            .with_entry(entry)
             .prepare_stored(stored, &name, modified, &beside)
             .map_err(|error| here.import_error(error))?;
-        let (described, albums, context) = match guest {
-            Some(guest) => (Described::default(), vec![guest.album], edit_context()),
-            None => (prepared.described, Vec::new(), arrival::context(import)),
+        let (described, albums) = match guest {
+            Some(guest) => (Described::default(), vec![guest.album]),
+            None => (prepared.described, Vec::new()),
         };
         let origin = ImportSource {
             import,
@@ -180,19 +302,13 @@ where
         Ok((added.encode_on(context), warnings))
     };
     let (payload, warnings) = library.blocking(describe).await?;
-    let sent = send(library, vec![payload]).await?;
+    let sent = send(library, [payload].into_iter().chain(notes).collect()).await?;
     drop(claim);
     Ok(Uploaded {
-        id,
         new: true,
-        trashed: false,
-        returned: false,
-        repaired: false,
-        completed: false,
-        differing: Vec::new(),
         warnings,
         settled: sent.settled,
-        height: sent.height,
+        ..Uploaded::known(id, sent.height)
     })
 }
 
@@ -215,12 +331,11 @@ async fn unite(
     library: &Library,
     known: Uploaded,
     change: Change,
-    import: Option<ImportId>,
+    context: EditContext,
 ) -> Result<Uploaded, LibraryError> {
-    let import = import.unwrap_or_else(|| ImportId(random()));
     let mut news = MetadataMerger::default();
     news.note(known.id, String::new(), change, &[]);
-    let united = library.read(move |view| news.edits(view, arrival::context(import)));
+    let united = library.read(move |view| news.edits(view, context));
     let united = united.await?.value;
     let mut uploaded = Uploaded {
         completed: united.completed > 0,
@@ -247,20 +362,17 @@ async fn known(
         return Ok(None);
     };
     let met = arrival::added_again(library, id, repaired).await?;
+    let settled = if is_pending {
+        CommitState::Pending
+    } else {
+        CommitState::Committed
+    };
     Ok(Some(Uploaded {
-        id,
-        new: false,
         trashed: met.trashed,
         returned: met.returned,
         repaired,
-        completed: false,
-        differing: Vec::new(),
-        warnings: Vec::new(),
-        settled: match is_pending {
-            true => CommitState::Pending,
-            false => CommitState::Committed,
-        },
-        height: known.height,
+        settled,
+        ..Uploaded::known(id, known.height)
     }))
 }
 
@@ -284,8 +396,6 @@ fn bounded<S>(bytes: S, max: u64) -> impl Stream<Item = std::io::Result<Bytes>> 
 where
     S: Stream<Item = std::io::Result<Bytes>> + Send,
 {
-    use futures_util::StreamExt;
-
     let mut left = max;
     bytes.map(move |piece| {
         let piece = piece?;

@@ -32,6 +32,7 @@ use kinfolio_messages::Message;
 use kinfolio_metadata::{Position, Taken};
 
 pub use removed::Removed;
+pub use sidecar_finder::{MOVIES, PICTURES};
 pub use sidecar_writer::{
     CurrentDetails, is_mergeable, is_of_other, is_own_sidecar, merged_sidecar, new_sidecar,
     xmp_sidecar,

@@ -5,6 +5,7 @@
 //! how to use them.
 
 pub mod alike;
+pub mod arriving;
 pub mod cancel;
 pub mod converted_videos;
 pub mod described;
@@ -15,6 +16,7 @@ pub mod metadata;
 pub mod names;
 pub mod original_check;
 pub mod original_store;
+pub mod other_libraries;
 pub mod pipeline;
 pub mod playback;
 pub mod preview;

@@ -147,7 +147,7 @@ pub enum OriginalError {
 }
 
 impl OriginalError {
-    fn store(path: &Path, source: io::Error) -> Self {
+    pub(crate) fn store(path: &Path, source: io::Error) -> Self {
         let path = crate::names::escaped_path(path);
         if is_disk_full(&source) {
             Self::DiskFull { path }

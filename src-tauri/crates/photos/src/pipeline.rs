@@ -12,6 +12,7 @@
 //! System files such as `.DS_Store`, `Thumbs.db`, `desktop.ini`, `@eaDir`, `#recycle` and `__MACOSX`, and the
 //! library's own folders are skipped without a message and not counted.
 
+mod archives;
 pub mod messages;
 pub mod upload_plan;
 mod walk;
@@ -31,11 +32,13 @@ use crate::described::late_json::{self, DescribedPhoto, LateJson};
 use crate::described::sidecar_finder::{SidecarDetails, is_in_takeout};
 use crate::metadata;
 use crate::original_store::{OriginalError, OriginalStore, Stored};
+use crate::other_libraries::LibraryEntry;
 use crate::preview_store::{PreviewError, PreviewStore};
 use crate::source::Source;
 use crate::taken::FileDates;
 use crate::{Cancel, names};
 use kinfolio_metadata::{Metadata, PhotoId, TakenSource};
+pub use walk::passed_over::is_passed_over;
 
 /// Options of an import.
 #[derive(Debug, Clone)]
@@ -46,6 +49,8 @@ pub struct PipelineOptions {
     pub keep_max: u64,
     /// The time zone for dates in UTC if nothing tells where the photo was taken.
     pub zone: TimeZone,
+    /// A folder for temporary files, with room for a few photos or videos.
+    pub scratch: PathBuf,
 }
 
 impl Default for PipelineOptions {
@@ -55,6 +60,7 @@ impl Default for PipelineOptions {
             workers,
             keep_max: 64 << 20,
             zone: TimeZone::system(),
+            scratch: std::env::temp_dir(),
         }
     }
 }
@@ -84,6 +90,8 @@ pub struct Pipeline {
     previews: PreviewStore,
     known: Arc<Known>,
     earlier: Option<Arc<dyn EarlierParts>>,
+    skipped: Option<Arc<Known>>,
+    entry: Option<LibraryEntry>,
     options: PipelineOptions,
 }
 
@@ -258,6 +266,8 @@ impl Pipeline {
             previews,
             known,
             earlier: None,
+            entry: None,
+            skipped: None,
             options,
         }
     }
@@ -268,6 +278,19 @@ impl Pipeline {
             earlier: Some(earlier),
             ..self
         }
+    }
+
+    /// The same pipeline, which leaves out these originals without an outcome.
+    pub fn without(self, skipped: Arc<Known>) -> Self {
+        Self {
+            skipped: Some(skipped),
+            ..self
+        }
+    }
+
+    /// The same pipeline for an upload that comes from another program's library.
+    pub fn with_entry(self, entry: Option<LibraryEntry>) -> Self {
+        Self { entry, ..self }
     }
 
     /// The photos in the library that a JSON file describes, with what the file adds to them. Empty for other files.
@@ -348,7 +371,7 @@ impl Pipeline {
         let name = names::uploaded(name);
         let path = self.originals.path(&stored.id);
         let source = Source::new(&path, stored.size, None);
-        let sidecars = SidecarDetails::sent(&name, beside);
+        let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
         let (metadata, described) = self.inspect(source, &stored.id, &name, modified, sidecars)?;
         Ok(Prepared {
             path,
@@ -375,12 +398,12 @@ impl Pipeline {
             // They may show the damage.
             self.previews.remove(&stored.id)?;
         }
-        if beside.is_empty() {
+        if beside.is_empty() && self.entry.is_none() {
             return Ok(Described::default());
         }
         let name = names::uploaded(name);
         let source = Source::new(&self.originals.path(&stored.id), stored.size, None);
-        let sidecars = SidecarDetails::sent(&name, beside);
+        let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
         Ok(metadata::duplicate_details(
             source,
             &self.dates(&name, modified),

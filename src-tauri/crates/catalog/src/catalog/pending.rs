@@ -48,7 +48,9 @@ pub(super) struct Layer {
     relabels: BTreeMap<EditPosition, Option<Relabel>>,
     pub(super) items: PendingItems,
     pub(super) tokens: TokenChanges,
+    pub(super) phones: Option<bool>,
     pub(super) albums: Vec<(Author, Vec<(String, AlbumSetting)>)>,
+    pub(super) upload_notes: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
     /// Number of replayed edits.
     edits: u32,
 }
@@ -181,6 +183,14 @@ impl Layer {
 impl ReplayState for PendingState<'_> {
     fn level(&self) -> Result<FeatureLevel, CatalogError> {
         Ok(self.below.levels()?.level().min(FeatureLevel::NEWEST))
+    }
+
+    fn put_upload_note(
+        &mut self,
+        (key, value): super::upload_notes::Row,
+    ) -> Result<(), CatalogError> {
+        self.layer.upload_notes.insert(key, value);
+        Ok(())
     }
 
     /// The household's feature level depends only on the chain.
@@ -370,6 +380,7 @@ impl ReplayState for PendingState<'_> {
         author: &Author,
         change: SettingsChange,
     ) -> Result<(), CatalogError> {
+        self.layer.phones = change.phones.or(self.layer.phones);
         self.layer.tokens.extend(change.tokens);
         self.layer.albums.push((*author, change.albums));
         Ok(())

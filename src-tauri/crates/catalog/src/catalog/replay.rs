@@ -17,6 +17,7 @@ use crate::level::FeatureLevel;
 use crate::merge::{Author, Names};
 use crate::payload::{Change, DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded};
 use crate::photo_id::PhotoId;
+use crate::upload_note::UploadNote;
 
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<G> {
@@ -144,6 +145,10 @@ impl<G: ReplayState> Replay<G> {
                 self.lost(place, &originals, bucket.as_deref())
             }
             LibraryEdit::Purged { photos } => self.purge(place, &photos),
+            LibraryEdit::Uploads(_) if place.author.level < FeatureLevel::PHONES => Ok(()),
+            LibraryEdit::Uploads(notes) => notes
+                .iter()
+                .try_for_each(|note| self.note_upload(place, note)),
             LibraryEdit::Settings(change) => self.state.put_settings(&place.author, change),
             LibraryEdit::Supports(level) => {
                 let device = place.author.stamp.edit().device;
@@ -272,6 +277,18 @@ impl<G: ReplayState> Replay<G> {
         }
         self.unknown += u64::from(orphaned);
         self.step(place, None)
+    }
+
+    fn note_upload(&mut self, place: &EditOrigin, note: &UploadNote) -> Result<(), CatalogError> {
+        // The sender's app follows the changes of photos, and has to get this one even if it was known.
+        if let UploadNote::Received(_, photo, _) = note
+            && let Some(working) = self.working(photo)?
+        {
+            working.now.changed = place.author.stamp.height;
+        }
+        super::upload_notes::rows(note)
+            .into_iter()
+            .try_for_each(|row| self.state.put_upload_note(row))
     }
 
     fn step(&mut self, place: &EditOrigin, added: Option<PhotoId>) -> Result<(), CatalogError> {

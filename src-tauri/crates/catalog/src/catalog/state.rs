@@ -170,4 +170,7 @@ pub(super) trait ReplayState {
 
     /// Records the result of an undo.
     fn put_undone(&mut self, undo: EditId, undone: Undone) -> Result<(), CatalogError>;
+
+    /// Writes or removes a row of the notes about uploads.
+    fn put_upload_note(&mut self, row: super::upload_notes::Row) -> Result<(), CatalogError>;
 }

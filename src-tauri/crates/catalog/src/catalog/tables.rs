@@ -8,7 +8,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 19;
+pub(super) const FORMAT: u64 = 20;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -92,6 +92,9 @@ pub(super) const PART_MONTHS: TableDefinition<'_, i32, u64> = TableDefinition::n
 /// As [`LABELS`], but only files in [`HEADS`].
 pub(super) const PART_LABELS: TableDefinition<'_, (u8, &str), u64> =
     TableDefinition::new("part_labels");
+/// The keys and values of [`super::upload_notes`].
+pub(super) const UPLOAD_NOTES: TableDefinition<'_, &[u8], &[u8]> =
+    TableDefinition::new("upload_notes");
 /// The numbers listed below.
 pub(super) const META: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
 
@@ -148,7 +151,8 @@ macro_rules! for_each_table {
         $visit!(28, PARTS);
         $visit!(29, PART_MONTHS);
         $visit!(30, PART_LABELS);
-        $visit!(31, META);
+        $visit!(31, UPLOAD_NOTES);
+        $visit!(32, META);
     };
 }
 pub(super) use for_each_table;

@@ -3,6 +3,7 @@
 
 mod household;
 mod items;
+mod photos;
 
 use std::collections::BTreeSet;
 
@@ -13,8 +14,8 @@ use super::copies::{Copies, read_members, stored_in};
 use super::household::{read_levels, read_settings};
 use super::items::WriteItems;
 use super::labels::Labels;
-use super::listing::{Counts, Listing};
-use super::replay::{EditOrigin, Replay, Working};
+use super::listing::Counts;
+use super::replay::{EditOrigin, Replay};
 use super::row::{self, HistoryRow, PhotoRow, RelabelRow};
 use super::state::{EditPosition, Moved, ReplayState, Step, Verified};
 use super::{CatalogError, tables};
@@ -60,6 +61,7 @@ pub(super) struct Tables<'t> {
     devices: Table<'t, Device, &'static str>,
     forks: Table<'t, u32, u64>,
     meta: Table<'t, &'static str, u64>,
+    upload_notes: Table<'t, &'static [u8], &'static [u8]>,
     levels: Levels,
     supports: FeatureLevel,
 }
@@ -105,6 +107,7 @@ impl<'t> Writing<'t> {
             devices: transaction.open_table(tables::DEVICES)?,
             forks: transaction.open_table(tables::FORKS)?,
             meta: transaction.open_table(tables::META)?,
+            upload_notes: transaction.open_table(tables::UPLOAD_NOTES)?,
         });
         Ok(Writing { replay, tip: None })
     }
@@ -207,51 +210,22 @@ impl Tables<'_> {
         let fork = self.forks.get(batch.branch.saturating_add(1))?;
         Ok(fork.map_or(batch.base, |fork| batch.base.min(fork.value())))
     }
-
-    fn put_photo(
-        &mut self,
-        id: &PhotoId,
-        photo: &Working,
-        counts: &mut Counts,
-    ) -> Result<(), CatalogError> {
-        let Working { before, now } = photo;
-        if let Some(before) = before {
-            self.changed.remove((before.changed, &id.0))?;
-        }
-        self.changed.insert((now.changed, &id.0), ())?;
-        match (
-            before.as_ref().is_some_and(PhotoRow::is_outdated),
-            now.is_outdated(),
-        ) {
-            (false, true) => drop(self.outdated.insert(&id.0, ())?),
-            (true, false) => drop(self.outdated.remove(&id.0)?),
-            _ => {}
-        }
-        let row = row::encode(now, "photos")?;
-        self.photos.insert(&id.0, row.as_slice())?;
-        self.labels.put_photo(id, before.as_ref(), now)?;
-        let before = before.as_ref().and_then(Listing::of);
-        let now = Listing::of(now);
-        if before == now {
-            return Ok(());
-        }
-        if let Some(before) = &before {
-            self.by_time.remove((before.taken_at.wall_ms, &id.0))?;
-            counts.add(before, -1);
-        }
-        if let Some(now) = &now {
-            let value = row::encode(&now.timeline, "by_time")?;
-            let key = (now.taken_at.wall_ms, &id.0);
-            self.by_time.insert(key, value.as_slice())?;
-            counts.add(now, 1);
-        }
-        Ok(())
-    }
 }
 
 impl ReplayState for Tables<'_> {
     fn level(&self) -> Result<FeatureLevel, CatalogError> {
         Ok(self.levels.level().min(self.supports))
+    }
+
+    fn put_upload_note(
+        &mut self,
+        (key, value): super::upload_notes::Row,
+    ) -> Result<(), CatalogError> {
+        match value {
+            Some(value) => self.upload_notes.insert(&key[..], &value[..])?,
+            None => self.upload_notes.remove(&key[..])?,
+        };
+        Ok(())
     }
 
     fn put_supported(&mut self, device: DeviceId, level: FeatureLevel) -> Result<(), CatalogError> {

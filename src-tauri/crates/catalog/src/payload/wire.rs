@@ -8,6 +8,7 @@ mod change;
 mod reread;
 mod settings;
 mod taken;
+mod upload_notes;
 mod video;
 
 use bytes::{BufMut, Bytes, BytesMut};
@@ -58,6 +59,9 @@ pub enum DecodeError {
     /// A device's id has the wrong length.
     #[error("the edit has a device id of {0} bytes; 16 are expected")]
     DeviceId(usize),
+    /// A note about an upload has a value of the wrong length.
+    #[error("the edit has an invalid note about an upload")]
+    UploadNote,
     /// A household setting is out of range.
     #[error("the edit has an invalid setting: {0}")]
     Settings(#[from] SettingsError),
@@ -156,6 +160,9 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::Settings(change) => {
             proto::library_edit::Edit::SettingsChanged(settings::to_wire(change))
         }
+        LibraryEdit::Uploads(notes) => {
+            proto::library_edit::Edit::UploadNotes(upload_notes::to_wire(notes))
+        }
         LibraryEdit::Undo(name) => proto::library_edit::Edit::ActionUndone(proto::ActionUndone {
             device: name.device.0.to_vec(),
             action: name.action.0.to_vec(),
@@ -201,6 +208,9 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
             photos: ids_from_wire(&found.photos)?,
             change: change::from_wire(found.change.unwrap_or_default())?,
         },
+        proto::library_edit::Edit::UploadNotes(notes) => {
+            LibraryEdit::Uploads(upload_notes::from_wire(notes)?)
+        }
         proto::library_edit::Edit::PhotosReread(read) => reread::from_wire(read)?,
         proto::library_edit::Edit::ActionUndone(undone) => LibraryEdit::Undo(ActionName {
             device: DeviceId(array(&undone.device).ok_or(DecodeError::ActionName)?),

@@ -15,9 +15,11 @@ pub type TokenHash = [u8; 32];
 /// Tokens to create, or to revoke (`None`). Two devices can create tokens with one name, so the hash is the key.
 pub type TokenChanges = BTreeMap<TokenHash, Option<NamedToken>>;
 
-/// What a token allows. Each scope includes the ones before it.
+/// What a token allows. From `Metrics` on, each scope includes the ones before it, and `Add` includes `Phone`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Scope {
+    /// Uploading, and asking about uploads. It shows no photos.
+    Phone,
     /// Reading metrics.
     Metrics,
     /// Seeing photos.
@@ -28,6 +30,16 @@ pub enum Scope {
     Edit,
     /// Everything.
     Admin,
+}
+
+impl Scope {
+    /// Whether it includes another one.
+    pub fn allows(self, needed: Scope) -> bool {
+        match needed {
+            Self::Phone => self == Self::Phone || self >= Self::Add,
+            _ => self >= needed,
+        }
+    }
 }
 
 /// A token that every device of the household accepts.

@@ -1,10 +1,13 @@
 //! `kinfolio import`: starts an import job and reports its progress until it ends.
 
 use std::fmt::Write;
+use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use kinfolio_http::dto::import::{ImportBody, ImportJob, ImportState, Imports, Rejected};
+use kinfolio_http::dto::import::{
+    ImmichSource, ImportBody, ImportJob, ImportState, Imports, Rejected,
+};
 use kinfolio_library::import::path_text;
 use serde::Serialize;
 
@@ -17,7 +20,7 @@ use clap::Args;
 #[derive(Debug, Args)]
 pub(crate) struct ImportArgs {
     /// Files and folders
-    #[arg(required_unless_present = "give_up", value_name = "PATH")]
+    #[arg(required_unless_present_any = ["give_up", "watch", "from_immich"], value_name = "PATH")]
     pub(crate) paths: Vec<PathBuf>,
     /// Tag every photo that is added; may be repeated
     #[arg(long = "tag", value_name = "T")]
@@ -28,6 +31,15 @@ pub(crate) struct ImportArgs {
     /// Cancel imports that wait for a removed card, disk or folder; photos already added stay
     #[arg(long, conflicts_with = "paths")]
     pub(crate) give_up: bool,
+    /// Watch these folders from now on, and import the photos and videos that appear there; without any, list them
+    #[arg(long, conflicts_with_all = ["give_up", "unwatch"])]
+    pub(crate) watch: bool,
+    /// Stop watching these folders; their photos stay
+    #[arg(long, conflicts_with_all = ["give_up", "tags", "albums"])]
+    pub(crate) unwatch: bool,
+    /// Copy the photos of an account on this Immich server; its API key is asked for, or read from stdin
+    #[arg(long, value_name = "URL", conflicts_with_all = ["paths", "give_up", "watch", "unwatch"])]
+    pub(crate) from_immich: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -62,11 +74,19 @@ pub(crate) async fn run(
     if args.give_up {
         return give_up(root, output).await;
     }
+    if args.watch || args.unwatch {
+        return super::watch::run(root, args, output).await;
+    }
     let paths = located(&args.paths)?;
+    let immich = args
+        .from_immich
+        .clone()
+        .map(|address| immich_key().map(|key| ImmichSource { address, key }));
     let body = ImportBody {
         paths: paths.iter().map(|path| path_text::write(path)).collect(),
         tags: args.tags.clone(),
         albums: args.albums.clone(),
+        immich: immich.transpose()?,
     };
     let api = Api::open(root).await?;
     let job = watched::<ImportJob>(&api, &body, output).await;
@@ -111,6 +131,17 @@ pub(crate) async fn run(
         _ if receipt.rejected.is_empty() && receipt.waiting_for.is_empty() => Ok(ExitCode::SUCCESS),
         _ => Ok(ExitCode::from(PARTLY_DONE)),
     }
+}
+
+/// Arguments are visible to other accounts, so the key is none.
+fn immich_key() -> Result<String, Failure> {
+    let key = match io::stdin().is_terminal() {
+        true => rpassword::prompt_password("API key of Immich: "),
+        false => io::read_to_string(io::stdin().take(4096)),
+    };
+    key.map_err(|error| {
+        Failure::NoPassword(format!("cannot read the API key ({error}): try again"))
+    })
 }
 
 /// Cancels all waiting imports.

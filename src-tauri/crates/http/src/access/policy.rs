@@ -6,7 +6,10 @@ use kinfolio_library::access::Scope;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 5] = [
+const ADMIN_ONLY: [&str; 8] = [
+    "phones",
+    "watched",
+    "cards",
     "tokens",
     "webhooks",
     "invitations",
@@ -27,10 +30,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "session/codes",
         ],
     ),
-    (
-        Scope::Add,
-        &["files", "upload-plan", "uploads", "uploads/{id}"],
-    ),
+    (Scope::Add, &["files", "upload-plan"]),
     (
         Scope::Edit,
         &[
@@ -60,8 +60,18 @@ const WRITES: [(Scope, &[&str]); 3] = [
     ),
 ];
 
+/// Whether a path belongs to WebDAV or Immich's protocol. These carry tokens in ways of their own, and check them.
+pub(crate) fn is_of_other_protocol(path: &str) -> bool {
+    let is_immich = (path.starts_with("/api/") && !path.starts_with("/api/v1"))
+        || path == "/.well-known/immich";
+    is_immich || path == "/dav" || path.starts_with("/dav/")
+}
+
 /// The lowest scope for a request; `None` if it needs no credentials. `route` is the pattern that `path` has matched.
 pub(crate) fn needed(method: &Method, route: Option<&str>, path: &str) -> Option<Scope> {
+    if route.is_some_and(is_of_other_protocol) {
+        return None;
+    }
     let Some(route) = route.and_then(|route| route.strip_prefix(PREFIX)) else {
         // Any credentials will do for these. Everything else is the UI and the probes.
         let is_guarded = |start: &&str| {
@@ -78,7 +88,7 @@ pub(crate) fn needed(method: &Method, route: Option<&str>, path: &str) -> Option
         // These check a link themselves.
         _ if route.starts_with("visits") => return None,
         "session" => Scope::Metrics,
-        "uploads/{id}" => Scope::Add,
+        "uploads" | "uploads/{id}" | "phone" | "phone/known" | "phone/uploads" => Scope::Phone,
         _ if ADMIN_ONLY.iter().any(|start| route.starts_with(start)) => Scope::Admin,
         _ if reads => Scope::Read,
         _ => {

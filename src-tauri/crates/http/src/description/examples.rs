@@ -40,6 +40,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
         ("name", "webhooks") => "home-assistant".into(),
         ("name", "streets") => "florence.pmtiles".into(),
         ("name", "visits") => "IMG_0001.JPG".into(),
+        ("path", _) => "/srv/photos".into(),
         ("version", _) => "small".into(),
         ("x" | "y", _) => 22.into(),
         ("name", "fields") => "Box".into(),
@@ -69,6 +70,10 @@ fn body(schema: &str) -> Option<Value> {
         "AlbumChange" => json!({ "order": "newest", "folder": "Travel" }),
         "ReorderBody" => json!({ "ids": [PHOTO], "before": OTHER_PHOTO }),
         "NewLinkBody" => json!({ "album": "Holidays", "expires": "30d", "uploads": true }),
+        "PhonesChange" => json!({ "allowed": false }),
+        "NewPhone" => json!({ "name": "Kitchen tablet" }),
+        "PhotoIds" => json!({ "ids": [PHOTO] }),
+        "NewWatched" => json!({ "path": "/srv/photos", "albums": ["Scans"] }),
         "NewVisit" => json!({ "secret": DEVICE }),
         "EditsBody" => {
             json!({ "query": "taken:2019-07", "change": { "add_albums": ["Holidays"] } })

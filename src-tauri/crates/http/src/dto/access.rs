@@ -10,10 +10,12 @@ use utoipa::ToSchema;
 
 use super::{State, moment};
 
-/// What a token allows. Each scope includes the ones before it.
+/// What a token allows. From `metrics` on, each scope includes the ones before it, and `add` includes `phone`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum ScopeBody {
+    /// Uploading, and asking about uploads. Shows no photos.
+    Phone,
     /// Reading metrics. Shows no photos.
     Metrics,
     /// Seeing and searching photos.
@@ -26,7 +28,8 @@ pub enum ScopeBody {
     Admin,
 }
 
-const SCOPES: [(ScopeBody, Scope, &str); 5] = [
+const SCOPES: [(ScopeBody, Scope, &str); 6] = [
+    (ScopeBody::Phone, Scope::Phone, "phone"),
     (ScopeBody::Metrics, Scope::Metrics, "metrics"),
     (ScopeBody::Read, Scope::Read, "read"),
     (ScopeBody::Add, Scope::Add, "add"),
@@ -91,6 +94,7 @@ impl From<Listed> for TokenBody {
             token,
             state,
             used_ms,
+            ..
         }: Listed,
     ) -> Self {
         Self {

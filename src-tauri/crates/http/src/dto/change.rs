@@ -209,6 +209,9 @@ pub struct EditsDone {
     pub height: u64,
     /// Number of changed photos.
     pub photos: u64,
+    /// Whether all of them had these values already. Undo passes over such an edit.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unchanged: bool,
 }
 
 /// Result of an undo.

@@ -20,6 +20,19 @@ pub struct ImportBody {
     /// Albums for every photo, including photos that are already in the library.
     #[serde(default)]
     pub albums: Vec<String>,
+    /// An Immich server to copy photos from, in place of `paths`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub immich: Option<ImmichSource>,
+}
+
+/// An account on an Immich server.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ImmichSource {
+    /// Such as `http://nas.local:2283`.
+    pub address: String,
+    /// An API key that may read and download. It is not stored.
+    pub key: String,
 }
 
 /// All imports since the node started.

@@ -161,6 +161,10 @@ impl PhotoCard {
 pub struct PhotoRecord {
     /// SHA-256 of the original's bytes, hex.
     pub id: String,
+    /// SHA-1 of the same, hex. It is added in the background while the household allows phones.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub sha1: Option<String>,
     /// The file's name when it was imported; bytes that are not UTF-8 are escaped.
     pub name: String,
     /// The folder that it was imported from, relative to the imported path.
@@ -308,6 +312,7 @@ impl PhotoRecord {
         let names = Names::new(at.value.devices.iter().cloned());
         let card = PhotoCard::of_item(photo, &item.parts);
         Self {
+            sha1: None,
             id: card.id,
             name: card.name,
             folder: photo.folder.clone(),

@@ -53,9 +53,5 @@ pub(crate) async fn keep_best(
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let done = alike::keep(&app.library, body.keep, body.others, body.group).await?;
-    Ok(Json(EditsDone {
-        state: done.settled.into(),
-        height: done.height,
-        photos: done.photos,
-    }))
+    Ok(Json(done.into()))
 }

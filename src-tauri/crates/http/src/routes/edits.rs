@@ -32,6 +32,7 @@ impl From<edit::Done> for EditsDone {
             state: done.settled.into(),
             height: done.height,
             photos: done.photos,
+            unchanged: false,
         }
     }
 }
@@ -50,7 +51,12 @@ pub(crate) async fn apply(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let done = edit::apply(&app.library, selection, body.change.try_into()?).await?;
-    Ok(Json(done.into()))
+    let unchanged =
+        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&app.library).await?;
+    Ok(Json(EditsDone {
+        unchanged,
+        ..done.into()
+    }))
 }
 
 /// Moves the capture times of many photos by the same amount

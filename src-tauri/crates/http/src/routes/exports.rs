@@ -42,7 +42,8 @@ pub(crate) async fn exports(
 
 /// Exports originals to a folder of this machine
 ///
-/// The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique name, and no existing file is overwritten.
+/// The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique
+/// name, and no existing file is overwritten.
 #[utoipa::path(
     post,
     path = "/api/v1/exports",

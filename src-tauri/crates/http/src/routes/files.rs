@@ -169,6 +169,7 @@ pub(crate) async fn upload(
         beside: Vec::new(),
         import: params.import,
         guest: None,
+        ..Upload::default()
     };
     let stored = match boundary {
         Some(boundary) => form::store(&app.library, about, body, boundary).await?,

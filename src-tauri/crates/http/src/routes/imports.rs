@@ -6,6 +6,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
+use kinfolio_library::LibraryEntry;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
 
@@ -46,6 +47,21 @@ pub(crate) async fn start(
     extract::Json(body): extract::Json<ImportBody>,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
     local_only(&app)?;
+    if let Some(source) = body.immich.filter(|_| body.paths.is_empty()) {
+        let tags = body
+            .tags
+            .iter()
+            .map(|tag| tag.split('/').map(str::to_owned).collect())
+            .collect();
+        let labels = LibraryEntry {
+            tags,
+            albums: body.albums,
+            ..LibraryEntry::default()
+        };
+        let job =
+            kinfolio_immich::moving_in::start(&app.library, &source.address, &source.key, labels);
+        return Ok((StatusCode::ACCEPTED, Json(ImportJob::new(&job))));
+    }
     let paths = body
         .paths
         .iter()

@@ -203,9 +203,5 @@ async fn listed(app: &App, list: LabelKind, params: GroupParams) -> Result<Vec<C
 
 fn done(done: Result<Done, LibraryError>) -> Result<Json<EditsDone>, Problem> {
     let done = done?;
-    Ok(Json(EditsDone {
-        state: done.settled.into(),
-        height: done.height,
-        photos: done.photos,
-    }))
+    Ok(Json(done.into()))
 }

@@ -51,7 +51,13 @@ async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
     let at = browse::photo(&app.library, id).await?;
     let replicas = browse::replicas(&app.library, id).await?;
     let item = items::item(&app.library, id).await?;
-    Ok(PhotoRecord::new(&at, &replicas, &item))
+    let sha1 = kinfolio_library::phones::uploads::sha1(&app.library, id)
+        .await?
+        .map(hex::encode);
+    Ok(PhotoRecord {
+        sha1,
+        ..PhotoRecord::new(&at, &replicas, &item)
+    })
 }
 
 /// Changes a photo

@@ -79,6 +79,7 @@ pub(crate) async fn begin(
             ));
         }
     };
+    crate::access::expect_scope(grant, access::Scope::Metrics)?;
     let cookie = cookie::write(library, &client, Some(&sessions::begin(library, grant)?));
     Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
 }

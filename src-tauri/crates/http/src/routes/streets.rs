@@ -105,7 +105,7 @@ pub(crate) async fn add_street_map(
                 &name,
                 body.into_data_stream().map_err(std::io::Error::other),
             )
-            .await?
+            .await?;
         }
     }
     Ok(StatusCode::NO_CONTENT)

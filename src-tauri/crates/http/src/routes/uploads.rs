@@ -2,22 +2,25 @@
 
 use std::sync::Arc;
 
-use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use futures_util::TryStreamExt;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use jiff::tz::TimeZone;
+use kinfolio_library::access::Scope;
+use kinfolio_library::phones::Sender;
 use kinfolio_library::upload::Upload;
 use kinfolio_library::upload::resumable::{self, Progress, UploadId};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::App;
+use crate::access::Caller;
 use crate::extract::Segment;
 use crate::problem::Problem;
 
@@ -84,6 +87,7 @@ pub(crate) async fn upload_options(State(app): State<Arc<App>>) -> Response {
 )]
 pub(crate) async fn create_upload(
     State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     if let Some(refusal) = other_version(&headers) {
@@ -93,9 +97,17 @@ pub(crate) async fn create_upload(
     let note = note
         .filter(|pairs| pairs.len() <= METADATA_BYTES_MAX)
         .map(str::to_owned);
+    let of_phone = caller.grant().filter(|grant| grant.scope == Scope::Phone);
+    let sender = of_phone
+        .map(|grant| Sender::of(&app.library, grant))
+        .transpose()?
+        .map(|sender| sender.id);
     let id = resumable::create(
         &app.library,
-        about(&headers)?,
+        Upload {
+            sender,
+            ..about(&headers)?
+        },
         number(&headers, LENGTH)?,
         note,
     )

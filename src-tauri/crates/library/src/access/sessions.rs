@@ -28,7 +28,8 @@ const CODES_MAX: usize = 32;
 const SIGNED_OUT_MAX: usize = 10_000;
 
 /// A session has the position of its scope here.
-const SCOPES: [Scope; 5] = [
+const SCOPES: [Scope; 6] = [
+    Scope::Phone,
     Scope::Metrics,
     Scope::Read,
     Scope::Add,

@@ -15,6 +15,7 @@ use crate::error::LibraryError;
 use crate::features;
 use crate::household::change_settings;
 use crate::library::Library;
+use crate::secrets;
 
 /// Scanners for leaked secrets can find tokens by this.
 const PREFIX: &str = "kf_";
@@ -36,6 +37,8 @@ pub(super) struct Cache {
 /// A token in the household's list.
 #[derive(Clone, Debug)]
 pub struct Listed {
+    /// The hash of its secret.
+    pub hash: TokenHash,
     /// What the ledger records.
     pub token: NamedToken,
     /// While it is pending, only this device accepts it.
@@ -68,7 +71,10 @@ fn all(library: &Library) -> Result<Arc<Tokens>, LibraryError> {
 /// What a token allows now. Records that it was used.
 pub(super) fn scope(library: &Library, hash: &TokenHash) -> Result<Scope, AccessError> {
     let (tokens, now) = (all(library)?, now_ms());
-    let (token, _) = tokens.get(hash).ok_or(AccessError::WrongToken)?;
+    let known = tokens
+        .get(hash)
+        .filter(|_| secrets::get(library, &revocation(hash)).is_none());
+    let (token, _) = known.ok_or(AccessError::WrongToken)?;
     if token.expires_ms.is_some_and(|expires| expires <= now) {
         let name = token.name.clone();
         return Err(AccessError::Expired { name });
@@ -95,6 +101,7 @@ pub fn list(library: &Library) -> Result<Vec<Listed>, LibraryError> {
     let tokens = all(library)?;
     let record = library.access().record.content();
     let listed = tokens.iter().map(|(hash, (token, is_pending))| Listed {
+        hash: *hash,
         token: token.clone(),
         state: match is_pending {
             true => CommitState::Pending,
@@ -141,9 +148,11 @@ pub async fn create(
     };
     let state = write(library, [(hash(&secret), Some(token.clone()))].into()).await?;
     let used_ms = None;
+    let hash = hash(&secret);
     Ok((
         secret,
         Listed {
+            hash,
             token,
             state,
             used_ms,
@@ -151,7 +160,7 @@ pub async fn create(
     ))
 }
 
-/// Revokes the token with this name: here at once, on other devices when they learn of it.
+/// Revokes the token with this name: here at once, on other devices when they meet one that knows.
 ///
 /// # Errors
 /// There is none, or the ledger cannot write.
@@ -167,7 +176,18 @@ pub async fn revoke(library: &Library, name: &str) -> Result<CommitState, Access
         let mut record = library.access().record.content();
         record.used_ms.remove(&hex::encode(hash));
     }
-    Ok(write(library, changes).await?)
+    let state = write(library, changes.clone()).await?;
+    if state == CommitState::Pending {
+        for hash in changes.keys() {
+            secrets::set(library, &revocation(hash), Some(String::new())).await?;
+        }
+    }
+    Ok(state)
+}
+
+/// The name of a secret that revokes a token. Devices pass secrets on without a majority.
+fn revocation(hash: &TokenHash) -> String {
+    format!("revoked-token/{}", hex::encode(hash))
 }
 
 async fn write(library: &Library, tokens: TokenChanges) -> Result<CommitState, LibraryError> {

@@ -82,6 +82,9 @@ pub async fn change_settings(
     if let Some(zone) = &change.time_zone {
         check_time_zone(library, zone.as_deref()).await?;
     }
+    if change.phones.is_some() {
+        features::need(library, FeatureLevel::PHONES).await?;
+    }
     if change.public_address.is_some() {
         features::need(library, FeatureLevel::ALBUM_SETTINGS).await?;
     }

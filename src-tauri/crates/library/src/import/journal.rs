@@ -23,6 +23,8 @@ pub(super) struct Plan {
     pub(super) albums: Vec<String>,
     /// What was found at the paths at the start.
     pub(super) seen: SourceSnapshot,
+    /// Whether a watched folder has started it. It has no journal then, and is neither reported nor undone.
+    pub(super) is_automatic: bool,
 }
 
 impl Plan {
@@ -113,6 +115,7 @@ fn read(path: &Path) -> Option<Plan> {
         tags: written.tags,
         albums: written.albums,
         seen: written.seen.into(),
+        is_automatic: false,
     })
 }
 
@@ -140,6 +143,7 @@ mod tests {
             tags: vec!["a/b".to_owned()],
             albums: vec!["Summer".to_owned()],
             seen: seen.clone(),
+            is_automatic: false,
         };
         write(&folder, &plan(2)).unwrap();
         write(&folder, &plan(1)).unwrap();

@@ -31,7 +31,7 @@ use waiting::{Waited, needs_backup};
 const OUTCOMES_WAITING: usize = 64;
 
 /// Minimum time between progress events.
-const TELL_EVERY: Duration = Duration::from_millis(200);
+pub(super) const TELL_EVERY: Duration = Duration::from_millis(200);
 
 /// Rejected files listed in an event.
 const REJECTED_TOLD: usize = 100;
@@ -70,6 +70,7 @@ pub(super) async fn run(
             return;
         }
         let (waited, summary) = match ended {
+            _ if plan.is_automatic => break ended,
             Ok(summary) if !summary.cancelled => match import.gone().await {
                 gone if gone.is_empty() => break ended,
                 gone => (import.wait_for(gone).await, summary),
@@ -91,6 +92,23 @@ pub(super) async fn run(
         }
     };
     import.end(ended).await;
+}
+
+/// The progress of an import, without its long lists.
+pub(super) fn event(job: &Job) -> Event {
+    let hidden = job.rejected.len().saturating_sub(REJECTED_TOLD);
+    Event::Import(Box::new(Job {
+        rejected: job.rejected[hidden..].to_vec(),
+        warned: Vec::new(),
+        differing: Vec::new(),
+        waiting_for: job.waiting_for.clone(),
+        notes: job.notes.clone(),
+        ids: Vec::new(),
+        current: job.current.clone(),
+        error: job.error.clone(),
+        paths: job.paths.clone(),
+        ..*job
+    }))
 }
 
 struct Import<'a> {
@@ -124,7 +142,12 @@ impl Import<'_> {
     /// Prepares files on worker threads and records them as they arrive.
     async fn work(&mut self) -> Result<Summary, LibraryError> {
         let (sink, mut outcomes) = mpsc::channel(OUTCOMES_WAITING);
-        let pipeline = arrival::pipeline(self.library, None);
+        let mut pipeline = arrival::pipeline(self.library, None);
+        if self.plan.is_automatic {
+            let here = self.library.clone();
+            pipeline =
+                pipeline.without(std::sync::Arc::new(move |id| arrival::is_purged(&here, id)));
+        }
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
         if self.resumed {
             let gone = self.look().await.into_iter();
@@ -296,7 +319,7 @@ impl Import<'_> {
     }
 
     fn context(&self) -> EditContext {
-        arrival::context(self.plan.id)
+        arrival::context_of(self.plan.id, self.plan.is_automatic)
     }
 
     /// Remembers what a file says about an existing photo.
@@ -383,26 +406,12 @@ impl Import<'_> {
 
     /// Publishes the progress, immediately or when the next event is due.
     fn tell(&mut self, now: bool) {
-        if !now && self.told.elapsed() < TELL_EVERY {
+        if self.plan.is_automatic || (!now && self.told.elapsed() < TELL_EVERY) {
             return;
         }
         self.told = Instant::now();
-        let job = self.publisher.borrow();
-        let hidden = job.rejected.len().saturating_sub(REJECTED_TOLD);
-        let told = Job {
-            rejected: job.rejected[hidden..].to_vec(),
-            warned: Vec::new(),
-            differing: Vec::new(),
-            waiting_for: job.waiting_for.clone(),
-            notes: job.notes.clone(),
-            ids: Vec::new(),
-            current: job.current.clone(),
-            error: job.error.clone(),
-            paths: job.paths.clone(),
-            ..*job
-        };
-        drop(job);
-        self.library.tell(Event::Import(Box::new(told)));
+        let event = event(&self.publisher.borrow());
+        self.library.tell(event);
     }
 
     async fn end(&mut self, ended: Result<Summary, LibraryError>) {

@@ -74,6 +74,8 @@ impl Parts {
         let lock = lock(&layout)?;
         let settings = DeviceSettings::read(&layout.settings())?;
         checkpoint::clear_false(&layout)?;
+        // What cannot be deleted only takes room.
+        let _ = std::fs::remove_dir_all(layout.scratch());
         let root = layout.root();
         let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
         let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;
@@ -144,6 +146,8 @@ impl Parts {
             access: AccessState::read(&self.layout),
             secrets: self.secrets,
             uploads: resumable::Active::default(),
+            phones: crate::phones::State::default(),
+            watched: crate::watched::State::default(),
             layout: self.layout,
             settings: self.settings,
             node: self.node,
@@ -204,6 +208,7 @@ impl Parts {
             background::start(&library, features::Announcing);
             background::start(&library, secrets::Fetching::default());
             background::start(&library, resumable::Expiring);
+            background::start(&library, crate::phones::Hashing::default());
         }
         scrub::start(&library);
         background::start(&library, videos::Converting::default());

@@ -203,7 +203,11 @@ impl Visit {
                 album: self.listed.album.clone(),
                 bytes_max: room,
             }),
-            ..Upload::named(name)
+            // The folder tells the household who has added it.
+            ..Upload::named(&format!(
+                "Guests/{}",
+                name.rsplit(['/', '\\']).next().unwrap_or_default()
+            ))
         };
         let stored = match upload::store(
             library,

@@ -80,7 +80,7 @@ impl Entry {
             redone += photos.len() as u64;
             match &edit {
                 LibraryEdit::Change { photos, change } => {
-                    edits.extend(payloads(photos, change, context))
+                    edits.extend(payloads(photos, change, context));
                 }
                 LibraryEdit::Found { photos, .. } if photos.is_empty() => {}
                 _ => edits.push(edit.encode_on(context)),

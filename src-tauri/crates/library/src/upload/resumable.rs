@@ -13,7 +13,7 @@ use std::time::{Duration, SystemTime};
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use jiff::tz::TimeZone;
-use kinfolio_catalog::ImportId;
+use kinfolio_catalog::{ImportId, SenderId};
 use kinfolio_common::{files, random};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -91,6 +91,8 @@ pub struct Progress {
     modified: Option<SystemTime>,
     zone: Option<String>,
     import: Option<ImportId>,
+    #[serde(default)]
+    sender: Option<SenderId>,
 }
 
 /// The uploads that requests work on.
@@ -146,6 +148,7 @@ pub async fn create(
             .zone
             .and_then(|zone| zone.iana_name().map(str::to_owned)),
         import: about.import,
+        sender: about.sender,
     };
     turn.save(&progress).await?;
     Ok(turn.id)
@@ -348,15 +351,15 @@ impl Turn {
             file => file.map_err(|error| self.failed(error))?,
         };
         let about = Upload {
-            guest: None,
             name: progress.name.clone(),
             modified: progress.modified,
             zone: progress
                 .zone
                 .as_deref()
                 .and_then(|name| TimeZone::get(name).ok()),
-            beside: Vec::new(),
             import: progress.import,
+            sender: progress.sender,
+            ..Upload::default()
         };
         let bytes = ReaderStream::with_capacity(file, PIECE_BYTES);
         progress.photo = Some(store(&self.library, about, bytes).await?.id.to_string());

@@ -22,7 +22,9 @@ use super::takeout::{self, JsonKind, names};
 use super::{Account, DetailSources, INPUT_MAX, kept, picasa, xmp};
 use crate::messages;
 use crate::names::escaped;
+use crate::other_libraries::LibraryEntry;
 use files::{Files, Photo, without};
+pub use files::{MOVIES, PICTURES};
 pub(crate) use parts::{TakeoutParts, is_in_takeout};
 
 /// Maximum number of JSON files that are read to find the title of a folder's album.
@@ -37,6 +39,8 @@ pub(crate) struct DescribingFiles {
     pub(crate) album: Option<Arc<str>>,
     /// What Picasa's file about the folder says about it.
     pub(crate) picasa: Option<Arc<Account>>,
+    /// What the database of digiKam or Apple Photos says about it.
+    pub(crate) entry: Option<Box<LibraryEntry>>,
 }
 
 /// The content of these files.
@@ -72,11 +76,19 @@ impl DescribingFiles {
             let takeout = std::mem::take(&mut read.details.takeout);
             read.details.takeout = takeout.or(Account::clone(notes));
         }
-        read
+        read.with(self.entry.as_deref())
     }
 }
 
 impl SidecarDetails {
+    /// Adds what another program's database says. That is newer than the sidecars which the program has written.
+    pub(crate) fn with(mut self, entry: Option<&LibraryEntry>) -> SidecarDetails {
+        if let Some(entry) = entry {
+            self.details.sidecar = entry.account().or(self.details.sidecar);
+        }
+        self
+    }
+
     /// Parses the sidecars of the upload `name`: XMP, and Takeout's JSON about the photo or its album.
     pub(crate) fn sent(name: &str, texts: &[Bytes]) -> SidecarDetails {
         let mut read = SidecarDetails::default();
@@ -249,6 +261,7 @@ impl Listing {
         let sidecars = self.sidecars.get(name).cloned().unwrap_or_default();
         let is_photo = Photo::at(Path::new(name)).is_some();
         DescribingFiles {
+            entry: None,
             xmp: sidecars.xmp,
             json: sidecars.json,
             album: self.album.clone().filter(|_| is_photo),

@@ -146,7 +146,7 @@ impl OriginalStore {
     }
 
     /// Like [`OriginalStore::stage_file`], for data that arrives over the network.
-    pub(super) async fn stage_stream<S, E>(&self, stream: S) -> Result<Staged, OriginalError>
+    pub async fn stage_stream<S, E>(&self, stream: S) -> Result<Staged, OriginalError>
     where
         S: Stream<Item = Result<Bytes, E>> + Send,
         E: std::fmt::Display,

@@ -12,6 +12,12 @@ kinfolio_messages::messages! {
     SPECIAL = "it is something special, not a file";
     LINK_LOOP = "the link leads back to {path}, a loop";
     LINK_NOWHERE = "the link leads nowhere";
+    ARCHIVE_CUT = "the end of this archive is missing, so not all of its photos were imported: download it again";
+    ARCHIVE_DAMAGED = "this archive is damaged ({error}), so nothing in it was imported: download it again";
+    PART_MISSING = "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then";
+    DATABASE_UNREADABLE = "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars";
+    COLLECTION_MISSING = "this folder of digiKam was not found: connect its disk and import the database again";
+    ONLY_IN_ICLOUD = "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again";
 }
 
 /// Whether a file was rejected because it could not be read, for example because its disk was disconnected.

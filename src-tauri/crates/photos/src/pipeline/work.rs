@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread;
@@ -12,14 +13,16 @@ use kinfolio_messages::Message;
 use parking_lot::Mutex;
 use tokio::sync::mpsc;
 
+use super::archives::{self, Unpacked};
 use super::walk::{self, Found, Walk};
 use super::{ImportError, Outcome, Pipeline, Prepared, Progress, Summary, messages};
 use crate::Cancel;
 use crate::described::Described;
 use crate::described::sidecar_finder::DescribingFiles;
 use crate::metadata;
-use crate::names::{escaped, escaped_path};
+use crate::names::{escaped, escaped_path, uploaded};
 use crate::original_store::{Held, OriginalError, Staged};
+use crate::other_libraries::Libraries;
 use crate::source::Source;
 use kinfolio_metadata::{Metadata, PhotoId};
 
@@ -29,6 +32,9 @@ const AHEAD_MAX: usize = 65_536;
 /// Number of originals that are synced together.
 const GROUP_MAX: usize = 32;
 const TICK: Duration = Duration::from_millis(100);
+
+/// A file to import. If it comes from an archive, it exists as long as the second part.
+type Queued = (Found, Option<Unpacked>);
 
 /// A processed file for the publisher.
 struct Finished {
@@ -52,6 +58,8 @@ struct Job<'a> {
     /// Older originals that this import has found intact, so that each is read only once; 32 bytes for each.
     whole: Mutex<HashSet<PhotoId>>,
     counts: Counts,
+    /// Where archives are unpacked, once there are any.
+    unpacked: OnceLock<PathBuf>,
     current: Mutex<String>,
     ticked: Mutex<Instant>,
 }
@@ -80,6 +88,7 @@ pub(super) fn run(
         met: Mutex::default(),
         whole: Mutex::default(),
         counts: Counts::default(),
+        unpacked: OnceLock::new(),
         current: Mutex::default(),
         ticked: Mutex::new(Instant::now()),
     };
@@ -89,7 +98,7 @@ pub(super) fn run(
     let found_out = Mutex::new(found_out);
     let ended = thread::scope(|scope| {
         let (job, found_out) = (&job, &found_out);
-        let mut threads = vec![scope.spawn(move || job.walk(&paths, &found_in))];
+        let mut threads = vec![scope.spawn(move || job.walk(paths, &found_in))];
         for _ in 0..workers {
             let finished_in = finished_in.clone();
             threads.push(scope.spawn(move || job.work(found_out, &finished_in)));
@@ -134,7 +143,7 @@ impl Job<'_> {
         self.counts.duplicate.fetch_add(1, Ordering::Relaxed);
         let is_silent = described == Described::default();
         self.send(Outcome::Duplicate {
-            path: escaped_path(path),
+            path: escaped_path(self.shown(path)),
             id,
             size,
             described: (!is_silent).then(|| Box::new(described)),
@@ -142,26 +151,70 @@ impl Job<'_> {
         });
     }
 
-    fn walk(&self, paths: &[PathBuf], queue: &SyncSender<Found>) {
+    fn walk(&self, mut paths: Vec<PathBuf>, queue: &SyncSender<Queued>) {
+        let scratch = &self.pipeline.options.scratch;
         let own = [self.pipeline.originals.dir(), self.pipeline.previews.dir()];
         let excluded: Vec<PathBuf> = own
             .iter()
             .filter_map(|dir| fs::canonicalize(dir).ok())
             .collect();
-        for found in Walk::new(paths, excluded).found() {
-            if self.stop.is_cancelled() || queue.send(found).is_err() {
+        let pass_on = |found, unpacked| {
+            if queue.send((found, unpacked)).is_ok() {
+                self.counts.found.fetch_add(1, Ordering::Relaxed);
+                self.tick(false);
+            }
+        };
+        let mut libraries = Libraries::read(&mut paths, scratch);
+        for (path, reason) in std::mem::take(&mut libraries.faults) {
+            pass_on(Found::Rejected { path, reason }, None);
+        }
+        let mut takeout = Vec::new();
+        for mut found in Walk::new(&paths, excluded).found() {
+            if self.stop.is_cancelled() {
                 return;
             }
-            self.counts.found.fetch_add(1, Ordering::Relaxed);
-            self.tick(false);
+            if let Found::File { path, beside, .. } = &mut found {
+                if archives::is_takeout(path) {
+                    takeout.push(path.clone());
+                    continue;
+                }
+                match libraries.entry(path) {
+                    Some(entry) if entry.is_deleted => continue,
+                    Some(entry) => beside.get_or_insert_default().entry = Some(Box::new(entry)),
+                    None => {}
+                }
+            }
+            pass_on(found, None);
         }
-        self.counts.scanned.store(true, Ordering::Relaxed);
+        if !takeout.is_empty() {
+            match fs::create_dir_all(scratch).and_then(|()| tempfile::tempdir_in(scratch)) {
+                Ok(folder) => {
+                    let unpacked = self.unpacked.get_or_init(|| folder.path().to_owned());
+                    archives::import(&takeout, unpacked, &self.stop, &pass_on);
+                }
+                Err(source) => self.fail(OriginalError::store(scratch, source).into()),
+            }
+        }
+        self.counts
+            .scanned
+            .store(!self.stop.is_cancelled(), Ordering::Relaxed);
+    }
+
+    /// The path of a file for people. That of an unpacked one begins with the name of its archive.
+    fn shown<'p>(&self, path: &'p Path) -> &'p Path {
+        let inside = self
+            .unpacked
+            .get()
+            .and_then(|folder| path.strip_prefix(folder).ok());
+        inside
+            .and_then(|inside| inside.strip_prefix(inside.iter().next()?).ok())
+            .unwrap_or(path)
     }
 
     /// Processes files until the walk ends. After a stop it only empties the queue, so that the walk never blocks.
-    fn work(&self, queue: &Mutex<Receiver<Found>>, publisher: &SyncSender<Finished>) {
+    fn work(&self, queue: &Mutex<Receiver<Queued>>, publisher: &SyncSender<Finished>) {
         loop {
-            let Ok(found) = queue.lock().recv() else {
+            let Ok((found, _unpacked)) = queue.lock().recv() else {
                 return;
             };
             match found {
@@ -195,7 +248,14 @@ impl Job<'_> {
         beside: &DescribingFiles,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
-        let name = path.file_name().map(escaped).unwrap_or_default();
+        let known_as = beside
+            .entry
+            .as_ref()
+            .and_then(|entry| entry.name.as_deref())
+            .map(uploaded);
+        let name = known_as
+            .or_else(|| path.file_name().map(escaped))
+            .unwrap_or_default();
         self.current.lock().clone_from(&name);
         let photos = self.pipeline.described_photos(&path, &folder);
         if let Some(more) = photos.len().checked_sub(1) {
@@ -222,6 +282,14 @@ impl Job<'_> {
             Err(error) => return self.not_staged(&path, error),
         };
         self.counts.bytes.fetch_add(staged.size, Ordering::Relaxed);
+        if self
+            .pipeline
+            .skipped
+            .as_ref()
+            .is_some_and(|skipped| skipped(&staged.id))
+        {
+            return Ok(());
+        }
         let copy = (staged.id, staged.size);
         let duplicate_details = |staged: &Staged| {
             if beside.is_empty() {
@@ -280,7 +348,7 @@ impl Job<'_> {
             OriginalError::Changed { .. } => messages::CHANGED.into(),
             other => return Err(other.into()),
         };
-        self.reject(escaped_path(path), reason);
+        self.reject(escaped_path(self.shown(path)), reason);
         Ok(())
     }
 
@@ -317,7 +385,7 @@ impl Job<'_> {
             if let Some((name, folder, metadata)) = fresh {
                 self.counts.ready.fetch_add(1, Ordering::Relaxed);
                 self.send(Outcome::Ready(Box::new(Prepared {
-                    path,
+                    path: self.shown(&path).to_owned(),
                     name,
                     folder,
                     id,

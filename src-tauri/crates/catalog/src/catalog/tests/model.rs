@@ -90,6 +90,7 @@ impl Model {
             | LibraryEdit::Found { .. }
             | LibraryEdit::Reread { .. }
             | LibraryEdit::Settings(_)
+            | LibraryEdit::Uploads(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::PhotoAdded(photo) => {
                 let added = self.photos.insert(photo.id).then_some(photo.id);

@@ -42,6 +42,7 @@ pub(super) fn to_wire(change: &SettingsChange) -> proto::SettingsChanged {
         fields: change.fields.iter().map(field_to_wire).collect(),
         searches: searches.collect(),
         tokens: change.tokens.iter().map(token_to_wire).collect(),
+        phones: change.phones,
         secrets_version: change.secrets_version,
         albums: change.albums.iter().map(album::to_wire).collect(),
         public_address: change.public_address.clone().map(Option::unwrap_or_default),
@@ -57,6 +58,7 @@ fn token_to_wire((hash, token): (&TokenHash, &Option<NamedToken>)) -> proto::Tok
         };
     };
     let scope = match token.scope {
+        Scope::Phone => proto::TokenScope::Phone,
         Scope::Metrics => proto::TokenScope::Metrics,
         Scope::Read => proto::TokenScope::Read,
         Scope::Add => proto::TokenScope::Add,
@@ -78,6 +80,7 @@ fn token_from_wire(
     let hash = token.hash.try_into().map_err(|_| SettingsError::Token)?;
     let scope = match proto::TokenScope::try_from(token.scope) {
         Ok(proto::TokenScope::Revoked) => return Ok((hash, None)),
+        Ok(proto::TokenScope::Phone) => Scope::Phone,
         Ok(proto::TokenScope::Metrics) => Scope::Metrics,
         Ok(proto::TokenScope::Read) => Scope::Read,
         Ok(proto::TokenScope::Add) => Scope::Add,
@@ -148,6 +151,7 @@ pub(super) fn from_wire(change: proto::SettingsChanged) -> Result<SettingsChange
             .public_address
             .map(|address| Some(address).filter(|address| !address.is_empty())),
         tokens: tokens.collect::<Result<_, DecodeError>>()?,
+        phones: change.phones,
         secrets_version: change.secrets_version,
         placements: placements.collect::<Result<_, DecodeError>>()?,
         bucket: change.bucket.map(|b| Some(b).filter(|b| !b.is_empty())),

@@ -153,6 +153,8 @@ pub(super) async fn until_told(
     if let Some(telemetry) = prepared.telemetry.clone() {
         senders.spawn(telemetry.send_all(library.clone()));
     }
+    senders.spawn(kinfolio_http::phones::serve(library.clone()));
+    kinfolio_library::watched::start(library);
     import::resume(library).await?;
     bucket::start(library);
     let mut warnings = Warnings::default();

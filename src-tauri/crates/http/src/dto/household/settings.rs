@@ -159,12 +159,15 @@ fn origin(address: &str) -> Result<String, Problem> {
         true => Url::parse(address),
         false => Url::parse(&format!("https://{address}")),
     };
+    let is_public = |url: &Url| {
+        url.scheme() == "https" && url.host_str().is_some_and(|host| host.contains(['.', ':']))
+    };
     let is_local = |url: &Url| {
         url.scheme() == "http" && matches!(url.host_str(), Some("localhost" | "127.0.0.1"))
     };
     let url = url
         .ok()
-        .filter(|url| url.path() == "/" && (url.scheme() == "https" || is_local(url)));
+        .filter(|url| url.path() == "/" && (is_public(url) || is_local(url)));
     url.map(|url| url.origin().ascii_serialization())
         .ok_or_else(|| {
             Problem::new(

@@ -9,13 +9,14 @@ use std::path::{Path, PathBuf};
 use super::names;
 
 /// Extensions of files that can have Takeout's JSON, or a sidecar named after their stem (`IMG_1.xmp`).
-const PICTURES: [&str; 46] = [
+pub const PICTURES: [&str; 46] = [
     "jpg", "jpeg", "jpe", "jfif", "png", "webp", "gif", "bmp", "tif", "tiff", "heic", "heif",
     "hif", "avif", "jxl", "psd", "dng", "cr2", "cr3", "crw", "nef", "nrw", "arw", "srf", "sr2",
     "raf", "orf", "rw2", "pef", "srw", "3fr", "fff", "iiq", "dcr", "kdc", "mos", "mrw", "erf",
     "rwl", "x3f", "insp", "raw", "jp2", "j2k", "ico", "svg",
 ];
-const MOVIES: [&str; 20] = [
+/// The same for videos.
+pub const MOVIES: [&str; 20] = [
     "mov", "mp4", "m4v", "mp", "3gp", "3g2", "avi", "mkv", "webm", "mts", "m2ts", "mpg", "mpeg",
     "wmv", "flv", "asf", "mod", "tod", "lrv", "insv",
 ];

@@ -139,11 +139,7 @@ const IN_APPLE_LIBRARY: [&str; 4] = ["originals", "masters", "modified", "resour
 const IN_APPLE_RESOURCES: [&str; 1] = ["renders"];
 
 /// Whether an entry of a folder is not imported. `exists` tells whether there is something at another path.
-pub(in crate::pipeline) fn is_passed_over(
-    path: &Path,
-    is_folder: bool,
-    exists: impl Fn(&Path) -> bool,
-) -> bool {
+pub fn is_passed_over(path: &Path, is_folder: bool, exists: impl Fn(&Path) -> bool) -> bool {
     let name = path.file_name().unwrap_or_default();
     NAMES.iter().any(|known| is(name, known))
         || BEGINNINGS.iter().any(|start| begins(name, start))

@@ -1,0 +1,50 @@
+//! Writes a changed photo to the tables that list it.
+
+use super::Tables;
+use crate::PhotoId;
+use crate::catalog::CatalogError;
+use crate::catalog::listing::{Counts, Listing};
+use crate::catalog::replay::Working;
+use crate::catalog::row::{self, PhotoRow};
+
+impl Tables<'_> {
+    pub(super) fn put_photo(
+        &mut self,
+        id: &PhotoId,
+        photo: &Working,
+        counts: &mut Counts,
+    ) -> Result<(), CatalogError> {
+        let Working { before, now } = photo;
+        if let Some(before) = before {
+            self.changed.remove((before.changed, &id.0))?;
+        }
+        self.changed.insert((now.changed, &id.0), ())?;
+        match (
+            before.as_ref().is_some_and(PhotoRow::is_outdated),
+            now.is_outdated(),
+        ) {
+            (false, true) => drop(self.outdated.insert(&id.0, ())?),
+            (true, false) => drop(self.outdated.remove(&id.0)?),
+            _ => {}
+        }
+        let row = row::encode(now, "photos")?;
+        self.photos.insert(&id.0, row.as_slice())?;
+        self.labels.put_photo(id, before.as_ref(), now)?;
+        let before = before.as_ref().and_then(Listing::of);
+        let now = Listing::of(now);
+        if before == now {
+            return Ok(());
+        }
+        if let Some(before) = &before {
+            self.by_time.remove((before.taken_at.wall_ms, &id.0))?;
+            counts.add(before, -1);
+        }
+        if let Some(now) = &now {
+            let value = row::encode(&now.timeline, "by_time")?;
+            let key = (now.taken_at.wall_ms, &id.0);
+            self.by_time.insert(key, value.as_slice())?;
+            counts.add(now, 1);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,36 @@
+//! What every device has to know so that a phone can upload to any of them: who has sent which photo, under which
+//! name, and the SHA-1 by which apps recognise it.
+
+use kinfolio_chain::Height;
+
+use crate::photo_id::PhotoId;
+
+kinfolio_common::hex_id!(
+    /// Identifies a phone or a program that uploads: the beginning of its token's hash.
+    SenderId, 8, "the id of a phone"
+);
+
+/// The SHA-1 of an original.
+pub type Sha1 = [u8; 20];
+
+/// A photo in a sender's inbox.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct InboxFile {
+    /// Its content.
+    pub photo: PhotoId,
+    /// Its time as the sender gave it, in Unix milliseconds.
+    pub modified_ms: i64,
+}
+
+/// One fact. Of two about the same thing, the later one in the chain counts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum UploadNote {
+    /// An original has this SHA-1.
+    Sha1(PhotoId, Sha1),
+    /// A sender has uploaded a photo, whether it was new or not, at this time in Unix milliseconds.
+    Received(SenderId, PhotoId, i64),
+    /// A sender's inbox has this file at a path, or none any more.
+    Inbox(SenderId, String, Option<InboxFile>),
+    /// A session of a sender's app has received the changes up to a height.
+    Synced(SenderId, u64, Height),
+}

@@ -1,0 +1,132 @@
+//! `kinfolio phones`: lists the phones that upload, allows or refuses them, and adds or revokes one.
+
+use std::fmt::Write;
+use std::io::IsTerminal;
+use std::path::Path;
+use std::process::ExitCode;
+
+use clap::{Args, Subcommand};
+use kinfolio_http::dto::labels::Defined;
+use kinfolio_http::dto::phones::{NewPhone, PhoneConnected, Phones, PhonesChange};
+use qrcode::render::unicode::Dense1x2;
+use qrcode::{EcLevel, QrCode};
+
+use crate::api::{Api, encoded};
+use crate::failure::Failure;
+use crate::output::{Output, print_error, safe};
+
+const PATH: &str = "/api/v1/phones";
+
+#[derive(Debug, Args)]
+pub(crate) struct PhonesArgs {
+    #[command(subcommand)]
+    command: Option<PhonesCommand>,
+}
+
+#[derive(Debug, Subcommand)]
+enum PhonesCommand {
+    /// Allow phones on all devices, with WebDAV and Immich's protocol
+    On,
+    /// Refuse them on all devices
+    Off,
+    /// Connect a phone: print its token, and show the link to its page; they are not shown again
+    Add {
+        /// What to call it
+        #[arg(value_name = "NAME")]
+        name: String,
+    },
+    /// Revoke a phone's token on all devices
+    Revoke {
+        /// Its name
+        #[arg(value_name = "NAME")]
+        name: String,
+    },
+}
+
+pub(crate) async fn run(
+    root: &Path,
+    args: &PhonesArgs,
+    output: &Output,
+) -> Result<ExitCode, Failure> {
+    let api = Api::open(root).await?;
+    let done = act(&api, args.command.as_ref(), output).await;
+    api.close().await;
+    done.map(|()| ExitCode::SUCCESS)
+}
+
+async fn act(api: &Api, command: Option<&PhonesCommand>, output: &Output) -> Result<(), Failure> {
+    match command {
+        None => output.print(&api.get(PATH).await?, describe),
+        Some(switch @ (PhonesCommand::On | PhonesCommand::Off)) => {
+            let change = PhonesChange {
+                allowed: matches!(switch, PhonesCommand::On),
+            };
+            output.print(&api.patch(PATH, &change).await?, describe)
+        }
+        Some(PhonesCommand::Add { name }) => {
+            let connected: PhoneConnected =
+                api.post(PATH, &NewPhone { name: name.clone() }).await?;
+            if !output.is_json() {
+                show_links(&connected);
+            }
+            output.print(&connected, |connected| format!("{}\n", connected.token))
+        }
+        Some(PhonesCommand::Revoke { name }) => {
+            let done: Defined = api
+                .delete(&format!("/api/v1/tokens/{}", encoded(name)))
+                .await?;
+            output.print(&done, |_| "Revoked.\n".to_owned())
+        }
+    }
+}
+
+fn show_links(connected: &PhoneConnected) {
+    let Some(first) = connected.links.first() else {
+        return print_error(
+            "No device has listened for phones yet, so there is no link: start the app or `kinfolio serve`.",
+        );
+    };
+    if let Ok(code) = QrCode::with_error_correction_level(&first.url, EcLevel::L)
+        && std::io::stderr().is_terminal()
+    {
+        print_error(
+            &code
+                .render::<Dense1x2>()
+                .dark_color(Dense1x2::Light)
+                .light_color(Dense1x2::Dark)
+                .build(),
+        );
+    }
+    connected
+        .links
+        .iter()
+        .for_each(|link| print_error(&safe(&link.url)));
+}
+
+fn describe(all: &Phones) -> String {
+    let mut text = match all.allowed {
+        true => "Phones are allowed. Connect one with `kinfolio phones add NAME`.\n".to_owned(),
+        false => "Phones are not allowed. Allow them with `kinfolio phones on`.\n".to_owned(),
+    };
+    // Writing to a String cannot fail.
+    if let Some(trouble) = &all.trouble {
+        let _ = writeln!(text, "They cannot reach this device: {}", safe(trouble));
+    }
+    for address in all.addresses.iter().filter(|_| all.allowed) {
+        let _ = writeln!(
+            text,
+            "address  {}  {}",
+            safe(&address.url),
+            safe(address.device.as_deref().unwrap_or("any device"))
+        );
+    }
+    for phone in &all.phones {
+        let _ = writeln!(
+            text,
+            "phone    {}  last upload: {}",
+            safe(&phone.name),
+            phone.uploaded_at.as_deref().unwrap_or("none")
+        );
+    }
+    text
+}

@@ -1,0 +1,158 @@
+//! WebDAV at `/dav/`: an inbox for each token that may upload, and the library's folders for those that may read. The
+//! password is the token, with any user name.
+
+mod file;
+mod tree;
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::time::{Duration, SystemTime};
+
+use axum::body::Body;
+use axum::extract::{Request, State};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use axum::routing::any;
+use axum::{Extension, Router};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use dav_server::DavHandler;
+use dav_server::davpath::DavPath;
+use dav_server::memls::MemLs;
+use kinfolio_library::access::Scope;
+use kinfolio_library::catalog::SenderId;
+use kinfolio_library::folder_view::FolderView;
+use kinfolio_library::phones::inbox::Content;
+use kinfolio_library::phones::{self, PhoneError};
+use parking_lot::Mutex;
+
+use crate::App;
+use crate::access::client::Client;
+use crate::access::{Access, bearer, unauthorized};
+use crate::problem::Problem;
+use tree::{Properties, Tree};
+
+const PREFIX: &str = "/dav";
+
+/// The time of an uploaded file in Unix seconds, as ownCloud's clients, rclone and PhotoSync send it.
+const MODIFIED: &str = "x-oc-mtime";
+
+type LocksAndProperties = (Box<MemLs>, Arc<Properties>);
+
+/// What lasts longer than a request. Locks and properties are lost at a restart, which clients expect of locks.
+#[derive(Default)]
+pub(crate) struct Shared {
+    senders: Mutex<HashMap<SenderId, LocksAndProperties>>,
+    folders: FolderView,
+}
+
+pub(crate) fn router() -> Router<Arc<App>> {
+    ["/dav", "/dav/", "/dav/{*path}"]
+        .into_iter()
+        .fold(Router::new(), |router, path| {
+            router.route(path, any(answer))
+        })
+}
+
+async fn answer(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    request: Request,
+) -> Response {
+    let mut response = handle(app, &client, request).await.into_response();
+    let challenge = HeaderValue::from_static("Basic realm=\"Kinfolio\", charset=\"UTF-8\"");
+    if response.status() == StatusCode::UNAUTHORIZED {
+        response
+            .headers_mut()
+            .insert(header::WWW_AUTHENTICATE, challenge);
+    }
+    // A browser must not run an uploaded page as if it were Kinfolio's.
+    response.headers_mut().insert(
+        header::CONTENT_SECURITY_POLICY,
+        HeaderValue::from_static("sandbox; default-src 'none'"),
+    );
+    response
+}
+
+async fn handle(app: Arc<App>, client: &Client, request: Request) -> Result<Response, Problem> {
+    phones::are_allowed(&app.library)
+        .then_some(())
+        .ok_or(PhoneError::Off)?;
+    let token =
+        token(request.headers()).or_else(|| matches!(app.access, Access::Local).then(String::new));
+    // Before a client is asked for its password.
+    if token.is_none() {
+        client.expect_secure()?;
+    }
+    let token = token.ok_or_else(|| {
+        unauthorized("this needs a token: give it as the password, with any user name")
+    })?;
+    let sender = crate::phones::sender(&app, client, &token).await?;
+    if !sender.may(Scope::Phone) {
+        sender.expect(Scope::Read)?;
+    }
+    let seconds = request
+        .headers()
+        .get(MODIFIED)
+        .and_then(|value| value.to_str().ok()?.split('.').next()?.parse::<u32>().ok());
+    let modified =
+        seconds.map(|seconds| SystemTime::UNIX_EPOCH + Duration::from_secs(seconds.into()));
+    let (locks, properties) = app
+        .dav
+        .senders
+        .lock()
+        .entry(sender.id)
+        .or_insert_with(|| (MemLs::new(), Arc::default()))
+        .clone();
+    let tree = Tree {
+        app,
+        sender,
+        modified,
+        properties,
+    };
+    if request.method() == Method::GET
+        && !sender.may(Scope::Read)
+        && let Ok(mut path) = DavPath::new(request.uri().path())
+        && path.set_prefix(PREFIX).is_ok()
+        && matches!(
+            tree.entry(&path).await.map(|entry| entry.content),
+            Ok(Content::Photo(_))
+        )
+    {
+        return Err(PhoneError::Scope.into());
+    }
+    let handler = DavHandler::builder()
+        .strip_prefix(PREFIX)
+        .filesystem(Box::new(tree))
+        .locksystem(locks);
+    let mut response = handler
+        .read_buf_size(256 << 10)
+        .build_handler()
+        .handle(request)
+        .await
+        .map(Body::new);
+    if modified.is_some() && response.status().is_success() {
+        response
+            .headers_mut()
+            .insert(MODIFIED, HeaderValue::from_static("accepted"));
+    }
+    Ok(response)
+}
+
+fn token(headers: &HeaderMap) -> Option<String> {
+    let basic = || {
+        let (scheme, encoded) = headers
+            .get(header::AUTHORIZATION)?
+            .to_str()
+            .ok()?
+            .split_once(' ')?;
+        let text = String::from_utf8(BASE64_STANDARD.decode(encoded.trim()).ok()?).ok()?;
+        Some(
+            text.rsplit_once(':')
+                .filter(|_| scheme.eq_ignore_ascii_case("basic"))?
+                .1
+                .trim()
+                .to_owned(),
+        )
+    };
+    bearer(headers).map(str::to_owned).or_else(basic)
+}

@@ -1,0 +1,123 @@
+//! Phones: what the household sees of them, and what they see.
+
+use kinfolio_library::catalog::PhotoId;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::State;
+
+/// The household's phones.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Phones {
+    /// Whether phones may upload.
+    pub allowed: bool,
+    /// Why this device cannot listen for them.
+    pub trouble: Option<String>,
+    /// Where they reach the household.
+    pub addresses: Vec<PhoneAddress>,
+    /// By name.
+    pub phones: Vec<PhoneBody>,
+}
+
+/// An address for phones.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PhoneAddress {
+    /// Such as `https://192.168.1.5:8789`.
+    pub url: String,
+    /// The name of its device; `null` for the name that all devices answer to.
+    pub device: Option<String>,
+}
+
+/// A connected phone. `DELETE /tokens/{name}` revokes it.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PhoneBody {
+    /// The name of its token.
+    pub name: String,
+    /// When it last uploaded to any device.
+    pub uploaded_at: Option<String>,
+    /// While it is pending, only this device accepts it.
+    pub state: State,
+}
+
+/// A change of the household's switch.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PhonesChange {
+    /// Whether phones may upload.
+    pub allowed: bool,
+}
+
+/// A phone to connect.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewPhone {
+    /// What people call it.
+    pub name: String,
+}
+
+/// What a new phone needs. It is not shown again.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PhoneConnected {
+    /// Its token, with the scope `phone`.
+    pub token: String,
+    /// Its page: by the household's name, then by the address of a device. Empty while no address is known.
+    pub links: Vec<PhoneLink>,
+}
+
+/// A link to a phone's page, with its token and the addresses of all devices.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PhoneLink {
+    /// The link.
+    pub url: String,
+    /// The same as a QR code, SVG.
+    pub qr: String,
+}
+
+/// What a phone knows about itself.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ThisPhone {
+    /// The name of its token.
+    pub name: String,
+    /// The name of the household.
+    pub household: String,
+    /// Where it reaches the household.
+    pub addresses: Vec<PhoneAddress>,
+}
+
+/// Photos to ask about.
+#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PhotoIds {
+    /// The SHA-256 of each file, hex.
+    #[schema(value_type = Vec<String>)]
+    pub ids: Vec<PhotoId>,
+}
+
+/// The answer for each id.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct KnownPhotos {
+    /// Whether the household has that photo or has deleted it, so that it need not be sent.
+    pub known: Vec<bool>,
+}
+
+/// A page of a token's uploads.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct OwnUploads {
+    /// The number of all of them.
+    pub total: u64,
+    /// By id.
+    pub uploads: Vec<OwnUpload>,
+}
+
+/// A file that a token has uploaded.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct OwnUpload {
+    /// Its SHA-256, hex.
+    pub id: String,
+    /// Its SHA-1, hex.
+    pub sha1: String,
+    /// Its name in the library.
+    pub name: String,
+    /// Its size in bytes.
+    pub size: u64,
+}

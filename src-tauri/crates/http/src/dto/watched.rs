@@ -1,0 +1,75 @@
+//! Watched folders, and cards that are plugged in.
+
+use kinfolio_library::watched::{Folder, Status};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::moment;
+
+/// The folders that this device watches.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct WatchedFolders {
+    /// In the order in which they were added.
+    pub folders: Vec<WatchedFolder>,
+}
+
+/// A watched folder.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct WatchedFolder {
+    /// Its absolute path.
+    pub path: String,
+    /// Tags for its photos.
+    pub tags: Vec<String>,
+    /// Albums for its photos.
+    pub albums: Vec<String>,
+    /// Whether a running program watches it now.
+    pub active: bool,
+    /// Whether it is not there. Watching continues when it is back.
+    pub missing: bool,
+    /// Files that are not imported yet, for example because they still grow.
+    pub waiting: u64,
+    /// Photos added since that program started.
+    pub added: u64,
+    /// When the last of them was added.
+    pub added_at: Option<String>,
+    /// Why files could not be imported. They are tried again.
+    pub trouble: Option<String>,
+}
+
+/// A folder to watch.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewWatched {
+    /// Its absolute path.
+    pub path: String,
+    /// Tags for its photos.
+    #[serde(default)]
+    pub tags: Vec<String>,
+    /// Albums for its photos.
+    #[serde(default)]
+    pub albums: Vec<String>,
+}
+
+/// The cards and cameras that are plugged in.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Cards {
+    /// The paths of their `DCIM` folders.
+    pub cards: Vec<String>,
+}
+
+impl From<(Folder, Option<Status>)> for WatchedFolder {
+    fn from((Folder { path, tags, albums }, status): (Folder, Option<Status>)) -> Self {
+        let (active, status) = (status.is_some(), status.unwrap_or_default());
+        Self {
+            path: path.display().to_string(),
+            tags,
+            albums,
+            active,
+            missing: status.is_missing,
+            waiting: status.waiting as u64,
+            added: status.added,
+            added_at: status.added_ms.map(moment),
+            trouble: status.trouble,
+        }
+    }
+}

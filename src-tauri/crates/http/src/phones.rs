@@ -1,0 +1,224 @@
+//! The port for phones. It is open only while the household allows them, and answers nothing but their routes. The
+//! device then also answers to the household's `.local` name.
+
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::{Request, State};
+use axum::http::StatusCode;
+use axum::middleware::{self, Next};
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Router};
+use futures_util::FutureExt;
+use kinfolio_immich::{Gate, Refusal};
+use kinfolio_library::Library;
+use kinfolio_library::access::Grant;
+use kinfolio_library::phones::{self, Sender};
+use mdns_sd::{ServiceDaemon, ServiceInfo};
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+
+use crate::access::client::Client;
+use crate::access::{Access, check_token, policy};
+use crate::problem::Problem;
+use crate::tls::{LocalName, Tls};
+use crate::{App, serve};
+
+/// The variable that names another address than the default.
+pub const VARIABLE: &str = "KINFOLIO_PHONES";
+
+const DEFAULT: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 8789);
+
+/// How often the machine's addresses are looked at, and a port that is in use is tried.
+const INTERVAL: Duration = Duration::from_secs(60);
+
+/// The sender with a token. The window and the library's socket need none.
+pub(crate) async fn sender(app: &App, client: &Client, token: &str) -> Result<Sender, Problem> {
+    let grant = match app.access {
+        Access::Local => Grant::ADMIN,
+        Access::Network { .. } => check_token(app, client, token).await?,
+    };
+    Ok(Sender::of(&app.library, grant)?)
+}
+
+/// The routes of Immich's protocol.
+pub(crate) fn immich(app: &Arc<App>) -> Router<Arc<App>> {
+    kinfolio_immich::router(app.library.clone())
+        .route_layer(middleware::from_fn_with_state(Arc::clone(app), add_gate))
+}
+
+async fn add_gate(
+    State(app): State<Arc<App>>,
+    Extension(client): Extension<Client>,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    let gate: Gate = Arc::new(move |token| {
+        let (app, client) = (Arc::clone(&app), client.clone());
+        let refusal = |problem: Problem| {
+            Refusal(
+                StatusCode::from_u16(problem.status).unwrap_or(StatusCode::FORBIDDEN),
+                problem.detail,
+            )
+        };
+        async move { sender(&app, &client, &token).await.map_err(refusal) }.boxed()
+    });
+    request.extensions_mut().insert(gate);
+    next.run(request).await
+}
+
+async fn only_for_phones(request: Request, next: Next) -> Response {
+    let path = request.uri().path();
+    let is_listed = [
+        "/phone",
+        "/kinfolio-ca.crt",
+        "/api/v1/phone",
+        "/api/v1/uploads",
+    ]
+    .contains(&path)
+        || ["/assets/phone-", "/api/v1/phone/", "/api/v1/uploads/"]
+            .iter()
+            .any(|start| path.starts_with(start));
+    match path {
+        _ if is_listed || policy::is_of_other_protocol(path) => next.run(request).await,
+        "/" => axum::response::Redirect::temporary("/phone").into_response(),
+        _ => {
+            let detail = "this port is only for the uploads of phones: scan a phone's QR code in Kinfolio's settings";
+            Problem::new(StatusCode::NOT_FOUND, "not_found", detail).into_response()
+        }
+    }
+}
+
+/// Opens and closes the port as the household's switch says, until the library closes.
+pub async fn serve(library: Library) {
+    let closing = library.closing();
+    while closing
+        .run_until_cancelled(phones::wait_until_allowed(&library, true))
+        .await
+        .is_some()
+    {
+        let stop = closing.child_token();
+        let switched_off = async {
+            stop.run_until_cancelled(phones::wait_until_allowed(&library, false))
+                .await;
+            stop.cancel();
+        };
+        let listening = async {
+            while let Err(trouble) = listen(&library, &stop).await {
+                if phones::listening(&library).is_none() {
+                    tracing::warn!(trouble, "phones cannot reach this device");
+                }
+                phones::set_listening(&library, Some(Err(trouble)));
+                if stop
+                    .run_until_cancelled(tokio::time::sleep(INTERVAL))
+                    .await
+                    .is_none()
+                {
+                    break;
+                }
+            }
+        };
+        tokio::join!(switched_off, listening);
+        phones::set_listening(&library, None);
+    }
+}
+
+async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), String> {
+    let given = std::env::var(VARIABLE).ok().map(|text| {
+        text.parse()
+            .map_err(|_| format!("{VARIABLE} is not valid: write it like {DEFAULT}"))
+    });
+    let address = given.transpose()?.unwrap_or(DEFAULT);
+    let failed = |error| {
+        format!(
+            "cannot listen on {address} ({error}): close the program that uses it, or set {VARIABLE}"
+        )
+    };
+    let listener = TcpListener::bind(address).await.map_err(failed)?;
+    let address = listener.local_addr().map_err(failed)?;
+    let name = (!address.ip().is_loopback())
+        .then(|| announce(library, address))
+        .transpose();
+    let name = name.inspect_err(
+        |error| tracing::warn!(%error, "phones reach this device only by its address"),
+    );
+    let router = crate::router(
+        library.clone(),
+        Access::Network {
+            trusted_proxies: Vec::new(),
+        },
+    );
+    let router = router.layer(middleware::from_fn(only_for_phones));
+    let publish = async {
+        loop {
+            if let Err(error) = phones::publish_addresses(library, &reachable_at(address)).await {
+                tracing::warn!(%error, "other devices do not learn this one's address for phones");
+            }
+            phones::set_listening(library, Some(Ok(address)));
+            tokio::time::sleep(INTERVAL).await;
+        }
+    };
+    let serving = serve::on_network(
+        listener,
+        Tls::of_household(library.clone(), Vec::new()),
+        router,
+        stop.clone(),
+    );
+    tokio::join!(serving, stop.run_until_cancelled(publish));
+    if let Ok(Some(daemon)) = name {
+        // The goodbye is sent without waiting for the result.
+        let _ = daemon.shutdown();
+    }
+    Ok(())
+}
+
+/// Answers to the household's name. Its other devices do too, and a phone takes the first answer.
+fn announce(library: &Library, address: SocketAddr) -> Result<ServiceDaemon, mdns_sd::Error> {
+    let (daemon, host) = (
+        ServiceDaemon::new()?,
+        format!("{}.", phones::host_name(library)),
+    );
+    daemon.disable_interface(mdns_sd::IfKind::IPv6)?;
+    let ips: Vec<_> = Some(address.ip())
+        .filter(|ip| !ip.is_unspecified())
+        .into_iter()
+        .collect();
+    let instance = format!("Kinfolio {}", &library.device().to_string()[..8]);
+    let mut info = ServiceInfo::new(
+        "_webdavs._tcp.local.",
+        &instance,
+        &host,
+        &ips[..],
+        address.port(),
+        &[("path", "/dav/")][..],
+    )?;
+    // A probe would find the other devices, and choose another name.
+    info.set_requires_probe(false);
+    daemon.register(if ips.is_empty() {
+        info.enable_addr_auto()
+    } else {
+        info
+    })?;
+    Ok(daemon)
+}
+
+/// The addresses of a listener that the household has certificates for. Those of home routers come first.
+fn reachable_at(address: SocketAddr) -> Vec<SocketAddr> {
+    if !address.ip().is_unspecified() {
+        return vec![address];
+    }
+    let ips = if_addrs::get_if_addrs()
+        .unwrap_or_default()
+        .into_iter()
+        .map(|interface| interface.ip());
+    let mut ips: Vec<_> = ips
+        .filter(|ip| {
+            ip.is_ipv4() && !ip.is_loopback() && ip.to_string().parse::<LocalName>().is_ok()
+        })
+        .collect();
+    ips.sort_by_key(|ip| (!ip.to_string().starts_with("192.168."), *ip));
+    ips.into_iter()
+        .map(|ip| SocketAddr::new(ip, address.port()))
+        .collect()
+}

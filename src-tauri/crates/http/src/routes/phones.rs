@@ -1,0 +1,187 @@
+//! The switch for phones and their list, and the few things that a phone may ask. It uploads with `uploads`.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::{Extension, Json};
+use kinfolio_library::Library;
+use kinfolio_library::access::{Scope, tokens};
+use kinfolio_library::household::{self, SettingsChange};
+use kinfolio_library::phones::{self, PhoneError, Sender, uploads};
+use kinfolio_library::query::SEARCH_LIMIT_MAX;
+
+use super::household::qr;
+use super::search::{LIMIT_DEFAULT, bounded};
+use crate::App;
+use crate::access::Caller;
+use crate::access::client::Client;
+use crate::dto::albums::PageParams;
+use crate::dto::moment;
+use crate::dto::phones::{
+    KnownPhotos, NewPhone, OwnUpload, OwnUploads, PhoneAddress, PhoneBody, PhoneConnected,
+    PhoneLink, Phones, PhonesChange, PhotoIds, ThisPhone,
+};
+use crate::extract::{self, Query};
+use crate::problem::Problem;
+
+/// More addresses would make the QR code hard to scan.
+const LINKED_MAX: usize = 8;
+
+/// The household's name first, unless its devices listen only on loopback.
+fn addresses(library: &Library) -> Vec<PhoneAddress> {
+    let all = phones::addresses(library);
+    let port = all
+        .iter()
+        .find(|(_, address)| !address.ip().is_loopback())
+        .map(|(_, address)| address.port());
+    let by_name = port.map(|port| PhoneAddress {
+        url: format!("https://{}:{port}", phones::host_name(library)),
+        device: None,
+    });
+    let of_devices = all.into_iter().map(|(device, address)| PhoneAddress {
+        url: format!("https://{address}"),
+        device: Some(device),
+    });
+    by_name.into_iter().chain(of_devices).collect()
+}
+
+/// Lists the household's phones
+#[utoipa::path(get, path = "/api/v1/phones", tag = "phones", responses((status = 200, body = Phones)))]
+pub(crate) async fn list_phones(State(app): State<Arc<App>>) -> Result<Json<Phones>, Problem> {
+    let body = |phone: phones::Phone| PhoneBody {
+        name: phone.listed.token.name,
+        uploaded_at: phone.uploaded_ms.map(moment),
+        state: phone.listed.state.into(),
+    };
+    Ok(Json(Phones {
+        allowed: phones::are_allowed(&app.library),
+        trouble: phones::listening(&app.library).and_then(Result::err),
+        addresses: addresses(&app.library),
+        phones: phones::list(&app.library)?.into_iter().map(body).collect(),
+    }))
+}
+
+/// Allows or refuses phones on all devices
+///
+/// While they are allowed, each device listens for them on a port of its own, and answers WebDAV and Immich's protocol.
+#[utoipa::path(patch, path = "/api/v1/phones", tag = "phones", request_body = PhonesChange, responses((status = 200, body = Phones)))]
+pub(crate) async fn allow_phones(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(PhonesChange { allowed }): extract::Json<PhonesChange>,
+) -> Result<Json<Phones>, Problem> {
+    if allowed {
+        caller.expect_token()?;
+    }
+    household::change_settings(
+        &app.library,
+        SettingsChange {
+            phones: Some(allowed),
+            ..SettingsChange::default()
+        },
+    )
+    .await?;
+    wait_for_listener(&app.library, allowed).await;
+    list_phones(State(app)).await
+}
+
+/// The listener follows the switch in a moment, if this process has one.
+async fn wait_for_listener(library: &Library, is_open: bool) {
+    for _ in 0..20 {
+        if phones::listening(library).is_some() == is_open {
+            return;
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Connects a phone
+#[utoipa::path(post, path = "/api/v1/phones", tag = "phones", request_body = NewPhone, responses((status = 201, body = PhoneConnected)))]
+pub(crate) async fn connect_phone(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Extension(client): Extension<Client>,
+    extract::Json(body): extract::Json<NewPhone>,
+) -> Result<(StatusCode, Json<PhoneConnected>), Problem> {
+    client.expect_secure()?;
+    caller.expect_token()?;
+    phones::are_allowed(&app.library)
+        .then_some(())
+        .ok_or(PhoneError::Off)?;
+    wait_for_listener(&app.library, true).await;
+    let (token, _) = tokens::create(&app.library, &body.name, Scope::Phone, None).await?;
+    let all = addresses(&app.library);
+    let hosts: Vec<_> = all
+        .iter()
+        .take(LINKED_MAX)
+        .map(|address| address.url.trim_start_matches("https://"))
+        .collect();
+    let first = all
+        .iter()
+        .take(1 + usize::from(all.first().is_some_and(|address| address.device.is_none())));
+    let links = first.map(|address| {
+        let url = format!("{}/phone#{token},{}", address.url, hosts.join(","));
+        Ok(PhoneLink { qr: qr(&url)?, url })
+    });
+    let links = links.collect::<Result<_, Problem>>()?;
+    Ok((StatusCode::CREATED, Json(PhoneConnected { token, links })))
+}
+
+fn sender(app: &App, caller: &Caller) -> Result<Sender, PhoneError> {
+    Sender::of(&app.library, caller.grant().ok_or(PhoneError::Scope)?)
+}
+
+/// Says which phone this token is, and where it can upload
+#[utoipa::path(get, path = "/api/v1/phone", tag = "phones", responses((status = 200, body = ThisPhone)))]
+pub(crate) async fn this_phone(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<ThisPhone>, Problem> {
+    Ok(Json(ThisPhone {
+        name: sender(&app, &caller)?.name(&app.library),
+        household: household::status(&app.library).household,
+        addresses: addresses(&app.library),
+    }))
+}
+
+/// Says which files need not be sent
+#[utoipa::path(post, path = "/api/v1/phone/known", tag = "phones", request_body = PhotoIds, responses((status = 200, body = KnownPhotos)))]
+pub(crate) async fn known_photos(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(body): extract::Json<PhotoIds>,
+) -> Result<Json<KnownPhotos>, Problem> {
+    sender(&app, &caller)?;
+    Ok(Json(KnownPhotos {
+        known: uploads::are_known(&app.library, body.ids).await?,
+    }))
+}
+
+/// Lists what this token has uploaded as a phone, by WebDAV or by Immich's protocol
+#[utoipa::path(get, path = "/api/v1/phone/uploads", tag = "phones", params(PageParams), responses((status = 200, body = OwnUploads)))]
+pub(crate) async fn own_uploads(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    Query(params): Query<PageParams>,
+) -> Result<Json<OwnUploads>, Problem> {
+    let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
+    let (page, total) = uploads::list(
+        &app.library,
+        sender(&app, &caller)?.id,
+        params.from as usize,
+        limit,
+    )
+    .await?;
+    let upload = |(photo, sha1): uploads::Hashed| OwnUpload {
+        id: photo.id.to_string(),
+        sha1: hex::encode(sha1),
+        name: photo.name,
+        size: photo.size,
+    };
+    Ok(Json(OwnUploads {
+        total: total as u64,
+        uploads: page.into_iter().map(upload).collect(),
+    }))
+}

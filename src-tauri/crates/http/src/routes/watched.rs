@@ -1,0 +1,112 @@
+//! Watched folders and cards. Paths are those of the device, so only its own user can name them.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::{Extension, Json};
+use kinfolio_library::import::path_text;
+use kinfolio_library::watched::{self, Folder};
+use serde::Deserialize;
+use utoipa::IntoParams;
+
+use super::imports::absolute;
+use crate::App;
+use crate::access::Caller;
+use crate::dto::watched::{Cards, NewWatched, WatchedFolders};
+use crate::extract::{self, Query};
+use crate::problem::Problem;
+
+const ONLY_HERE: &str = "only the machine that holds the library can name its folders: use its window, or the command there";
+
+/// Lists the folders that this device watches
+#[utoipa::path(get, path = "/api/v1/watched", tag = "import", responses((status = 200, body = WatchedFolders)))]
+pub(crate) async fn watched_folders(
+    State(app): State<Arc<App>>,
+) -> Result<Json<WatchedFolders>, Problem> {
+    Ok(Json(WatchedFolders {
+        folders: watched::list(&app.library)?
+            .into_iter()
+            .map(Into::into)
+            .collect(),
+    }))
+}
+
+/// Watches a folder of this machine
+///
+/// The photos and videos that are in it or appear there are imported. Only for the app's window and `api.sock`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/watched",
+    tag = "import",
+    request_body = NewWatched,
+    responses((status = 200, body = WatchedFolders))
+)]
+pub(crate) async fn watch(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(NewWatched { path, tags, albums }): extract::Json<NewWatched>,
+) -> Result<Json<WatchedFolders>, Problem> {
+    caller.expect_local(ONLY_HERE)?;
+    watched::add(
+        &app.library,
+        Folder {
+            path: absolute(&path)?,
+            tags,
+            albums,
+        },
+    )
+    .await?;
+    watched_folders(State(app)).await
+}
+
+/// Names a watched folder.
+#[derive(Debug, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct FolderParams {
+    /// Its absolute path.
+    path: String,
+}
+
+/// Stops watching a folder; its photos stay
+#[utoipa::path(
+    delete,
+    path = "/api/v1/watched",
+    tag = "import",
+    params(FolderParams),
+    responses(
+        (status = 200, body = WatchedFolders),
+        (status = 404, response = Problem),
+        (status = 422, response = Problem),
+    )
+)]
+pub(crate) async fn unwatch(
+    State(app): State<Arc<App>>,
+    Query(params): Query<FolderParams>,
+) -> Result<Json<WatchedFolders>, Problem> {
+    watched::remove(&app.library, absolute(&params.path)?).await?;
+    watched_folders(State(app)).await
+}
+
+/// Lists the cards and cameras that are plugged into this machine and not watched
+#[utoipa::path(get, path = "/api/v1/cards", tag = "import", responses((status = 200, body = Cards)))]
+pub(crate) async fn cards(
+    State(app): State<Arc<App>>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<Cards>, Problem> {
+    caller.expect_local(ONLY_HERE)?;
+    let (folders, mut cards) = (
+        watched::list(&app.library)?,
+        tokio::task::spawn_blocking(watched::cards)
+            .await
+            .unwrap_or_default(),
+    );
+    cards.retain(|card| {
+        !folders
+            .iter()
+            .any(|(folder, _)| card.starts_with(&folder.path) || folder.path.starts_with(card))
+    });
+    Ok(Json(Cards {
+        cards: cards.iter().map(|card| path_text::write(card)).collect(),
+    }))
+}

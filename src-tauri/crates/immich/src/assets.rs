@@ -1,0 +1,296 @@
+//! Uploads, and what a client may know about them.
+
+use axum::Json;
+use axum::body::Body;
+use axum::extract::{Path, State};
+use axum::http::{HeaderMap, StatusCode, header};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use futures_util::TryStreamExt;
+use jiff::Timestamp;
+use kinfolio_library::access::Scope;
+use kinfolio_library::catalog::{Change, Kind, Position, SenderId, Sha1};
+use kinfolio_library::phones::uploads::{self, Hashed};
+use kinfolio_library::upload::{self, Received, Upload};
+use kinfolio_library::{Library, LibraryEntry};
+use multer::{Constraints, Multipart, SizeLimit};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::request::{Answer, User};
+use crate::{Refusal, ids};
+
+const FIELD_BYTES_MAX: u64 = 64 << 10;
+const SIDECAR_BYTES_MAX: u64 = 16 << 20;
+const PAGE_MAX: usize = 1000;
+
+/// The fields of all schemas that describe an asset. `duration` is left to the caller, because its type differs.
+pub(crate) fn about(owner: SenderId, (photo, sha1): &Hashed) -> Value {
+    let taken = photo.taken_at;
+    let created = ids::time(taken.wall_ms - i64::from(taken.offset_minutes.unwrap_or(0)) * 60_000);
+    let added = ids::time(photo.added_ms.unwrap_or(0));
+    let is_deleted = photo.trashed || photo.purged;
+    let kind = match photo.metadata.kind {
+        Kind::Photo | Kind::Raw => "IMAGE",
+        Kind::Video => "VIDEO",
+        Kind::File => "OTHER",
+    };
+    json!({
+        "id": ids::of_asset(sha1), "ownerId": ids::of_user(owner), "checksum": BASE64_STANDARD.encode(sha1),
+        "originalFileName": photo.name, "originalPath": photo.name, "type": kind, "visibility": "timeline",
+        "fileCreatedAt": created, "fileModifiedAt": created, "localDateTime": ids::time(taken.wall_ms),
+        "createdAt": added, "updatedAt": added,
+        // An asset that is removed from the list would be uploaded again.
+        "deletedAt": is_deleted.then_some(&added), "isTrashed": is_deleted,
+        "width": photo.metadata.width, "height": photo.metadata.height, "duration": null,
+        "thumbhash": (!photo.metadata.thumbhash.is_empty()).then(|| BASE64_STANDARD.encode(&photo.metadata.thumbhash)),
+        "isFavorite": photo.favorite, "isEdited": false, "isArchived": false, "isOffline": false, "hasMetadata": true,
+        "libraryId": null, "livePhotoVideoId": null, "stackId": null,
+        "exifInfo": { "fileSizeInByte": photo.size, "dateTimeOriginal": created },
+    })
+}
+
+/// Reads the form. Its fields can come before or after the file.
+async fn read_form(
+    library: &Library,
+    headers: &HeaderMap,
+    body: Body,
+) -> Result<(Upload, Received), Refusal> {
+    let broken = |error| Refusal::bad(format!("the form cannot be read ({error}): send it again"));
+    let kind = headers
+        .get(header::CONTENT_TYPE)
+        .and_then(|kind| kind.to_str().ok());
+    let limits = SizeLimit::new()
+        .per_field(FIELD_BYTES_MAX)
+        .for_field("sidecarData", SIDECAR_BYTES_MAX);
+    let whole = library
+        .settings()
+        .limits
+        .upload_bytes_max
+        .saturating_add(2 * SIDECAR_BYTES_MAX);
+    let limits =
+        Constraints::new().size_limit(limits.for_field("assetData", u64::MAX).whole_stream(whole));
+    let boundary = multer::parse_boundary(kind.unwrap_or_default()).map_err(broken)?;
+    let mut form = Multipart::with_constraints(body.into_data_stream(), boundary, limits);
+    let (mut about, mut received) = (Upload::default(), None);
+    while let Some(field) = form.next_field().await.map_err(broken)? {
+        match field.name().unwrap_or_default() {
+            "assetData" if received.is_some() => {
+                return Err(Refusal::bad("the form has two files: send one at a time"));
+            }
+            "assetData" => {
+                if about.name.is_empty() {
+                    field
+                        .file_name()
+                        .unwrap_or("upload")
+                        .clone_into(&mut about.name);
+                }
+                received = Some(
+                    Received::from_sender(library, field.map_err(std::io::Error::other)).await?,
+                );
+            }
+            "sidecarData" => about.beside = vec![field.bytes().await.map_err(broken)?],
+            "filename" => about.name = field.text().await.map_err(broken)?,
+            // It counts only if the file has no date, so a phone with a wrong clock does little harm.
+            "fileCreatedAt" => {
+                about.modified = field
+                    .text()
+                    .await
+                    .map_err(broken)?
+                    .parse::<Timestamp>()
+                    .ok()
+                    .map(Into::into);
+            }
+            "isFavorite" => {
+                let favorite = field.text().await.map_err(broken)? == "true";
+                about.entry = favorite.then(|| LibraryEntry {
+                    favorite,
+                    ..LibraryEntry::default()
+                });
+            }
+            _ => {}
+        }
+    }
+    Ok((
+        about,
+        received.ok_or_else(|| Refusal::bad("the form has no file: send one as assetData"))?,
+    ))
+}
+
+pub(crate) async fn upload(
+    State(library): State<Library>,
+    user: User,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<(StatusCode, Json<Value>), Refusal> {
+    let (about, received) = read_form(&library, &headers, body).await?;
+    let id = ids::of_asset(&received.sha1().unwrap_or_default());
+    let stored = upload::record(
+        &library,
+        Upload {
+            sender: Some(user.sender.id),
+            ..about
+        },
+        received,
+    )
+    .await?;
+    let (code, status) = if stored.new {
+        (StatusCode::CREATED, "created")
+    } else {
+        (StatusCode::OK, "duplicate")
+    };
+    Ok((code, Json(json!({ "id": id, "status": status }))))
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Checks {
+    assets: Vec<Check>,
+}
+
+#[derive(Deserialize)]
+struct Check {
+    id: String,
+    checksum: String,
+}
+
+pub(crate) async fn check(
+    State(library): State<Library>,
+    _: User,
+    Json(Checks { assets }): Json<Checks>,
+) -> Answer {
+    let sha1 = |Check { checksum, .. }: &Check| {
+        let bytes = hex::decode(checksum)
+            .or_else(|_| BASE64_STANDARD.decode(checksum))
+            .ok();
+        let text = "a checksum is not valid: send a SHA-1 in hex or base64";
+        bytes
+            .filter(|bytes| bytes.len() == size_of::<Sha1>())
+            .ok_or_else(|| Refusal::bad(text))
+    };
+    let found =
+        uploads::with_sha1(&library, assets.iter().map(sha1).collect::<Result<_, _>>()?).await?;
+    let results = assets
+        .iter()
+        .zip(found)
+        .map(|(Check { id, .. }, found)| match found.first() {
+            Some((photo, sha1)) => json!({
+                "id": id, "action": "reject", "reason": "duplicate",
+                "assetId": ids::of_asset(sha1), "isTrashed": photo.trashed || photo.purged,
+            }),
+            None => json!({ "id": id, "action": "accept" }),
+        });
+    Ok(Json(json!({ "results": results.collect::<Vec<_>>() })))
+}
+
+pub(crate) async fn statistics(State(library): State<Library>, user: User) -> Answer {
+    let (mut total, mut videos) = (0, 0);
+    loop {
+        let (page, _) = uploads::list(&library, user.sender.id, total, 10 * PAGE_MAX).await?;
+        if page.is_empty() {
+            return Ok(Json(
+                json!({ "images": total - videos, "videos": videos, "total": total }),
+            ));
+        }
+        total += page.len();
+        videos += page
+            .iter()
+            .filter(|(photo, _)| photo.metadata.kind == Kind::Video)
+            .count();
+    }
+}
+
+/// Other filters are ignored: clients search to list everything.
+#[derive(Deserialize)]
+pub(crate) struct Search {
+    page: Option<usize>,
+    size: Option<usize>,
+    visibility: Option<String>,
+}
+
+pub(crate) async fn search(
+    State(library): State<Library>,
+    User { sender, .. }: User,
+    Json(search): Json<Search>,
+) -> Answer {
+    let (page, size) = (
+        search.page.unwrap_or(1).max(1),
+        search.size.unwrap_or(250).clamp(1, PAGE_MAX),
+    );
+    let (photos, all) = match search.visibility.as_deref() {
+        None | Some("" | "timeline") => {
+            uploads::list(&library, sender.id, (page - 1).saturating_mul(size), size).await?
+        }
+        Some(_) => (Vec::new(), 0),
+    };
+    let items: Vec<_> = photos.iter().map(|photo| about(sender.id, photo)).collect();
+    let next = (page.saturating_mul(size) < all).then(|| (page + 1).to_string());
+    Ok(Json(json!({
+        "assets": { "count": items.len(), "total": all, "items": items, "facets": [], "nextPage": next },
+        "albums": { "count": 0, "total": 0, "items": [], "facets": [] },
+    })))
+}
+
+async fn own(library: &Library, sender: SenderId, id: String) -> Result<Hashed, Refusal> {
+    match ids::assets(library, &[id]).await?.pop().flatten() {
+        Some(found) if uploads::is_from(library, sender, found.0.id).await? => Ok(found),
+        _ => Err(Refusal::bad(
+            "this token has not uploaded an asset with this id: upload it first",
+        )),
+    }
+}
+
+pub(crate) async fn one(
+    State(library): State<Library>,
+    User { sender, .. }: User,
+    Path(id): Path<String>,
+) -> Answer {
+    Ok(Json(about(sender.id, &own(&library, sender.id, id).await?)))
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Update {
+    description: Option<String>,
+    is_favorite: Option<bool>,
+    rating: Option<i8>,
+    latitude: Option<f64>,
+    longitude: Option<f64>,
+    date_time_original: Option<String>,
+}
+
+/// Clients send what they know from other files after an upload, with zeros for the rest. Like a sidecar, it only fills
+/// in what the photo lacks.
+pub(crate) async fn update(
+    State(library): State<Library>,
+    user: User,
+    Path(id): Path<String>,
+    Json(update): Json<Update>,
+) -> Answer {
+    let sender = user.sender.expect(Scope::Add)?.id;
+    let (photo, _) = own(&library, sender, id.clone()).await?;
+    let position = update
+        .latitude
+        .zip(update.longitude)
+        .filter(|at| *at != (0.0, 0.0) && photo.position.is_none());
+    let taken = update
+        .date_time_original
+        .filter(|text| !text.starts_with("0001") && uploads::has_estimated_date(&photo));
+    let change = Change {
+        caption: update
+            .description
+            .filter(|text| !text.is_empty() && photo.caption.is_empty()),
+        favorite: update.is_favorite.filter(|is| *is && !photo.favorite),
+        rating: update
+            .rating
+            .and_then(|stars| stars.try_into().ok())
+            .filter(|stars| *stars > 0 && photo.rating == 0),
+        position: position
+            .and_then(|(lat, lon)| Position::new(lat, lon))
+            .map(Some),
+        taken_at: taken.and_then(|text| text.parse().ok()),
+        ..Change::default()
+    };
+    if change != Change::default() {
+        uploads::describe(&library, &[photo.id], change).await?;
+    }
+    Ok(Json(about(sender, &own(&library, sender, id).await?)))
+}

@@ -1,0 +1,124 @@
+//! The stream of changes, from which the app learns what is backed up. A position is a height of the ledger, and the
+//! ledger records which one the app has confirmed. So it can continue at any device.
+
+use axum::Json;
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use futures_util::{StreamExt, stream};
+use kinfolio_library::phones::uploads;
+use kinfolio_library::{Library, LibraryError};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::request::User;
+use crate::{Refusal, account, assets};
+
+/// What can be asked for, with the type of its lines. For other types there is nothing to send.
+const USERS: [(&str, &str); 3] = [
+    ("AuthUsersV2", "AuthUserV2"),
+    ("AuthUsersV1", "AuthUserV1"),
+    ("UsersV1", "UserV1"),
+];
+const ASSETS: [(&str, &str); 2] = [("AssetsV2", "AssetV2"), ("AssetsV1", "AssetV1")];
+
+#[derive(Deserialize)]
+pub(crate) struct Wanted {
+    #[serde(default)]
+    types: Vec<String>,
+    reset: Option<bool>,
+}
+
+fn line(kind: &str, height: u64, data: &Value) -> String {
+    format!(
+        "{}\n",
+        json!({ "type": kind, "ack": format!("{kind}|{height}"), "data": data })
+    )
+}
+
+pub(crate) async fn stream(
+    State(library): State<Library>,
+    User { sender, session }: User,
+    Json(wanted): Json<Wanted>,
+) -> Result<Response, Refusal> {
+    if wanted.reset == Some(true) {
+        uploads::set_synced(&library, sender.id, session, 0).await?;
+    }
+    let is_wanted = |(name, _): &(&str, &str)| wanted.types.iter().any(|one| one == name);
+    let user = account::about(&library, sender);
+    let first: String = USERS
+        .into_iter()
+        .filter(is_wanted)
+        .map(|(_, kind)| line(kind, 0, &user))
+        .collect();
+    let since = uploads::synced(&library, sender.id, session).await?;
+    let pages = stream::try_unfold(
+        ASSETS
+            .into_iter()
+            .find(is_wanted)
+            .map(|(_, kind)| (kind, since)),
+        move |next| {
+            let library = library.clone();
+            async move {
+                let Some((kind, since)) = next else {
+                    return Ok::<_, LibraryError>(None);
+                };
+                let page = uploads::changes(&library, sender.id, since).await?;
+                // The app confirms the last line that it has stored. Only the last line of a page completes its height.
+                let height = |at: usize| {
+                    if at + 1 == page.photos.len() {
+                        page.height
+                    } else {
+                        since
+                    }
+                };
+                let lines =
+                    page.photos.iter().enumerate().map(|(at, photo)| {
+                        line(kind, height(at), &assets::about(sender.id, photo))
+                    });
+                Ok(Some((
+                    lines.collect::<String>(),
+                    page.more.then_some((kind, page.height)),
+                )))
+            }
+        },
+    );
+    let all = stream::iter([Ok(first)])
+        .chain(pages)
+        .chain(stream::iter([Ok(line("SyncCompleteV1", 0, &json!({})))]));
+    Ok((
+        [(header::CONTENT_TYPE, "application/jsonlines+json")],
+        Body::from_stream(all),
+    )
+        .into_response())
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Confirmed {
+    acks: Vec<String>,
+}
+
+pub(crate) async fn confirm(
+    State(library): State<Library>,
+    user: User,
+    Json(confirmed): Json<Confirmed>,
+) -> Result<StatusCode, Refusal> {
+    let positions = confirmed.acks.iter().filter_map(|ack| ack.split_once('|'));
+    let of_assets = positions.filter(|(kind, _)| ASSETS.iter().any(|(_, known)| kind == known));
+    if let Some(height) = of_assets
+        .filter_map(|(_, height)| height.parse().ok())
+        .max()
+    {
+        uploads::set_synced(&library, user.sender.id, user.session, height).await?;
+    }
+    Ok(StatusCode::NO_CONTENT)
+}
+
+pub(crate) async fn reset(
+    State(library): State<Library>,
+    user: User,
+) -> Result<StatusCode, Refusal> {
+    uploads::set_synced(&library, user.sender.id, user.session, 0).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

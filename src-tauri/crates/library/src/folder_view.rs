@@ -1,0 +1,160 @@
+//! The library as folders that can only be read: by year and month, by album, and by person.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kinfolio_catalog::{LabelKind, Photo, Revision};
+use parking_lot::Mutex;
+
+use crate::error::LibraryError;
+use crate::library::Library;
+use crate::phones::inbox::{Content, Entry};
+use crate::{albums, browse, labels, query};
+
+/// The folders at the top.
+pub const TOPS: [&str; 3] = ["Albums", "People", "Years"];
+
+/// Stands for a slash in the name of a folder.
+const SLASH: &str = "\u{2215}";
+
+/// The entries of a folder by name.
+pub type Listing = Arc<BTreeMap<String, Entry>>;
+
+/// Keeps the last folder, because programs ask for each of its files in turn.
+#[derive(Default)]
+pub struct FolderView(Mutex<Option<(Revision, Vec<String>, Listing)>>);
+
+impl FolderView {
+    /// The entries of the folder with these parts. A folder that does not exist has none.
+    ///
+    /// # Errors
+    /// The index fails, or the folder has too many photos.
+    pub async fn list(&self, library: &Library, parts: &[&str]) -> Result<Listing, LibraryError> {
+        let revision = library.shown().view().revision();
+        if let Some((.., listing)) = self
+            .0
+            .lock()
+            .as_ref()
+            .filter(|(at, of, _)| *at == revision && of == parts)
+        {
+            return Ok(Arc::clone(listing));
+        }
+        let listing = Arc::new(read(library, parts).await?);
+        if listing
+            .values()
+            .any(|entry| entry.content != Content::Folder)
+        {
+            *self.0.lock() = Some((
+                revision,
+                parts.iter().map(|&part| part.to_owned()).collect(),
+                Arc::clone(&listing),
+            ));
+        }
+        Ok(listing)
+    }
+}
+
+async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entry>, LibraryError> {
+    let months = async || -> Result<BTreeSet<String>, LibraryError> {
+        Ok(browse::months(library, false)
+            .await?
+            .value
+            .iter()
+            .map(|one| one.month.to_string())
+            .collect())
+    };
+    let label = |name: &str| name.replace(SLASH, "/");
+    let ids = match *parts {
+        ["Albums"] => {
+            return Ok(folders(
+                albums::list(library, false)
+                    .await?
+                    .into_iter()
+                    .map(|album| album.name),
+            ));
+        }
+        ["People"] => {
+            let people = labels::list(library, LabelKind::People, false).await?;
+            return Ok(folders(people.value.into_iter().map(|person| person.name)));
+        }
+        ["Years"] => {
+            return Ok(folders(
+                months()
+                    .await?
+                    .iter()
+                    .filter_map(|month| Some(month.rsplit_once('-')?.0.to_owned())),
+            ));
+        }
+        ["Years", year] => {
+            let of_year = months()
+                .await?
+                .into_iter()
+                .filter(|month| month.rsplit_once('-').is_some_and(|(of, _)| of == year));
+            return Ok(folders(of_year));
+        }
+        ["Albums", name] => {
+            let (all, name) = (albums::list(library, false).await?, label(name));
+            match all.iter().find(|album| album.name == name) {
+                Some(album) => {
+                    query::all(library, &albums::query(&album.name, &album.album), false).await?
+                }
+                None => Vec::new(),
+            }
+        }
+        ["People", name] => {
+            query::all(library, &query::term("person", &label(name)), false).await?
+        }
+        ["Years", _, month] => match month.parse() {
+            Ok(month) => {
+                library
+                    .read(move |view| {
+                        Ok(view
+                            .month(month, 0, usize::MAX)?
+                            .iter()
+                            .map(|row| row.id)
+                            .collect())
+                    })
+                    .await?
+                    .value
+            }
+            Err(_) => Vec::new(),
+        },
+        _ => Vec::new(),
+    };
+    Ok(library
+        .read(move |view| Ok(files(view.photos(&ids)?)))
+        .await?
+        .value)
+}
+
+fn folders(names: impl Iterator<Item = String>) -> BTreeMap<String, Entry> {
+    let names = names.filter(|name| !matches!(name.as_str(), "." | ".."));
+    names
+        .map(|name| (name.replace('/', SLASH), Entry::FOLDER))
+        .collect()
+}
+
+/// Of photos with the same name, the first that was added keeps it. The others get the beginning of their id.
+fn files(mut photos: Vec<Photo>) -> BTreeMap<String, Entry> {
+    photos.sort_by_key(|photo| (photo.block.unwrap_or(u64::MAX), photo.id));
+    let (mut all, mut taken) = (BTreeMap::new(), BTreeSet::new());
+    for photo in photos {
+        let mut name = photo.name.replace('/', SLASH);
+        if !taken.insert(name.to_lowercase()) || matches!(name.as_str(), "" | "." | "..") {
+            let at = name.rfind('.').unwrap_or(name.len());
+            name.insert_str(at, &format!(" ({})", &photo.id.to_string()[..8]));
+        }
+        let modified = jiff::Timestamp::from_millisecond(photo.taken_at.wall_ms.max(0))
+            .unwrap_or_default()
+            .into();
+        all.insert(
+            name,
+            Entry {
+                size: photo.size,
+                modified,
+                content: Content::Photo(photo.id),
+            },
+        );
+    }
+    all
+}

@@ -1,0 +1,252 @@
+//! Phones and apps that upload by themselves: the household's switch, the phones' tokens, the addresses at which they
+//! reach the devices, and what they may ask. It knows none of their protocols.
+
+mod hashing;
+pub mod inbox;
+pub mod uploads;
+
+use std::net::SocketAddr;
+use std::time::{Duration, SystemTime};
+
+use kinfolio_catalog::{InboxFile, PhotoId, SenderId, Sha1, UploadNote};
+use kinfolio_common::now_ms;
+use parking_lot::Mutex;
+
+use crate::access::{Credential, Grant, Scope, TokenHash, tokens};
+use crate::error::{Code, LibraryError};
+use crate::library::Library;
+use crate::secrets;
+use crate::upload::Upload;
+pub(crate) use hashing::Hashing;
+pub use kinfolio_photos::described::{MOVIES, PICTURES};
+
+/// The names of the secrets with each device's addresses begin with this. They change too often for the ledger.
+const ADDRESSES: &str = "phone-addresses/";
+
+/// While the library changes all the time, the switch is looked at this often.
+const LOOK_PAUSE: Duration = Duration::from_millis(200);
+
+/// Why a phone is refused.
+#[derive(Debug, thiserror::Error)]
+pub enum PhoneError {
+    /// The switch is off.
+    #[error(
+        "this household does not allow phones: switch that on in Kinfolio's settings, or with `kinfolio phones on`"
+    )]
+    Off,
+    /// The token is for something else.
+    #[error(
+        "this token does not allow that: use a phone's token to upload, and one with the scope add for more"
+    )]
+    Scope,
+    /// The library failed.
+    #[error(transparent)]
+    Library(#[from] LibraryError),
+}
+
+impl PhoneError {
+    /// The kind of error with its stable name.
+    pub fn code(&self) -> Code {
+        match self {
+            Self::Off => Code::Forbidden("phones_off"),
+            Self::Scope => Code::Forbidden("insufficient_scope"),
+            Self::Library(error) => error.code(),
+        }
+    }
+}
+
+/// What a library keeps in memory about phones.
+#[derive(Default)]
+pub(crate) struct State {
+    /// Where this device listens for phones, or why it cannot.
+    listening: Mutex<Option<Result<SocketAddr, String>>>,
+}
+
+/// A phone or a program with a token.
+#[derive(Clone, Copy, Debug)]
+pub struct Sender {
+    /// The same on all devices. The admin tokens of all devices count as one sender.
+    pub id: SenderId,
+    /// What it may do.
+    pub scope: Scope,
+}
+
+impl Sender {
+    /// The sender with this access.
+    ///
+    /// # Errors
+    /// Phones are not allowed.
+    pub fn of(library: &Library, grant: Grant) -> Result<Self, PhoneError> {
+        let id = match grant.credential {
+            Credential::Token(hash) => sender_id(&hash),
+            Credential::AdminToken | Credential::Password(_) => SenderId([0; 8]),
+        };
+        are_allowed(library)
+            .then_some(Self {
+                id,
+                scope: grant.scope,
+            })
+            .ok_or(PhoneError::Off)
+    }
+
+    /// Whether it may do what needs a scope.
+    pub fn may(self, needed: Scope) -> bool {
+        self.scope.allows(needed)
+    }
+
+    /// The same as an error.
+    ///
+    /// # Errors
+    /// [`PhoneError::Scope`].
+    pub fn expect(self, needed: Scope) -> Result<Self, PhoneError> {
+        self.may(needed).then_some(self).ok_or(PhoneError::Scope)
+    }
+
+    /// The name of its token, or of the household for the admin.
+    pub fn name(self, library: &Library) -> String {
+        let token = tokens::list(library)
+            .unwrap_or_default()
+            .into_iter()
+            .find(|one| sender_id(&one.hash) == self.id);
+        token.map_or_else(
+            || library.node().status().household,
+            |listed| listed.token.name,
+        )
+    }
+}
+
+fn sender_id(hash: &TokenHash) -> SenderId {
+    SenderId(hash.first_chunk().copied().unwrap_or_default())
+}
+
+/// A connected phone.
+#[derive(Clone, Debug)]
+pub struct Phone {
+    /// Its token.
+    pub listed: tokens::Listed,
+    /// When it last uploaded to any device, in Unix milliseconds.
+    pub uploaded_ms: Option<i64>,
+}
+
+/// The household's phones by name.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn list(library: &Library) -> Result<Vec<Phone>, LibraryError> {
+    let view = library.shown().view();
+    let phones = tokens::list(library)?
+        .into_iter()
+        .filter(|listed| listed.token.scope == Scope::Phone);
+    phones
+        .map(|listed| {
+            Ok(Phone {
+                uploaded_ms: view.last_upload(sender_id(&listed.hash))?,
+                listed,
+            })
+        })
+        .collect()
+}
+
+/// Whether the household allows phones. If that cannot be read, it does not.
+pub fn are_allowed(library: &Library) -> bool {
+    library.shown().view().allows_phones().unwrap_or(false)
+}
+
+/// Waits until phones are allowed, or until they are not.
+pub async fn wait_until_allowed(library: &Library, wanted: bool) {
+    let mut shown = library.watch_shown();
+    while are_allowed(library) != wanted && shown.changed().await.is_ok() {
+        tokio::time::sleep(LOOK_PAUSE).await;
+    }
+}
+
+/// The name that all devices of the household answer to in their network.
+pub fn host_name(library: &Library) -> String {
+    let id = library.node().status().household_id.to_string();
+    format!("kinfolio-{}.local", &id[..6])
+}
+
+/// The free and the total bytes of the library's disk; 0 if they are unknown.
+pub fn disk_space(library: &Library) -> (u64, u64) {
+    fs4::statvfs(library.layout().root())
+        .map_or((0, 0), |disk| (disk.available_space(), disk.total_space()))
+}
+
+/// Where this device listens for phones, or why it cannot; `None` if it does not try.
+pub fn listening(library: &Library) -> Option<Result<SocketAddr, String>> {
+    library.phones().listening.lock().clone()
+}
+
+/// Records the result for [`listening`].
+pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, String>>) {
+    *library.phones().listening.lock() = result;
+}
+
+/// Tells the other devices at which addresses phones reach this one, if these have changed.
+///
+/// # Errors
+/// They cannot be stored.
+pub async fn publish_addresses(
+    library: &Library,
+    addresses: &[SocketAddr],
+) -> Result<(), LibraryError> {
+    let (name, value) = (
+        format!("{ADDRESSES}{}", library.device()),
+        serde_json::to_string(addresses).ok(),
+    );
+    match secrets::get(library, &name).map(|secret| secret.value) == value {
+        true => Ok(()),
+        false => secrets::set(library, &name, value).await,
+    }
+}
+
+/// The last known addresses of the household's devices, each with the device's name. This device comes first.
+pub fn addresses(library: &Library) -> Vec<(String, SocketAddr)> {
+    let (known, mut members) = (
+        secrets::all(library, ADDRESSES),
+        library.node().status().members,
+    );
+    members.sort_by_key(|member| member.id != library.device());
+    let of_member = members.into_iter().flat_map(|member| {
+        let text = known
+            .get(&member.id.to_string())
+            .map_or("", |secret| &secret.value);
+        let addresses: Vec<SocketAddr> = serde_json::from_str(text).unwrap_or_default();
+        addresses
+            .into_iter()
+            .map(move |address| (member.name.clone(), address))
+    });
+    of_member.collect()
+}
+
+/// What is recorded about an upload if it has a sender.
+pub(crate) fn notes(
+    library: &Library,
+    upload: &Upload,
+    photo: PhotoId,
+    sha1: Option<Sha1>,
+) -> Result<Vec<UploadNote>, LibraryError> {
+    let Some(sender) = upload.sender else {
+        return Ok(Vec::new());
+    };
+    let (view, mut notes) = (library.shown().view(), Vec::new());
+    if view.sha1(&photo)?.is_none() {
+        notes.extend(sha1.map(|sha1| UploadNote::Sha1(photo, sha1)));
+    }
+    if !view.is_from(sender, &photo)? {
+        notes.push(UploadNote::Received(sender, photo, now_ms()));
+    }
+    if let Some(path) = &upload.inbox_path {
+        let modified_ms = unix_ms(upload.modified.unwrap_or_else(SystemTime::now));
+        notes.push(UploadNote::Inbox(
+            sender,
+            path.clone(),
+            Some(InboxFile { photo, modified_ms }),
+        ));
+    }
+    Ok(notes)
+}
+
+fn unix_ms(time: SystemTime) -> i64 {
+    jiff::Timestamp::try_from(time).map_or(0, jiff::Timestamp::as_millisecond)
+}

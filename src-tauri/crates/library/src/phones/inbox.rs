@@ -1,0 +1,377 @@
+//! A sender's inbox: a folder that sync programs write to. Photos and videos are imported at once. The ledger keeps
+//! their paths, so that they stay listed on every device and are not sent again. Folders and all other files stay on
+//! this device's disk. Deleting a path never deletes a photo.
+//!
+//! Paths have `/` between their parts, and none at either end.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+use kinfolio_catalog::{InboxFile, LibraryEdit, PhotoId, SenderId, UploadNote, View};
+use kinfolio_common::files::ignore_missing;
+use kinfolio_photos::arriving::{self, Arrival};
+pub use tempfile::TempPath as Draft;
+use tokio_util::io::ReaderStream;
+
+use crate::edit::send;
+use crate::error::{Code, LibraryError};
+use crate::library::Library;
+use crate::upload::{self, Upload};
+
+const PATH_BYTES_MAX: usize = 1000;
+
+/// Notes in one edit.
+const NOTES_MAX: usize = 500;
+
+/// Files that are not imported cannot fill the last bytes of the disk.
+const FREE_BYTES_MIN: u64 = 1_000_000_000;
+
+/// What is at a path.
+#[derive(Clone, Debug)]
+pub struct Entry {
+    /// In bytes.
+    pub size: u64,
+    /// When it was last changed.
+    pub modified: SystemTime,
+    /// Where its bytes are.
+    pub content: Content,
+}
+
+/// Where the bytes of an [`Entry`] are.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// It has none.
+    Folder,
+    /// In the library.
+    Photo(PhotoId),
+    /// In a file on this device.
+    File(PathBuf),
+}
+
+impl Entry {
+    /// A folder without a time of its own.
+    pub const FOLDER: Self = Self {
+        size: 0,
+        modified: SystemTime::UNIX_EPOCH,
+        content: Content::Folder,
+    };
+
+    fn on_disk(path: PathBuf) -> io::Result<Self> {
+        let found = fs::metadata(&path)?;
+        let content = if found.is_dir() {
+            Content::Folder
+        } else {
+            Content::File(path)
+        };
+        Ok(Self {
+            size: found.len(),
+            modified: found.modified()?,
+            content,
+        })
+    }
+
+    fn in_ledger(view: &View, file: InboxFile) -> io::Result<Self> {
+        Ok(Self {
+            size: view
+                .photo(&file.photo)
+                .map_err(io::Error::other)?
+                .map_or(0, |photo| photo.size),
+            modified: jiff::Timestamp::from_millisecond(file.modified_ms)
+                .unwrap_or_default()
+                .into(),
+            content: Content::Photo(file.photo),
+        })
+    }
+}
+
+/// The inbox of one sender. Its errors are those of a file system.
+#[derive(Clone)]
+pub struct Inbox {
+    library: Library,
+    sender: SenderId,
+}
+
+impl Inbox {
+    /// The inbox of this sender.
+    pub fn of(library: &Library, sender: SenderId) -> Self {
+        Self {
+            library: library.clone(),
+            sender,
+        }
+    }
+
+    /// What is at a path.
+    pub async fn entry(&self, path: &str) -> io::Result<Entry> {
+        self.at(path, |inbox, path, view| {
+            if let Some(file) = view
+                .inbox_file(inbox.sender, path)
+                .map_err(io::Error::other)?
+            {
+                return Entry::in_ledger(view, file);
+            }
+            match Entry::on_disk(inbox.local(path)?) {
+                Err(_) if path.is_empty() || !inbox.below(view, path, 1)?.is_empty() => {
+                    Ok(Entry::FOLDER)
+                }
+                found => found,
+            }
+        })
+        .await
+    }
+
+    /// The entries of a folder by name.
+    pub async fn list(&self, path: &str) -> io::Result<BTreeMap<String, Entry>> {
+        self.at(path, |inbox, path, view| {
+            let local = fs::read_dir(inbox.local(path)?)
+                .into_iter()
+                .flatten()
+                .flatten();
+            let named = |entry: fs::DirEntry| {
+                Some((
+                    entry.file_name().into_string().ok()?,
+                    Entry::on_disk(entry.path()).ok()?,
+                ))
+            };
+            let mut all: BTreeMap<_, _> = local.filter_map(named).collect();
+            for (rest, file) in inbox.below(view, path, usize::MAX)? {
+                match rest.split_once('/') {
+                    Some((folder, _)) => {
+                        all.entry(folder.to_owned()).or_insert(Entry::FOLDER);
+                    }
+                    None => drop(all.insert(rest, Entry::in_ledger(view, file)?)),
+                }
+            }
+            Ok(all)
+        })
+        .await
+    }
+
+    /// Creates a folder in an existing one.
+    pub async fn create_folder(&self, path: &str) -> io::Result<()> {
+        if self.entry(path).await.is_ok() {
+            return Err(ErrorKind::AlreadyExists.into());
+        }
+        tokio::fs::create_dir(self.prepared(path).await?).await
+    }
+
+    /// An empty file to write to, for [`Inbox::put`].
+    pub async fn draft(&self, path: &str) -> io::Result<(fs::File, Draft)> {
+        self.prepared(path).await?;
+        let scratch = self.library.layout().scratch();
+        tokio::fs::create_dir_all(&scratch).await?;
+        Ok(tempfile::NamedTempFile::new_in(scratch)?.into_parts())
+    }
+
+    /// Puts a complete file at a path. It is durable when this returns.
+    pub async fn put(&self, path: &str, draft: Draft, modified: SystemTime) -> io::Result<()> {
+        if self.import(path, &draft, modified).await? {
+            return Ok(());
+        }
+        let to = self.prepared(path).await?;
+        self.at(path, move |_, _, _| {
+            if fs4::available_space(&draft)? < FREE_BYTES_MIN {
+                return Err(ErrorKind::StorageFull.into());
+            }
+            let file = fs::File::options().write(true).open(&draft)?;
+            file.set_modified(modified).and_then(|()| file.sync_all())?;
+            Ok(draft.persist(to)?)
+        })
+        .await?;
+        self.forget(path).await
+    }
+
+    /// Removes a file or an empty folder.
+    pub async fn remove(&self, path: &str) -> io::Result<()> {
+        match self.entry(path).await {
+            Ok(Entry {
+                content: Content::Folder,
+                ..
+            }) => ignore_missing(tokio::fs::remove_dir(self.local(path)?).await),
+            Ok(Entry {
+                content: Content::File(file),
+                ..
+            }) => tokio::fs::remove_file(file).await,
+            // A folder that only the ledger knew is gone with its last photo.
+            Ok(_) | Err(_) => self.forget(path).await,
+        }
+    }
+
+    /// Copies a file.
+    pub async fn copy(&self, from: &str, to: &str) -> io::Result<()> {
+        let (entry, (_, draft)) = (self.entry(from).await?, self.draft(to).await?);
+        match entry.content {
+            Content::Folder => Err(ErrorKind::IsADirectory.into()),
+            Content::File(file) => {
+                tokio::fs::copy(file, &draft).await?;
+                self.put(to, draft, entry.modified).await
+            }
+            Content::Photo(photo) => {
+                let file = InboxFile {
+                    photo,
+                    modified_ms: super::unix_ms(entry.modified),
+                };
+                self.note(vec![(to.to_owned(), Some(file))]).await?;
+                ignore_missing(tokio::fs::remove_file(self.local(to)?).await)
+            }
+        }
+    }
+
+    /// Moves a file or a folder. A photo that loses its temporary name is imported.
+    pub async fn rename(&self, from: &str, to: &str) -> io::Result<()> {
+        let (entry, local) = (self.entry(from).await?, self.prepared(to).await?);
+        match entry.content {
+            _ if from == to => Ok(()),
+            Content::Photo(_) => {
+                self.copy(from, to).await?;
+                self.forget(from).await
+            }
+            Content::File(file) if self.import(to, &file, entry.modified).await? => {
+                tokio::fs::remove_file(file).await
+            }
+            Content::File(file) => {
+                tokio::fs::rename(file, local).await?;
+                self.forget(to).await
+            }
+            Content::Folder => {
+                ignore_missing(tokio::fs::rename(self.local(from)?, local).await)?;
+                let files = self
+                    .at(from, |inbox, from, view| {
+                        inbox.below(view, from, usize::MAX)
+                    })
+                    .await?;
+                let moved = |(rest, file)| {
+                    [
+                        (format!("{to}/{rest}"), Some(file)),
+                        (format!("{from}/{rest}"), None),
+                    ]
+                };
+                self.note(files.into_iter().flat_map(moved).collect()).await
+            }
+        }
+    }
+
+    /// Imports a file if it is a photo with a final name. Returns whether it was.
+    async fn import(&self, path: &str, file: &Path, modified: SystemTime) -> io::Result<bool> {
+        let source = file.to_owned();
+        let look = self.at(path, move |_, path, _| {
+            Ok(!arriving::is_temporary(Path::new(path))
+                && arriving::look_at(&source, Path::new(path))? != Arrival::Other)
+        });
+        if !look.await? {
+            return Ok(false);
+        }
+        let about = Upload {
+            modified: Some(modified),
+            sender: Some(self.sender),
+            inbox_path: Some(path.to_owned()),
+            ..Upload::named(path)
+        };
+        let bytes = ReaderStream::with_capacity(tokio::fs::File::open(file).await?, 512 << 10);
+        upload::store(&self.library, about, bytes)
+            .await
+            .map_err(file_error)?;
+        ignore_missing(tokio::fs::remove_file(self.local(path)?).await).map(|()| true)
+    }
+
+    async fn forget(&self, path: &str) -> io::Result<()> {
+        let known = self.at(path, |inbox, path, view| {
+            view.inbox_file(inbox.sender, path)
+                .map_err(io::Error::other)
+        });
+        self.note(
+            known
+                .await?
+                .map(|_| (path.to_owned(), None))
+                .into_iter()
+                .collect(),
+        )
+        .await
+    }
+
+    async fn note(&self, files: Vec<(String, Option<InboxFile>)>) -> io::Result<()> {
+        for files in files.chunks(NOTES_MAX) {
+            let notes = files
+                .iter()
+                .map(|(path, file)| UploadNote::Inbox(self.sender, path.clone(), *file));
+            send(
+                &self.library,
+                vec![LibraryEdit::Uploads(notes.collect()).encode()],
+            )
+            .await
+            .map_err(file_error)?;
+        }
+        Ok(())
+    }
+
+    /// The place of a path on this device's disk, in a folder that exists there.
+    async fn prepared(&self, path: &str) -> io::Result<PathBuf> {
+        let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
+        if self.entry(folder).await?.content != Content::Folder {
+            return Err(ErrorKind::NotFound.into());
+        }
+        tokio::fs::create_dir_all(self.local(folder)?).await?;
+        self.local(path)
+    }
+
+    fn local(&self, path: &str) -> io::Result<PathBuf> {
+        let is_plain = |part: &str| {
+            !matches!(part, "" | "." | "..")
+                && !part.contains(|c: char| c == '\\' || c.is_control())
+        };
+        // On Windows, a drive at the beginning would replace the folder.
+        let is_valid = path.len() <= PATH_BYTES_MAX
+            && path.split('/').all(is_plain)
+            && path.get(1..2) != Some(":");
+        match path.is_empty() || is_valid {
+            true => Ok(self
+                .library
+                .layout()
+                .inboxes()
+                .join(self.sender.to_string())
+                .join(path)),
+            false => Err(ErrorKind::InvalidFilename.into()),
+        }
+    }
+
+    fn below(
+        &self,
+        view: &View,
+        folder: &str,
+        limit: usize,
+    ) -> io::Result<Vec<(String, InboxFile)>> {
+        let prefix = if folder.is_empty() {
+            String::new()
+        } else {
+            format!("{folder}/")
+        };
+        view.inbox(self.sender, &prefix, limit)
+            .map_err(io::Error::other)
+    }
+
+    /// Does blocking work on a path.
+    async fn at<T: Send + 'static>(
+        &self,
+        path: &str,
+        work: impl FnOnce(&Self, &str, &View) -> io::Result<T> + Send + 'static,
+    ) -> io::Result<T> {
+        let (inbox, path) = (self.clone(), path.to_owned());
+        let done = self
+            .library
+            .blocking(move || Ok(work(&inbox, &path, &inbox.library.shown().view())));
+        done.await.map_err(file_error)?
+    }
+}
+
+/// The same error as a file system would report it.
+pub fn file_error(error: LibraryError) -> io::Error {
+    let kind = match error.code() {
+        Code::DiskFull => ErrorKind::StorageFull,
+        Code::TooLarge(_) => ErrorKind::FileTooLarge,
+        Code::NotFound(_) => ErrorKind::NotFound,
+        _ => ErrorKind::Other,
+    };
+    io::Error::new(kind, error)
+}

@@ -1,0 +1,229 @@
+//! What a sender may ask: whether a hash is known, and about its own uploads. All devices give the same answers.
+
+use kinfolio_catalog::{
+    Change, LabelKind, LibraryEdit, Photo, PhotoId, SenderId, Sha1, TakenSource, UploadNote, View,
+};
+
+use crate::edit::{edit_context, payloads, send};
+use crate::error::LibraryError;
+use crate::labels;
+use crate::library::Library;
+
+/// A photo with the SHA-1 of its original.
+pub type Hashed = (Photo, Sha1);
+
+fn hashed(view: &View, ids: &[PhotoId]) -> Result<Vec<Hashed>, LibraryError> {
+    let mut found = Vec::new();
+    for id in ids {
+        found.extend(view.photo(id)?.zip(view.sha1(id)?));
+    }
+    Ok(found)
+}
+
+/// For each id, whether the household has that photo or has deleted it.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>, LibraryError> {
+    Ok(library
+        .read(move |view| ids.iter().map(|id| Ok(view.contains(id)?)).collect())
+        .await?
+        .value)
+}
+
+/// For each beginning of a SHA-1, the photos that have it, including deleted ones.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn with_sha1(
+    library: &Library,
+    beginnings: Vec<Vec<u8>>,
+) -> Result<Vec<Vec<Hashed>>, LibraryError> {
+    let read = move |view: &View| {
+        beginnings
+            .iter()
+            .map(|bytes| hashed(view, &view.with_sha1(bytes)?))
+            .collect()
+    };
+    Ok(library.read(read).await?.value)
+}
+
+/// The SHA-1 of an original, once it is recorded.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn sha1(library: &Library, id: PhotoId) -> Result<Option<Sha1>, LibraryError> {
+    Ok(library.read(move |view| Ok(view.sha1(&id)?)).await?.value)
+}
+
+/// Whether a sender has uploaded a photo.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn is_from(
+    library: &Library,
+    sender: SenderId,
+    id: PhotoId,
+) -> Result<bool, LibraryError> {
+    Ok(library
+        .read(move |view| Ok(view.is_from(sender, &id)?))
+        .await?
+        .value)
+}
+
+/// Up to `limit` of a sender's uploads by id, after skipping `from`, and the number of all of them.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn list(
+    library: &Library,
+    sender: SenderId,
+    from: usize,
+    limit: usize,
+) -> Result<(Vec<Hashed>, usize), LibraryError> {
+    let read = move |view: &View| {
+        let all = view.uploads(sender)?;
+        let page: Vec<_> = all.iter().copied().skip(from).take(limit).collect();
+        Ok((hashed(view, &page)?, all.len()))
+    };
+    Ok(library.read(read).await?.value)
+}
+
+/// A page of the changes to a sender's uploads.
+#[derive(Debug)]
+pub struct Changes {
+    /// The last page also has the uploads that are pending. They come again once they are in the chain.
+    pub photos: Vec<Hashed>,
+    /// The height up to which the list is complete.
+    pub height: u64,
+    /// Whether there are blocks after that height.
+    pub more: bool,
+}
+
+/// The uploads of a sender that have changed after a height.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn changes(
+    library: &Library,
+    sender: SenderId,
+    since: u64,
+) -> Result<Changes, LibraryError> {
+    const PAGE: usize = 1000;
+    let page = crate::changes::since(library, since, PAGE).await?;
+    let read = move |view: &View| {
+        let mut own = if page.more {
+            Vec::new()
+        } else {
+            view.pending_uploads(sender)
+        };
+        for id in page.ids {
+            if view.is_from(sender, &id)? {
+                own.push(id);
+            }
+        }
+        Ok(Changes {
+            photos: hashed(view, &own)?,
+            height: page.height,
+            more: page.more,
+        })
+    };
+    Ok(library.read(read).await?.value)
+}
+
+/// The height up to which a session of a sender's app has confirmed changes.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn synced(
+    library: &Library,
+    sender: SenderId,
+    session: u64,
+) -> Result<u64, LibraryError> {
+    Ok(library
+        .read(move |view| Ok(view.synced(sender, session)?))
+        .await?
+        .value
+        .unwrap_or(0))
+}
+
+/// Records that height for all devices, if it is another one.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn set_synced(
+    library: &Library,
+    sender: SenderId,
+    session: u64,
+    height: u64,
+) -> Result<(), LibraryError> {
+    if synced(library, sender, session).await? != height {
+        send(
+            library,
+            vec![LibraryEdit::Uploads(vec![UploadNote::Synced(sender, session, height)]).encode()],
+        )
+        .await?;
+    }
+    Ok(())
+}
+
+/// Changes photos for a sender. Like its uploads, that is no action of this device.
+///
+/// # Errors
+/// A value is out of range, or the ledger cannot write.
+pub async fn describe(
+    library: &Library,
+    ids: &[PhotoId],
+    change: Change,
+) -> Result<(), LibraryError> {
+    let change = change.checked().map_err(LibraryError::BadChange)?;
+    if !ids.is_empty() {
+        send(library, payloads(ids, &change, edit_context()).collect()).await?;
+    }
+    Ok(())
+}
+
+/// Whether the date of a photo comes only from the name or the time of its file.
+pub fn has_estimated_date(photo: &Photo) -> bool {
+    !photo.taken_by_hand
+        && matches!(
+            photo.metadata.taken.source,
+            TakenSource::FileTime | TakenSource::FileName
+        )
+}
+
+/// Creates a label for a sender, unless it exists. Returns its name as the household writes it.
+///
+/// # Errors
+/// The name is not valid, or the ledger cannot write.
+pub async fn make_label(
+    library: &Library,
+    list: LabelKind,
+    name: &str,
+) -> Result<String, LibraryError> {
+    let label = labels::known(
+        library,
+        list,
+        list.label(name).map_err(LibraryError::BadLabel)?,
+    )
+    .await?;
+    if !labels::list(library, list, false)
+        .await?
+        .value
+        .iter()
+        .any(|known| known.name == label)
+    {
+        send(
+            library,
+            vec![
+                LibraryEdit::LabelMade {
+                    list,
+                    label: label.clone(),
+                }
+                .encode_on(edit_context()),
+            ],
+        )
+        .await?;
+    }
+    Ok(label)
+}

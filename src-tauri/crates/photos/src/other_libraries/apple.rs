@@ -1,0 +1,143 @@
+//! Reads the database of Apple Photos from macOS 10.15 on. The names of some tables and columns change with each
+//! version, so they are searched for.
+
+use std::collections::HashMap;
+use std::path::Path;
+
+use jiff::Timestamp;
+use jiff::tz::Offset;
+use rusqlite::{Connection, Row};
+
+use super::{Libraries, LibraryEntry, pairs};
+use crate::pipeline::messages;
+
+pub(super) const FILE: &str = "database/Photos.sqlite";
+
+/// Apple counts seconds from 2001.
+const EPOCH_S: f64 = 978_307_200.0;
+
+/// The length of a UUID.
+const ID_LENGTH: usize = 36;
+
+pub(super) fn read(
+    all: &mut Libraries,
+    database: &Connection,
+    beside: &Path,
+) -> rusqlite::Result<()> {
+    let find = |table: &str, column: &str| -> rusqlite::Result<(String, String)> {
+        let query = "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c
+            WHERE t.type = 'table' AND t.name GLOB ?1 AND c.name GLOB ?2 AND t.name || c.name NOT GLOB '*[^A-Z0-9_]*'
+            ORDER BY length(c.name)";
+        database.query_row(query, [table, column], |row| Ok((row.get(0)?, row.get(1)?)))
+    };
+    let (assets, _) =
+        find("ZASSET", "ZFILENAME").or_else(|_| find("ZGENERICASSET", "ZFILENAME"))?;
+    let mut statement = database.prepare(&format!(
+        "SELECT a.Z_PK, a.ZDIRECTORY, a.ZFILENAME, m.ZORIGINALFILENAME, a.ZFAVORITE, a.ZTRASHEDSTATE, a.ZHIDDEN,
+            a.ZDATECREATED, m.ZTIMEZONEOFFSET, a.ZLATITUDE, a.ZLONGITUDE,
+            coalesce(nullif(d.ZLONGDESCRIPTION, ''), m.ZTITLE)
+        FROM {assets} a LEFT JOIN ZADDITIONALASSETATTRIBUTES m ON m.ZASSET = a.Z_PK
+        LEFT JOIN ZASSETDESCRIPTION d ON d.Z_PK = m.ZASSETDESCRIPTION"
+    ))?;
+    let text = |row: &Row<'_>, at| row.get::<_, String>(at).unwrap_or_default();
+    let rows = statement.query_map([], |row| {
+        Ok((row.get(0)?, (text(row, 1), text(row, 2), entry_of(row))))
+    })?;
+    let mut photos: HashMap<i64, _> = rows.collect::<Result<_, _>>()?;
+    let mut add = |query: &str, add: fn(&mut LibraryEntry, String)| -> rusqlite::Result<()> {
+        for (id, text) in pairs(database, query)? {
+            photos.entry(id).and_modify(|(.., entry)| add(entry, text));
+        }
+        Ok(())
+    };
+
+    let (members, album) = find("Z_*[0-9]ASSETS", "Z_*[0-9]ALBUMS")?;
+    let (_, member) = find(&members, "Z_[0-9]*ASSETS")?;
+    // Other kinds are folders, imports and Photos' own albums.
+    let albums = format!(
+        "SELECT j.{member}, a.ZTITLE FROM {members} j JOIN ZGENERICALBUM a ON a.Z_PK = j.{album}
+        WHERE a.ZKIND = 2 AND NOT coalesce(a.ZTRASHEDSTATE, 0)"
+    );
+    add(&albums, |entry, name| entry.albums.push(name))?;
+
+    let (_, keyword) = find("Z_1KEYWORDS", "Z_[0-9]*KEYWORDS")?;
+    let keywords = format!(
+        "SELECT m.ZASSET, k.ZTITLE FROM Z_1KEYWORDS j JOIN ZKEYWORD k ON k.Z_PK = j.{keyword}
+        JOIN ZADDITIONALASSETATTRIBUTES m ON m.Z_PK = j.Z_1ASSETATTRIBUTES"
+    );
+    add(&keywords, |entry, name| entry.tags.push(vec![name]))?;
+
+    let of_face = |name: &str| {
+        find("ZDETECTEDFACE", &format!("{name}FORFACE")).or_else(|_| find("ZDETECTEDFACE", name))
+    };
+    let ((_, asset), (_, person)) = (of_face("ZASSET")?, of_face("ZPERSON")?);
+    let people = format!(
+        "SELECT f.{asset}, p.ZFULLNAME FROM ZDETECTEDFACE f JOIN ZPERSON p ON p.Z_PK = f.{person}"
+    );
+    add(&people, |entry, name| entry.people.push(name))?;
+
+    let originals = beside.with_file_name("originals");
+    for (folder, file, entry) in photos.into_values() {
+        // The folders of the library's own originals have one letter. Others are shared albums, or outside of it.
+        if folder.len() == 1 && !entry.is_deleted && !originals.join(folder).join(&file).exists() {
+            all.faults.push((
+                entry.name.clone().unwrap_or_else(|| file.clone()),
+                messages::ONLY_IN_ICLOUD.into(),
+            ));
+        }
+        all.by_id
+            .extend(file.get(..ID_LENGTH).map(|id| (id.to_owned(), entry)));
+    }
+    Ok(())
+}
+
+fn entry_of(row: &Row<'_>) -> LibraryEntry {
+    let is = |at| row.get(at).unwrap_or(false);
+    let taken = row
+        .get::<_, f64>(7)
+        .ok()
+        .and_then(|seconds| Timestamp::from_second((seconds + EPOCH_S) as i64).ok());
+    let offset = row
+        .get(8)
+        .ok()
+        .and_then(|seconds| Offset::from_seconds(seconds).ok());
+    LibraryEntry {
+        name: row.get(3).ok(),
+        favorite: is(4),
+        is_deleted: is(5),
+        tags: is(6)
+            .then(|| vec!["Hidden".to_owned()])
+            .into_iter()
+            .collect(),
+        taken: taken.map(|at| {
+            offset.map_or_else(
+                || at.to_string(),
+                |offset| at.display_with_offset(offset).to_string(),
+            )
+        }),
+        // Without a place, both are -180.
+        position: row.get(9).ok().zip(row.get(10).ok()),
+        caption: row.get(11).ok(),
+        ..LibraryEntry::default()
+    }
+}
+
+/// The entry for an original, for the video or the raw file that belongs to it, or for its edited version.
+pub(super) fn entry(by_id: &HashMap<String, LibraryEntry>, path: &Path) -> Option<LibraryEntry> {
+    let mut entry = by_id
+        .get(path.file_name()?.to_str()?.get(..ID_LENGTH)?)?
+        .clone();
+    let is_edited = path
+        .ancestors()
+        .nth(2)
+        .is_some_and(|folder| folder.ends_with("renders"));
+    let ending = path.extension().unwrap_or_default().to_string_lossy();
+    let is_original = path.file_stem().is_some_and(|stem| stem.len() == ID_LENGTH) && !is_edited;
+    if let Some(name) = entry.name.as_mut().filter(|_| !is_original) {
+        let stem = name
+            .rsplit_once('.')
+            .map_or(name.as_str(), |(stem, _)| stem);
+        *name = format!("{stem}{}.{ending}", if is_edited { "-edited" } else { "" });
+    }
+    Some(entry)
+}

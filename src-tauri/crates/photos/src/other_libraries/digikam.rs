@@ -1,0 +1,167 @@
+//! Reads digiKam's SQLite database. Its albums are folders, so they are imported as folders.
+
+use std::collections::{HashMap, HashSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use percent_encoding::percent_decode_str;
+use rusqlite::Connection;
+
+use super::{Libraries, LibraryEntry, pairs};
+use crate::pipeline::messages;
+
+pub(super) const FILE: &str = "digikam4.db";
+
+/// They often lie among the photos.
+pub(super) const OWN_FILES: [&str; 5] = [
+    FILE,
+    "digikam4.db-wal",
+    "digikam4.db-shm",
+    "recognition.db",
+    "similarity.db",
+];
+
+/// The tag above colour labels and digiKam's notes to itself.
+const INTERNAL_TAGS: &str = "_Digikam_Internal_Tags_";
+
+/// Bounds the time for tags that are their own parents.
+const TAG_LEVELS_MAX: usize = 32;
+
+/// Files that are looked for to recognise the folder of a collection.
+const SAMPLES: usize = 50;
+
+/// A photo with its collection and its path in that.
+type Photos = HashMap<i64, (i64, PathBuf, LibraryEntry)>;
+
+/// Returns the folders of the collections.
+pub(super) fn read(
+    all: &mut Libraries,
+    database: &Connection,
+    beside: &Path,
+) -> rusqlite::Result<Vec<PathBuf>> {
+    let mut photos = photos(database)?;
+    // Titles first, so that captions replace them.
+    let captions =
+        "SELECT imageid, comment FROM ImageComments WHERE type IN (1, 3) AND trim(comment) != ''
+        ORDER BY type DESC, language = 'x-default'";
+    for (id, caption) in pairs(database, captions)? {
+        photos
+            .entry(id)
+            .and_modify(|(.., entry)| entry.caption = Some(caption));
+    }
+    add_tags(database, &mut photos)?;
+    let identifiers: HashMap<_, _> = pairs(database, "SELECT id, identifier FROM AlbumRoots")?
+        .into_iter()
+        .collect();
+    let mut roots = HashMap::new();
+    for (id, path) in pairs(database, "SELECT id, specificPath FROM AlbumRoots")? {
+        let files = photos
+            .values()
+            .filter(|(root, ..)| *root == id)
+            .map(|(_, file, _)| file);
+        let samples: Vec<_> = files.take(SAMPLES).collect();
+        let mut candidates = candidates(
+            identifiers.get(&id).map_or("", String::as_str),
+            &path,
+            beside,
+        )
+        .into_iter();
+        let found =
+            candidates.find(|folder| samples.iter().any(|file| folder.join(file).is_file()));
+        match found.and_then(|folder| fs::canonicalize(folder).ok()) {
+            Some(folder) => drop(roots.insert(id, folder)),
+            None if samples.is_empty() => {}
+            None => all.faults.push((path, messages::COLLECTION_MISSING.into())),
+        }
+    }
+    let located = photos
+        .into_values()
+        .filter_map(|(root, file, entry)| Some((roots.get(&root)?.join(file), entry)));
+    all.by_path.extend(located);
+    Ok(roots.into_values().collect())
+}
+
+fn photos(database: &Connection) -> rusqlite::Result<Photos> {
+    let mut statement = database.prepare(
+        "SELECT i.id, a.albumRoot, a.relativePath, i.name, n.rating, n.creationDate, p.latitudeNumber, p.longitudeNumber
+        FROM Images i JOIN Albums a ON a.id = i.album
+        LEFT JOIN ImageInformation n ON n.imageid = i.id LEFT JOIN ImagePositions p ON p.imageid = i.id",
+    )?;
+    let rows = statement.query_map([], |row| {
+        let (folder, name): (String, String) = (row.get(2)?, row.get(3)?);
+        let entry = LibraryEntry {
+            rating: row.get(4).ok(),
+            // It is the camera's clock, whatever zone some versions append.
+            taken: row
+                .get(5)
+                .ok()
+                .map(|time: String| time.trim_end_matches('Z').to_owned()),
+            position: row.get(6).ok().zip(row.get(7).ok()),
+            ..LibraryEntry::default()
+        };
+        Ok((
+            row.get(0)?,
+            (
+                row.get(1)?,
+                Path::new(folder.trim_start_matches('/')).join(name),
+                entry,
+            ),
+        ))
+    })?;
+    rows.collect()
+}
+
+fn add_tags(database: &Connection, photos: &mut Photos) -> rusqlite::Result<()> {
+    let numbers = |query: &str| -> rusqlite::Result<Vec<(i64, i64)>> {
+        database
+            .prepare(query)?
+            .query_map([], |row| Ok((row.get(0)?, row.get(1).unwrap_or(0))))?
+            .collect()
+    };
+    let with_property = |names: &str| -> rusqlite::Result<HashSet<i64>> {
+        let tags = numbers(&format!(
+            "SELECT tagid, 0 FROM TagProperties WHERE property IN ({names})"
+        ))?;
+        Ok(tags.into_iter().map(|(tag, _)| tag).collect())
+    };
+    let (people, left_out) = (
+        with_property("'person'")?,
+        with_property("'unknownPerson', 'unconfirmedPerson', 'ignoredPerson'")?,
+    );
+    let names: HashMap<_, _> = pairs(database, "SELECT id, name FROM Tags WHERE id > 0")?
+        .into_iter()
+        .collect();
+    let parents: HashMap<_, _> = numbers("SELECT id, pid FROM Tags")?.into_iter().collect();
+    for (photo, tag) in numbers("SELECT imageid, tagid FROM ImageTags")? {
+        let upwards = std::iter::successors(Some(tag), |tag| parents.get(tag).copied());
+        let mut parts: Vec<_> = upwards
+            .take(TAG_LEVELS_MAX)
+            .map_while(|tag| names.get(&tag).cloned())
+            .collect();
+        parts.reverse();
+        match photos.get_mut(&photo) {
+            _ if left_out.contains(&tag)
+                || parts.first().is_some_and(|top| top == INTERNAL_TAGS) => {}
+            Some((.., entry)) if people.contains(&tag) => entry.people.extend(parts.pop()),
+            Some((.., entry)) => entry.tags.push(parts),
+            None => {}
+        }
+    }
+    Ok(())
+}
+
+/// Where a collection may be. digiKam names a disk or a share, and a path on it. The disk may be the database's, and
+/// the collection may have been copied together with the database.
+fn candidates(identifier: &str, path: &str, beside: &Path) -> Vec<PathBuf> {
+    let values = identifier
+        .split(['?', '&'])
+        .filter_map(|pair| pair.split_once('='));
+    let named = values.filter(|(key, _)| matches!(*key, "path" | "mountpath"));
+    let named =
+        named.map(|(_, folder)| PathBuf::from(&*percent_decode_str(folder).decode_utf8_lossy()));
+    let disks = named.chain(beside.ancestors().map(Path::to_owned));
+    disks
+        .map(|disk| disk.join(path.trim_start_matches('/')))
+        .chain([beside.to_owned()])
+        .collect()
+}
