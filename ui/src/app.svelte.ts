@@ -102,7 +102,10 @@ export class App {
   private retryMs = RETRY_FIRST_MS;
   private noticed = 0;
   private deaf = false;
-  private readonly acts = new ActionTracker(() => this.withdrawUndo());
+  private readonly acts = new ActionTracker(() => {
+    this.withdrawUndo();
+    this.organise.isArrangedLast = false;
+  });
   private readonly vanished: RemovedPhotos;
   private readonly heights = new Heights();
   private ledgerSoon: ReturnType<typeof setTimeout> | undefined;
@@ -277,6 +280,10 @@ export class App {
 
   /** Undoes the last action of this device for the whole household, and reports what was undone. */
   async undo(agreed = false): Promise<void> {
+    if (this.organise.isArrangedLast) {
+      this.organise.isArrangedLast = false;
+      return this.notify(t('undo.arrangement'));
+    }
     if (!agreed && (await this.asksFirst())) return;
     try {
       const undone = undoneLine(await this.backend.undo());

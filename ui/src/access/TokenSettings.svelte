@@ -20,7 +20,8 @@
 
   async function load() {
     try {
-      tokens = await app.backend.access.tokens();
+      // Phones have a list of their own.
+      tokens = (await app.backend.access.tokens()).filter(({ scope }) => scope !== 'phone');
       fault = null;
     } catch (error) {
       fault = reason(error);

@@ -9,6 +9,7 @@ import { access } from './access';
 import { albums, links } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
 import { rowOf } from './row';
+import { arrivals } from './arrivals';
 import { streets } from './streets';
 import type {
   AboutUpload,
@@ -281,6 +282,7 @@ export class HttpClient {
   readonly albums = albums;
   readonly links = links;
   readonly streets = streets;
+  readonly arrivals = arrivals;
 }
 
 export function pageOf(found: SearchResults): SearchPage {

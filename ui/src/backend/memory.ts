@@ -1,6 +1,7 @@
 /** A library in memory, for tests and for `npm run dev` with `?backend=memory` (`&photos=`, `&devices=`). */
 import { BackendError, type Backend, type Desktop } from './backend';
 import { MemoryAccess } from './memory-access';
+import { MemoryArrivals } from './memory-arrivals';
 import { MemoryAlbums, MemoryLinks, MemoryStreets } from './memory-albums';
 import { MemoryExports } from './memory-exports';
 import { MemoryHousehold } from './memory-household';
@@ -64,6 +65,7 @@ export class MemoryBackend implements Backend {
   readonly albums: MemoryAlbums;
   readonly links = new MemoryLinks();
   readonly streets = new MemoryStreets();
+  readonly arrivals = new MemoryArrivals();
   readonly videos = new MemoryVideos();
   private readonly options: Required<MemoryOptions>;
   private readonly listeners = new Set<(event: BackendEvent) => void>();

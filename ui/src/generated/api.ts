@@ -168,6 +168,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the cards and cameras that are plugged into this machine and not watched */
+        get: operations["cards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/changes": {
         parameters: {
             query?: never;
@@ -844,6 +861,79 @@ export interface paths {
         head?: never;
         /** Renames a person, or merges one with another; always a single edit */
         patch: operations["rename_people"];
+        trace?: never;
+    };
+    "/api/v1/phone": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says which phone this token is, and where it can upload */
+        get: operations["this_phone"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/known": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Says which files need not be sent */
+        post: operations["known_photos"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/uploads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists what this token has uploaded as a phone, by WebDAV or by Immich's protocol */
+        get: operations["own_uploads"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phones": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the household's phones */
+        get: operations["list_phones"];
+        put?: never;
+        /** Connects a phone */
+        post: operations["connect_phone"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Allows or refuses phones on all devices
+         * @description While they are allowed, each device listens for them on a port of its own, and answers WebDAV and Immich's protocol.
+         */
+        patch: operations["allow_phones"];
         trace?: never;
     };
     "/api/v1/photo-list": {
@@ -1704,6 +1794,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/watched": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the folders that this device watches */
+        get: operations["watched_folders"];
+        put?: never;
+        /**
+         * Watches a folder of this machine
+         * @description The photos and videos that are in it or appear there are imported. Only for the app's window and `api.sock`.
+         */
+        post: operations["watch"];
+        /** Stops watching a folder; its photos stay */
+        delete: operations["unwatch"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/webhooks": {
         parameters: {
             query?: never;
@@ -2018,6 +2130,11 @@ export interface components {
             /** @description Brand and model, most frequent first. */
             cameras: components["schemas"]["Counted"][];
         };
+        /** @description The cards and cameras that are plugged in. */
+        Cards: {
+            /** @description The paths of their `DCIM` folders. */
+            cards: string[];
+        };
         /** @description A change of one or more photos; absent fields stay unchanged. */
         ChangeBody: {
             /** @description Albums to add the photo to. */
@@ -2207,6 +2324,8 @@ export interface components {
             photos: number;
             /** @description Whether it is in the chain. */
             state: components["schemas"]["State"];
+            /** @description Whether all of them had these values already. Undo passes over such an edit. */
+            unchanged?: boolean;
         };
         /** @description The state of an entry. */
         EntryBody: {
@@ -2570,10 +2689,18 @@ export interface components {
             /** @description Whether it is in the chain. */
             state: components["schemas"]["State"];
         };
+        /** @description An account on an Immich server. */
+        ImmichSource: {
+            /** @description Such as `http://nas.local:2283`. */
+            address: string;
+            /** @description An API key that may read and download. It is not stored. */
+            key: string;
+        };
         /** @description What to import. */
         ImportBody: {
             /** @description Albums for every photo, including photos that are already in the library. */
             albums?: string[];
+            immich?: null | components["schemas"]["ImmichSource"];
             /**
              * @description Absolute paths of files and folders, or `file://` URLs. The URLs are percent-encoded, so they can contain any
              *     bytes.
@@ -2757,6 +2884,11 @@ export interface components {
             keep: string;
             /** @description The photos to move to the trash. */
             others: string[];
+        };
+        /** @description The answer for each id. */
+        KnownPhotos: {
+            /** @description Whether the household has that photo or has deleted it, so that it need not be sent. */
+            known: boolean[];
         };
         /** @description A new name for a label. */
         LabelChange: {
@@ -3093,6 +3225,11 @@ export interface components {
             /** @description 8 to 200 characters. */
             password: string;
         };
+        /** @description A phone to connect. */
+        NewPhone: {
+            /** @description What people call it. */
+            name: string;
+        };
         /** @description What a sign-in code is for. */
         NewSignInCode: {
             /**
@@ -3116,6 +3253,15 @@ export interface components {
             password?: string | null;
             /** @description The part of its address after `#`. */
             secret: string;
+        };
+        /** @description A folder to watch. */
+        NewWatched: {
+            /** @description Albums for its photos. */
+            albums?: string[];
+            /** @description Its absolute path. */
+            path: string;
+            /** @description Tags for its photos. */
+            tags?: string[];
         };
         /** @description A webhook to create. */
         NewWebhook: {
@@ -3161,6 +3307,30 @@ export interface components {
              */
             size: number;
         };
+        /** @description A file that a token has uploaded. */
+        OwnUpload: {
+            /** @description Its SHA-256, hex. */
+            id: string;
+            /** @description Its name in the library. */
+            name: string;
+            /** @description Its SHA-1, hex. */
+            sha1: string;
+            /**
+             * Format: int64
+             * @description Its size in bytes.
+             */
+            size: number;
+        };
+        /** @description A page of a token's uploads. */
+        OwnUploads: {
+            /**
+             * Format: int64
+             * @description The number of all of them.
+             */
+            total: number;
+            /** @description By id. */
+            uploads: components["schemas"]["OwnUpload"][];
+        };
         /** @description A file that belongs to a photo or video in a list. */
         PartBody: {
             /** @description The file's id, with which all routes for photos work. */
@@ -3172,6 +3342,52 @@ export interface components {
         People: {
             /** @description By name. */
             people: components["schemas"]["Counted"][];
+        };
+        /** @description An address for phones. */
+        PhoneAddress: {
+            /** @description The name of its device; `null` for the name that all devices answer to. */
+            device?: string | null;
+            /** @description Such as `https://192.168.1.5:8789`. */
+            url: string;
+        };
+        /** @description A connected phone. `DELETE /tokens/{name}` revokes it. */
+        PhoneBody: {
+            /** @description The name of its token. */
+            name: string;
+            /** @description While it is pending, only this device accepts it. */
+            state: components["schemas"]["State"];
+            /** @description When it last uploaded to any device. */
+            uploaded_at?: string | null;
+        };
+        /** @description What a new phone needs. It is not shown again. */
+        PhoneConnected: {
+            /** @description Its page: by the household's name, then by the address of a device. Empty while no address is known. */
+            links: components["schemas"]["PhoneLink"][];
+            /** @description Its token, with the scope `phone`. */
+            token: string;
+        };
+        /** @description A link to a phone's page, with its token and the addresses of all devices. */
+        PhoneLink: {
+            /** @description The same as a QR code, SVG. */
+            qr: string;
+            /** @description The link. */
+            url: string;
+        };
+        /** @description The household's phones. */
+        Phones: {
+            /** @description Where they reach the household. */
+            addresses: components["schemas"]["PhoneAddress"][];
+            /** @description Whether phones may upload. */
+            allowed: boolean;
+            /** @description By name. */
+            phones: components["schemas"]["PhoneBody"][];
+            /** @description Why this device cannot listen for them. */
+            trouble?: string | null;
+        };
+        /** @description A change of the household's switch. */
+        PhonesChange: {
+            /** @description Whether phones may upload. */
+            allowed: boolean;
         };
         /** @description A photo in a list. */
         PhotoCard: {
@@ -3232,6 +3448,11 @@ export interface components {
             photo: components["schemas"]["PhotoRecord"];
             /** @description Whether it is in the chain. */
             state: components["schemas"]["State"];
+        };
+        /** @description Photos to ask about. */
+        PhotoIds: {
+            /** @description The SHA-256 of each file, hex. */
+            ids: string[];
         };
         /**
          * @description The kind of file.
@@ -3328,6 +3549,8 @@ export interface components {
             rating: number;
             /** @description Devices that hold the original, and the bucket if it does. */
             replicas: components["schemas"]["Replica"][];
+            /** @description SHA-1 of the same, hex. It is added in the background while the household allows phones. */
+            sha1?: string;
             /**
              * Format: int64
              * @description Size in bytes.
@@ -3603,7 +3826,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -3617,10 +3840,10 @@ export interface components {
             query: string;
         };
         /**
-         * @description What a token allows. Each scope includes the ones before it.
+         * @description What a token allows. From `metrics` on, each scope includes the ones before it, and `add` includes `phone`.
          * @enum {string}
          */
-        ScopeBody: "metrics" | "read" | "add" | "edit" | "admin";
+        ScopeBody: "phone" | "metrics" | "read" | "add" | "edit" | "admin";
         /** @description The latest scrub, which hashes every original again and repairs damaged ones. */
         ScrubBody: {
             /**
@@ -3852,6 +4075,15 @@ export interface components {
             /** @description Tasks that a device has claimed, by name. */
             tasks: components["schemas"]["TaskBody"][];
         };
+        /** @description What a phone knows about itself. */
+        ThisPhone: {
+            /** @description Where it reaches the household. */
+            addresses: components["schemas"]["PhoneAddress"][];
+            /** @description The name of the household. */
+            household: string;
+            /** @description The name of its token. */
+            name: string;
+        };
         /** @description Number of photos by month. */
         Timeline: {
             /**
@@ -4054,6 +4286,38 @@ export interface components {
              */
             upload_bytes_max: number;
         };
+        /** @description A watched folder. */
+        WatchedFolder: {
+            /** @description Whether a running program watches it now. */
+            active: boolean;
+            /**
+             * Format: int64
+             * @description Photos added since that program started.
+             */
+            added: number;
+            /** @description When the last of them was added. */
+            added_at?: string | null;
+            /** @description Albums for its photos. */
+            albums: string[];
+            /** @description Whether it is not there. Watching continues when it is back. */
+            missing: boolean;
+            /** @description Its absolute path. */
+            path: string;
+            /** @description Tags for its photos. */
+            tags: string[];
+            /** @description Why files could not be imported. They are tried again. */
+            trouble?: string | null;
+            /**
+             * Format: int64
+             * @description Files that are not imported yet, for example because they still grow.
+             */
+            waiting: number;
+        };
+        /** @description The folders that this device watches. */
+        WatchedFolders: {
+            /** @description In the order in which they were added. */
+            folders: components["schemas"]["WatchedFolder"][];
+        };
         /** @description A webhook, without its secret. */
         WebhookBody: {
             /** @description The id of the device that calls it. */
@@ -4153,6 +4417,7 @@ export type BlockDetail = components['schemas']['BlockDetail'];
 export type BlockEvent = components['schemas']['BlockEvent'];
 export type BucketBody = components['schemas']['BucketBody'];
 export type Cameras = components['schemas']['Cameras'];
+export type Cards = components['schemas']['Cards'];
 export type ChangeBody = components['schemas']['ChangeBody'];
 export type ChangesBody = components['schemas']['ChangesBody'];
 export type ClusterBody = components['schemas']['ClusterBody'];
@@ -4188,6 +4453,7 @@ export type HistoryItem = components['schemas']['HistoryItem'];
 export type HouseholdBody = components['schemas']['HouseholdBody'];
 export type HouseholdChange = components['schemas']['HouseholdChange'];
 export type HouseholdChanged = components['schemas']['HouseholdChanged'];
+export type ImmichSource = components['schemas']['ImmichSource'];
 export type ImportBody = components['schemas']['ImportBody'];
 export type ImportJob = components['schemas']['ImportJob'];
 export type ImportState = components['schemas']['ImportState'];
@@ -4197,6 +4463,7 @@ export type InvitationListed = components['schemas']['InvitationListed'];
 export type InvitationMade = components['schemas']['InvitationMade'];
 export type InvitationState = components['schemas']['InvitationState'];
 export type KeepBody = components['schemas']['KeepBody'];
+export type KnownPhotos = components['schemas']['KnownPhotos'];
 export type LabelChange = components['schemas']['LabelChange'];
 export type LedgerStatus = components['schemas']['LedgerStatus'];
 export type LetIn = components['schemas']['LetIn'];
@@ -4217,18 +4484,29 @@ export type NamesFound = components['schemas']['NamesFound'];
 export type NewLabel = components['schemas']['NewLabel'];
 export type NewLinkBody = components['schemas']['NewLinkBody'];
 export type NewPassword = components['schemas']['NewPassword'];
+export type NewPhone = components['schemas']['NewPhone'];
 export type NewSignInCode = components['schemas']['NewSignInCode'];
 export type NewToken = components['schemas']['NewToken'];
 export type NewVisit = components['schemas']['NewVisit'];
+export type NewWatched = components['schemas']['NewWatched'];
 export type NewWebhook = components['schemas']['NewWebhook'];
 export type NotExported = components['schemas']['NotExported'];
 export type Note = components['schemas']['Note'];
 export type OrderBody = components['schemas']['OrderBody'];
 export type OtherFile = components['schemas']['OtherFile'];
+export type OwnUpload = components['schemas']['OwnUpload'];
+export type OwnUploads = components['schemas']['OwnUploads'];
 export type PartBody = components['schemas']['PartBody'];
 export type People = components['schemas']['People'];
+export type PhoneAddress = components['schemas']['PhoneAddress'];
+export type PhoneBody = components['schemas']['PhoneBody'];
+export type PhoneConnected = components['schemas']['PhoneConnected'];
+export type PhoneLink = components['schemas']['PhoneLink'];
+export type Phones = components['schemas']['Phones'];
+export type PhonesChange = components['schemas']['PhonesChange'];
 export type PhotoCard = components['schemas']['PhotoCard'];
 export type PhotoEdited = components['schemas']['PhotoEdited'];
+export type PhotoIds = components['schemas']['PhotoIds'];
 export type PhotoKind = components['schemas']['PhotoKind'];
 export type PhotoRecord = components['schemas']['PhotoRecord'];
 export type PhotosEvent = components['schemas']['PhotosEvent'];
@@ -4276,6 +4554,7 @@ export type Tags = components['schemas']['Tags'];
 export type TakenPrecision = components['schemas']['TakenPrecision'];
 export type TaskBody = components['schemas']['TaskBody'];
 export type Tasks = components['schemas']['Tasks'];
+export type ThisPhone = components['schemas']['ThisPhone'];
 export type Timeline = components['schemas']['Timeline'];
 export type TokenBody = components['schemas']['TokenBody'];
 export type TokenCreated = components['schemas']['TokenCreated'];
@@ -4292,6 +4571,8 @@ export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
 export type VideoState = components['schemas']['VideoState'];
 export type VisitBody = components['schemas']['VisitBody'];
+export type WatchedFolder = components['schemas']['WatchedFolder'];
+export type WatchedFolders = components['schemas']['WatchedFolders'];
 export type WebhookBody = components['schemas']['WebhookBody'];
 export type WebhookCreated = components['schemas']['WebhookCreated'];
 export type Webhooks = components['schemas']['Webhooks'];
@@ -4697,6 +4978,31 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Cameras"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    cards: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Cards"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -6395,6 +6701,208 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["EditsDone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    this_phone: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ThisPhone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    known_photos: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["PhotoIds"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KnownPhotos"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    own_uploads: {
+        parameters: {
+            query?: {
+                /** @description Number of photos to skip: the value of `next` from the previous page. */
+                from?: number;
+                /** @description Photos per page; 100 by default. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnUploads"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    list_phones: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Phones"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    connect_phone: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "name": "Kitchen tablet"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewPhone"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneConnected"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    allow_phones: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "allowed": false
+                 *     }
+                 */
+                "application/json": components["schemas"]["PhonesChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Phones"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -8562,6 +9070,109 @@ export interface operations {
             416: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    watched_folders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WatchedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    watch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "albums": [
+                 *         "Scans"
+                 *       ],
+                 *       "path": "/srv/photos"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewWatched"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WatchedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    unwatch: {
+        parameters: {
+            query: {
+                /**
+                 * @description Its absolute path.
+                 * @example /srv/photos
+                 */
+                path: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WatchedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };

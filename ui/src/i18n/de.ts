@@ -7,6 +7,7 @@ import { commands } from './de/commands';
 import { exporting } from './de/export';
 import { edit } from './de/edit';
 import { share } from './de/share';
+import { arrivals } from './de/arrivals';
 import { first } from './de/first';
 import { history } from './de/history';
 import { household } from './de/household';
@@ -51,6 +52,7 @@ export const de: Catalogue = {
   ...trash,
   ...preferences,
   ...alike,
+  ...arrivals,
   ...share,
   ...edit,
 };

@@ -7,6 +7,7 @@ import { commands } from './en/commands';
 import { exporting } from './en/export';
 import { edit } from './en/edit';
 import { share } from './en/share';
+import { arrivals } from './en/arrivals';
 import { first } from './en/first';
 import { history } from './en/history';
 import { household } from './en/household';
@@ -49,6 +50,7 @@ export const en = {
   ...trash,
   ...preferences,
   ...alike,
+  ...arrivals,
   ...share,
   ...edit,
 } as const;

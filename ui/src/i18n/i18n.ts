@@ -140,7 +140,11 @@ export class Texts {
       unit += 1;
     }
     const digits = value < 10 && unit > 0 ? 1 : 0;
-    const style = { style: 'unit', unit: units[unit] as string, unitDisplay: 'short' } as const;
+    const style = {
+      style: 'unit',
+      unit: units[unit] as string,
+      unitDisplay: unit === 0 ? 'long' : 'short',
+    } as const;
     return this.number(value, { ...style, maximumFractionDigits: digits });
   }
 

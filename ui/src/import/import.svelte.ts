@@ -52,14 +52,18 @@ export class ImportState {
     const { desktop } = this.backend;
     if (!desktop || paths.length === 0) return;
     try {
-      const job = await desktop.startImport(paths, []);
-      this.minimised = false;
-      if (!this.jobs.has(job.id)) this.accept(job);
-      // A small import may have finished, with its last event, before this response arrived.
-      this.accept(await this.backend.importJob(job.id));
+      await this.present(await desktop.startImport(paths, []));
     } catch (error) {
       this.notice(t('import.start.failed', { reason: messageOf(error) }));
     }
+  }
+
+  /** Shows an import that the library has just started. */
+  async present(job: ImportJob): Promise<void> {
+    this.minimised = false;
+    if (!this.jobs.has(job.id)) this.accept(job);
+    // A small import may have finished, with its last event, before this response arrived.
+    this.accept(await this.backend.importJob(job.id));
   }
 
   async startFiles(found: readonly Found[]): Promise<void> {

@@ -27,7 +27,7 @@
       {#each nearest as { town, name, metres, bearing } (town)}
         <li>
           <span class="arrow" aria-hidden="true" style:rotate="{bearing}deg">↑</span><strong>{name}</strong>
-          {distance(metres)}
+          {#if metres >= 50}{distance(metres)}{/if}
         </li>
       {/each}
     </ul>

@@ -22,6 +22,7 @@
       testid: `page-${name}`,
       choose: () => app.show({ name }),
     })),
+    { label: t('command.undo'), icon: 'restore', testid: 'more-undo', choose: () => void app.undo() },
     ...saved.list.map(({ name, query }) => ({
       label: name,
       icon: 'bookmark' as const,

@@ -53,8 +53,10 @@
     if (from === null) {
       if (!twin) await organise.make(list, name);
     } else {
+      // Afterwards the new name exists in any case.
+      const isMerge = twin !== null;
       const done = await organise.rename(list, from, target);
-      const text = twin
+      const text = isMerge
         ? t('organise.merged', { name: texts.isolated(target), count: done.photos })
         : t('organise.renamed', { from: texts.isolated(from), name: texts.isolated(target) });
       app.undoable(text, done.state);

@@ -35,6 +35,8 @@ export class Organise {
   readonly closedFolders = new SvelteSet<string>();
   /** Counts the changes of albums' settings on this page. */
   arranged = $state(0);
+  /** Whether such a change, which has no undo, is the last thing that was done here. */
+  isArrangedLast = false;
   readonly glances: QueryPreviews;
 
   private readonly backend: Backend;
@@ -104,12 +106,14 @@ export class Organise {
   async arrange(name: string, change: AlbumChange): Promise<void> {
     await this.changing(() => this.backend.albums.change(name, change));
     this.arranged += 1;
+    this.isArrangedLast = true;
   }
 
   /** Moves photos of an album before another one, or to the end. */
   async reorder(name: string, ids: string[], before: string | null): Promise<void> {
     await this.changing(() => this.backend.albums.reorder(name, ids, before));
     this.arranged += 1;
+    this.isArrangedLast = true;
   }
 
   private async changing<T>(change: () => Promise<T>): Promise<T> {

@@ -35,6 +35,30 @@ it('a search stays within the album', async () => {
   expect(app.search.text).toBe('album:"All" sea');
 });
 
+it('everything is selected without a keyboard', async () => {
+  await openAlbum();
+  await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
+  await fireEvent.click(screen.getByTestId('bulk-all'));
+  expect(screen.getByTestId('bulk-count').dataset['count']).toBe('700');
+});
+
+it('an edit that changes nothing offers no undo', async () => {
+  const { backend } = await openAlbum();
+  backend.editMany = () => Promise.resolve({ state: 'committed', height: 1, photos: 1, unchanged: true });
+  await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
+  await fireEvent.click(screen.getByTestId('bulk-take-out'));
+  await screen.findByText(/Nothing was removed/);
+  expect(screen.queryByTestId('notice-action')).toBeNull();
+});
+
+it('an undo after a new order does not take back an older change without a word', async () => {
+  const { backend } = await openAlbum();
+  await app.organise.arrange('All', { order: 'name' });
+  await app.undo();
+  await screen.findByText(/cannot be undone/);
+  expect((await backend.search('album:All', { limit: 1 })).total).toBe(700);
+});
+
 it('selected photos get a person', async () => {
   const { backend } = await openAlbum();
   for (const tick of screen.getAllByTestId('tile-tick').slice(0, 2)) await fireEvent.click(tick);

@@ -3,10 +3,12 @@
   import { getApp } from '../app.svelte';
   import type { Sort } from '../backend/types';
   import Icon from '../design/Icon.svelte';
+  import { phone } from '../design/screen';
   import { t } from '../i18n/i18n';
   import Grid from '../timeline/Grid.svelte';
   import Facets from './Facets.svelte';
   import { FiltersShown } from './filters.svelte';
+  import PhraseChips from './PhraseChips.svelte';
   import ShorterQueries from './ShorterQueries.svelte';
   import { hasWords, normalised } from './tokens';
 
@@ -68,6 +70,7 @@
     >
       {#if !search.fault}{summary}{/if}
     </p>
+    {#if phone.current}<PhraseChips />{/if}
     {#if hasWords(search.text) && found.total > 1 && !search.fault}
       <div class="order" role="group" aria-label={t('search.sort')}>
         {#each ORDERS as order (order)}

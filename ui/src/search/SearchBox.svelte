@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { phone } from '../design/screen';
   import { tick } from 'svelte';
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
@@ -233,7 +234,8 @@
         onclick={() => search.text === '' && !suggestions.open && follow()}
       />
     </div>
-    <PhraseChips />
+    <!-- A phone has no room here, and shows them above the results. -->
+    {#if !phone.current}<PhraseChips />{/if}
     {#if search.active}
       <button
         class="act"

@@ -31,7 +31,7 @@
           >
             <span dir="auto">
               {t('search.loosen.one', {
-                part: texts.isolated(readable(part, texts)),
+                part: texts.isolated(readable(part, texts).replace(/^"(.*)"$/, '$1')),
                 photos: t('app.photos', { count: total }),
               })}
             </span>

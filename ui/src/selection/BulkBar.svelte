@@ -98,6 +98,9 @@
       {t('bulk.count', { count: selection.count })}
     {/if}
   </p>
+  <button class="tool all" data-testid="bulk-all" disabled={busy} onclick={() => selection.selectRest()}
+    >{t('command.select.all')}</button
+  >
   <div class="tools" role="toolbar" aria-label={t('bulk.label')}>
     {#if page?.name === 'trash'}
       <button class="tool" data-testid="bulk-restore" disabled={busy} onclick={() => void actions.restore()}>
@@ -171,6 +174,12 @@
     white-space: nowrap;
   }
 
+  /* A keyboard has Ctrl+A. */
+  header .all {
+    display: none;
+    margin-inline-start: auto;
+  }
+
   .tools {
     display: flex;
     flex: 1;
@@ -240,6 +249,12 @@
       height: 1px;
       overflow: hidden;
       clip-path: inset(50%);
+    }
+  }
+
+  @media (pointer: coarse), (max-width: 699px) {
+    header .all {
+      display: inline-flex;
     }
   }
 

@@ -37,11 +37,12 @@
 
   const period = $derived(/^\d{4}$/.test(year) ? (month === '' ? year : `${year}-${month}`) : null);
   const taken = $derived(mode === 'period' ? period : takenAtOf({ day, time, offset }));
-  const seconds = $derived.by(() => {
-    const parts = UNITS.map((unit) => ({ ...unit, amount: amounts[unit.name] ?? 0 }));
-    if (!parts.every(({ amount, max }) => Number.isInteger(amount) && amount >= 0 && amount <= max)) return 0;
-    return sign * parts.reduce((sum, part) => sum + part.amount * part.seconds, 0);
-  });
+  const parts = $derived(UNITS.map((unit) => ({ ...unit, amount: amounts[unit.name] ?? 0 })));
+  const fit = $derived(
+    parts.every(({ amount, max }) => Number.isInteger(amount) && amount >= 0 && amount <= max),
+  );
+  const seconds = $derived(fit ? sign * parts.reduce((sum, part) => sum + part.amount * part.seconds, 0) : 0);
+  let isBadDay = $state(false);
   const ready = $derived(mode === 'shift' ? seconds !== 0 : taken !== null);
 
   function result(before: CaptureTime): CaptureTime | null {
@@ -117,7 +118,14 @@
     <div class="fields">
       <label class="field">
         <span>{t('ask.date.day')}</span>
-        <input class="input" data-testid="ask-day" type="date" required bind:value={day} />
+        <input
+          class="input"
+          data-testid="ask-day"
+          type="date"
+          required
+          bind:value={day}
+          onblur={({ currentTarget }) => (isBadDay = currentTarget.validity.badInput)}
+        />
       </label>
       <label class="field">
         <span>{t('ask.date.time')}</span>
@@ -135,6 +143,11 @@
         />
       </label>
     </div>
+  {/if}
+  {#if mode === 'shift' ? !fit : mode === 'exact' && isBadDay && !ready}
+    <p class="fault" role="alert" data-testid="ask-wrong">
+      {t(mode === 'shift' ? 'ask.shift.wrong' : 'ask.date.wrong')}
+    </p>
   {/if}
   <DatePreview {subject} {result} />
 </FormDialog>

@@ -6,6 +6,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import Icon from '../design/Icon.svelte';
   import { OFFERED_MAX } from '../design/offers';
+  import { phone } from '../design/screen';
   import { t } from '../i18n/i18n';
   import { whyUnchanged, type Subject } from './actions.svelte';
   import { sharedLabelsOf, UNKNOWN, type SharedLabels } from './shared-labels';
@@ -136,7 +137,7 @@
       onenter={() => form.submit()}
       open
     />
-    <p class="hint">{t('ask.keys')}</p>
+    {#if !phone.current}<p class="hint">{t('ask.keys')}</p>{/if}
   </div>
   {#if held && (common.length > 0 || !held.whole)}
     <section class="held" aria-label={t(`ask.${list}.held`, { count: subject.count })}>

@@ -242,8 +242,14 @@ export class PhotoActions {
     }
   }
 
-  private attempt({ which, count }: Subject, change: Change): Promise<Bulk | null> {
-    return this.once(JSON.stringify([which, change]), count, () => this.backend.editMany(which, change));
+  private async attempt({ which, count }: Subject, change: Change): Promise<Bulk | null> {
+    const done = await this.once(JSON.stringify([which, change]), count, () =>
+      this.backend.editMany(which, change),
+    );
+    if (!done?.unchanged) return done;
+    // An undo would revert the edit before this one.
+    this.around.notify(t(change.remove_albums ? 'actions.stay.in.album' : 'actions.unchanged'), 'done');
+    return null;
   }
 
   private async once(name: string, count: number, act: () => Promise<Bulk>): Promise<Bulk | null> {

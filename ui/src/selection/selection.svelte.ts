@@ -21,6 +21,8 @@ export class SelectionState {
   private rows = $state.raw(NONE);
   private all = $state.raw<All | null>(null);
   private grid: GridState | null = null;
+  /** What selects everything in each grid. */
+  private readonly everything = new WeakMap<GridState, () => void>();
   /** Favourite changes since these rows were loaded. */
   private readonly made = new WeakMap<Row, boolean>();
   /** Counts previews, so that a slow one does not replace a newer one. */
@@ -89,6 +91,16 @@ export class SelectionState {
     this.all = null;
     this.anchor = null;
     this.unpreview();
+  }
+
+  /** Makes a grid known to `selectRest`. */
+  offerAll(grid: GridState, select: () => void): void {
+    this.everything.set(grid, select);
+  }
+
+  /** Selects all photos of the grid that has the selection. */
+  selectRest(): void {
+    if (this.grid) this.everything.get(this.grid)?.();
   }
 
   /** Selects photos of a grid. If all of them are selected, deselects them. */

@@ -2,6 +2,9 @@
   import { version } from '../../package.json';
   import AccessSettings from '../access/AccessSettings.svelte';
   import { getApp } from '../app.svelte';
+  import MovingIn from '../arrivals/MovingIn.svelte';
+  import PhoneSettings from '../arrivals/PhoneSettings.svelte';
+  import WatchedSettings from '../arrivals/WatchedSettings.svelte';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
@@ -26,6 +29,11 @@
   <DeviceSettings />
   {#if app.shell}
     <ShellSettings />
+  {/if}
+  <PhoneSettings />
+  {#if app.backend.desktop}
+    <WatchedSettings />
+    <MovingIn />
   {/if}
   <FieldsSettings />
   <StreetSettings />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { getApp } from '../app.svelte';
+  import { offerCards } from '../arrivals/cards';
   import { statusText } from '../household/status-text';
   import { t, texts } from '../i18n/i18n';
   import About from './About.svelte';
@@ -38,6 +39,8 @@
       deaf();
     };
   });
+
+  onMount(() => offerCards(app));
 
   // Compute the tray's content here, not in the queue, so that Svelte tracks its dependencies.
   $effect(() => {

@@ -117,6 +117,8 @@
     else if (command === 'grid.smaller') zoom.step(-1);
   }
 
+  $effect(() => selection.offerAll(grid, () => selection.selectAll(grid, query, total)));
+
   async function step(from: string, move: { step: -1 | 1; across: boolean; extend?: boolean }) {
     const row = move.across
       ? await grid.across(from, move.step)

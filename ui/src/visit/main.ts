@@ -2,7 +2,7 @@
 import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
-import { language } from './texts';
+import { language } from '../i18n/small-page';
 import Visit from './Visit.svelte';
 import { VisitState } from './visit.svelte';
 

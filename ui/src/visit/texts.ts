@@ -2,16 +2,9 @@
 import type { SharedPhoto } from '../backend/types';
 import { visit as de } from '../i18n/de/visit';
 import { visit as en } from '../i18n/en/visit';
+import { locale, translator } from '../i18n/small-page';
 
-const locale = navigator.languages.find((tag) => /^(en|de)\b/i.test(tag)) ?? 'en';
-
-export const language = locale.slice(0, 2).toLowerCase();
-
-export function t(key: keyof typeof en, values: Record<string, string | number> = {}): string {
-  const message = (language === 'de' ? de : en)[key];
-  const text = typeof message === 'string' ? message : message[values['count'] === 1 ? 'one' : 'other'];
-  return text.replace(/\{(\w+)\}/g, (whole, name: string) => values[name]?.toLocaleString(locale) ?? whole);
-}
+export const t = translator(en, de);
 
 export function dayOf(moment: string): string {
   return new Date(moment).toLocaleDateString(locale, { dateStyle: 'long' });

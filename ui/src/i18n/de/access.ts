@@ -73,4 +73,5 @@ export const access: In<typeof english> = {
   'access.token.revoked': 'Das Token ist widerrufen.',
   'access.token.revoked.pending':
     'Das Token ist auf diesem PC widerrufen. Die anderen akzeptieren es, bis genug Geräte online sind.',
+  'access.scope.phone': 'Kann nur hochladen',
 };

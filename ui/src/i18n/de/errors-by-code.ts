@@ -166,4 +166,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Zu viele der Geräte, die Änderungen bestätigen, sind offline. Schalten Sie zuerst ein weiteres ein.',
   wrong_key:
     'Das Backup ist mit einem anderen Wiederherstellungsschlüssel verschlüsselt. Prüfen Sie Schlüssel und Adresse.',
+  phones_off: 'Dieser Haushalt erlaubt keine Handys. Schalten Sie das in den Einstellungen ein.',
+  not_a_folder: 'Das ist kein Ordner außerhalb der Bibliothek. Wählen Sie einen anderen.',
+  not_watched: 'Dieser Ordner wird nicht überwacht. Laden Sie die Seite neu.',
 };

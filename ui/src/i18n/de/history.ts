@@ -72,4 +72,6 @@ export const history: In<typeof english> = {
     one: 'Wiederholt: {what} bei {count} Foto.',
     other: 'Wiederholt: {what} bei {count} Fotos.',
   },
+  'undo.arrangement':
+    'Reihenfolge, Titelbild und Ordner eines Albums lassen sich nicht rückgängig machen. Wiederholen Sie den Befehl, um die Änderung davor zurückzunehmen.',
 };

@@ -149,4 +149,18 @@ export const libraryMessages: Record<MessageText, string> = {
     'die Dateien enthalten Werte für Felder, die es in Ihrem Haushalt noch nicht gibt: {fields}. Die Werte bleiben erhalten und erscheinen, sobald Sie diese Felder anlegen',
   'the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost':
     'die Uhr dieses Geräts steht auf {day}. Stellen Sie sie richtig. Fotos ohne eigenes Datum haben vielleicht ein falsches bekommen; es ist nichts verloren',
+  'the end of this archive is missing, so not all of its photos were imported: download it again':
+    'das Ende dieses Archivs fehlt, deshalb wurden nicht alle seine Fotos importiert; laden Sie es noch einmal herunter',
+  'this archive is damaged ({error}), so nothing in it was imported: download it again':
+    'dieses Archiv ist beschädigt ({error}), deshalb wurde nichts daraus importiert; laden Sie es noch einmal herunter',
+  'this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then':
+    'dieser Teil des Takeouts war nicht unter den Archiven. Falls Sie ihn noch nicht importiert haben, importieren Sie ihn als Nächstes: Seine Fotos und ihre Angaben werden dann ergänzt',
+  'this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars':
+    'diese Datenbank ist nicht lesbar ({error}), deshalb fehlen ihre Alben, Tags und Personen. Schließen Sie ihr Programm und importieren Sie sie noch einmal, oder exportieren Sie die Fotos dort mit Begleitdateien',
+  'this folder of digiKam was not found: connect its disk and import the database again':
+    'dieser Ordner von digiKam wurde nicht gefunden; schließen Sie seine Festplatte an und importieren Sie die Datenbank noch einmal',
+  'its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again':
+    'das Original ist nicht in dieser Mediathek; lassen Sie in den Einstellungen von Fotos die Originale auf den Mac laden und importieren Sie die Mediathek noch einmal',
+  'it could not be downloaded ({error}): import again, which skips what is here':
+    'der Download ist fehlgeschlagen ({error}); importieren Sie noch einmal, Vorhandenes wird übersprungen',
 };

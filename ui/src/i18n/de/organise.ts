@@ -92,7 +92,7 @@ export const organise: In<typeof english> = {
   'organise.unchanged': 'Es wurde nichts geändert: {reason}',
   'found.failed': 'Die Fotos konnten nicht geladen werden',
   'album.share': 'Teilen …',
-  'album.settings': 'Ordner und Suche …',
+  'album.settings': 'Ordner und intelligentes Album …',
   'album.settings.title': 'Ordner und Suche von „{name}“',
   'album.folder': 'Ordner',
   'album.folder.none': 'Keiner',

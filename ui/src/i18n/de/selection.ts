@@ -155,4 +155,10 @@ export const selection: In<typeof english> = {
     other: '{count} Originale auf allen Geräten gelöscht.',
   },
   'actions.failed': 'Es wurde nichts geändert: {reason}',
+  'actions.unchanged': 'Nichts geändert: Das war schon so.',
+  'actions.stay.in.album':
+    'Nichts entfernt. Fotos bleiben in einem intelligenten Album, solange seine Suche sie findet.',
+  'ask.shift.wrong':
+    'Geben Sie ganze Zahlen ohne Minus ein, bis zu 20.000 Tage. Für frühere Zeiten ändern Sie die Richtung.',
+  'ask.date.wrong': 'Diesen Tag gibt es nicht, oder er ist unvollständig.',
 };

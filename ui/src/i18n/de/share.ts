@@ -20,7 +20,7 @@ export const share: In<typeof english> = {
   'share.copied': 'Foto kopiert. Sie können es jetzt in eine Nachricht einfügen.',
   'share.print': 'Drucken …',
   'share.preparing': 'Die Kopien werden erstellt …',
-  'share.export': 'Stattdessen Originale exportieren …',
+  'share.export': 'Weitere Exportmöglichkeiten …',
   'share.no.picture': 'Nur Fotos lassen sich kopieren oder drucken.',
   'share.failed': 'Teilen ist fehlgeschlagen: {reason}',
   'share.many':
@@ -46,7 +46,7 @@ export const share: In<typeof english> = {
   'link.unreachable':
     'Keines Ihrer Geräte ist für den Zugriff aus dem Internet eingerichtet, deshalb ließe sich ein Link nicht öffnen. Sie können die Fotos stattdessen als Dateien senden.',
   'link.address': 'Öffentliche Adresse',
-  'link.address.have': 'Eines unserer Geräte hat eine öffentliche Adresse',
+  'link.address.have': 'Öffentliche Adresse einrichten',
   'link.address.how':
     'Die Adresse, unter der man von außerhalb ein Gerät erreicht, auf dem „kinfolio serve“ läuft. Kinfolio kann sie von hier aus nicht prüfen: Öffnen Sie Ihren ersten Link auf einem Handy ohne WLAN.',
   'link.failed': 'Das hat nicht geklappt: {reason}',

@@ -68,4 +68,5 @@ export const access = {
   'access.token.revoked': 'The token is revoked.',
   'access.token.revoked.pending':
     'The token is revoked on this PC. The others accept it until enough devices are online.',
+  'access.scope.phone': 'Can only upload',
 } as const;

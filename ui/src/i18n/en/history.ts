@@ -69,4 +69,6 @@ export const history = {
     one: 'Redone: {what} change on {count} photo.',
     other: 'Redone: {what} change on {count} photos.',
   },
+  'undo.arrangement':
+    'The order, cover and folder of an album cannot be undone. Undo again to take back the change before that.',
 } as const;

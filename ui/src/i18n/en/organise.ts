@@ -24,7 +24,7 @@ export const organise = {
   'organise.tags.empty': 'No tags yet',
   'organise.tags.lead':
     'Tags say what is in a photo: garden, birthday. Use a slash to nest tags: searching for holiday also finds holiday/greece.',
-  'organise.tags.how': 'Create one here, or select photos and press T.',
+  'organise.tags.how': 'Create one here, or select photos and choose “Tag”.',
   'organise.album.empty': 'This album is empty',
   'organise.album.how':
     'To add photos, select them anywhere and press A, or drag them onto the albums that appear at the bottom.',
@@ -89,8 +89,8 @@ export const organise = {
   'organise.unchanged': 'Nothing was changed: {reason}',
   'found.failed': 'The photos could not be loaded',
   'album.share': 'Share…',
-  'album.settings': 'Folder and search…',
-  'album.settings.title': 'Folder and search of “{name}”',
+  'album.settings': 'Folder and smart album…',
+  'album.settings.title': 'Settings of “{name}”',
   'album.folder': 'Folder',
   'album.folder.none': 'None',
   'album.search': 'Also show the results of a saved search',

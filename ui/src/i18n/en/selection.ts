@@ -142,4 +142,10 @@ export const selection = {
     other: 'Deleted {count} originals on all devices.',
   },
   'actions.failed': 'Nothing was changed: {reason}',
+  'actions.unchanged': 'Nothing was changed: it was like that already.',
+  'actions.stay.in.album':
+    'Nothing was removed. Photos stay in a smart album as long as its search finds them.',
+  'ask.shift.wrong':
+    'Enter whole numbers without a minus, up to 20,000 days. For earlier times, change the direction.',
+  'ask.date.wrong': 'This day does not exist, or is not complete.',
 } as const;

@@ -16,7 +16,7 @@ export const share = {
   'share.copied': 'Photo copied. You can paste it into a message now.',
   'share.print': 'Print…',
   'share.preparing': 'Preparing the copies…',
-  'share.export': 'Export originals instead…',
+  'share.export': 'More ways to export…',
   'share.no.picture': 'Only photos can be copied or printed.',
   'share.failed': 'Could not share: {reason}',
   'share.many': 'A browser can download at most {max} files at once. Select fewer photos.',
@@ -42,7 +42,7 @@ export const share = {
   'link.unreachable':
     'None of your devices is set up to be reached from the internet, so a link would not open. You can send the photos as files instead.',
   'link.address': 'Public address',
-  'link.address.have': 'One of our devices has a public address',
+  'link.address.have': 'Set up a public address',
   'link.address.how':
     'The address at which people outside your home reach a device that runs “kinfolio serve”. Kinfolio cannot check it from here: open your first link on a phone without Wi-Fi.',
   'link.failed': 'That did not work: {reason}',

@@ -1,0 +1,124 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { reason } from '../access/reason';
+  import { getApp } from '../app.svelte';
+  import type { PhoneConnected, Phones } from '../backend/types';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import Confirm from '../design/Confirm.svelte';
+  import FormDialog from '../design/FormDialog.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import Row from '../settings/Row.svelte';
+  import Section from '../settings/Section.svelte';
+  import PhoneCode from './PhoneCode.svelte';
+
+  const app = getApp();
+  const { access, arrivals } = app.backend;
+  const id = $props.id();
+
+  const acting = new AsyncAction();
+  /** Null unless an admin is signed in. */
+  let known = $state.raw<Phones | null>(null);
+  let naming = $state<string | null>(null);
+  let connected = $state.raw<PhoneConnected | null>(null);
+  let revoking = $state<string | null>(null);
+
+  async function load() {
+    known = await arrivals.phones().catch(() => known);
+  }
+
+  onMount(() => {
+    void load();
+    return app.listen((event) => event.type === 'block' && known !== null && void load());
+  });
+
+  async function allow({ currentTarget: box }: { currentTarget: HTMLInputElement }) {
+    const allowed = box.checked;
+    const change = () => app.household.token.with((token) => arrivals.allowPhones(allowed, token));
+    await acting.run(async () => void (known = await change()), reason);
+    box.checked = known?.allowed ?? false;
+  }
+
+  async function connect() {
+    connected = await app.household.token.with((token) => arrivals.connectPhone(naming ?? '', token));
+    await load();
+  }
+
+  async function revoke(name: string) {
+    await access.revokeToken(name);
+    await load();
+  }
+
+  function details({ uploaded_at, state }: Phones['phones'][number]): string {
+    const when = uploaded_at && texts.moment(uploaded_at, { dateStyle: 'medium', timeStyle: 'short' });
+    const last = when ? t('phones.uploaded', { when }) : t('phones.unused');
+    return state === 'pending' ? `${last} · ${t('access.token.pending')}` : last;
+  }
+</script>
+
+{#if known}
+  <Section testid="settings-phones" title={t('phones.title')}>
+    <Row
+      {id}
+      title={t('phones.allow')}
+      lead={t('phones.allow.lead')}
+      fault={acting.fault ?? (known.trouble ? t('phones.trouble', { reason: known.trouble }) : null)}
+    >
+      <input
+        type="checkbox"
+        aria-labelledby={id}
+        data-testid="phones-allow"
+        disabled={acting.busy}
+        checked={known.allowed}
+        onchange={(event) => void allow(event)}
+      />
+    </Row>
+    {#if known.allowed}
+      <Row title={t('phones.connect')} lead={t('phones.connect.lead')}>
+        <button class="button" data-testid="phones-connect" onclick={() => (naming = '')}
+          >{t('phones.connect.go')}</button
+        >
+      </Row>
+    {/if}
+    {#each known.phones as phone, index (index)}
+      <Row title={texts.isolated(phone.name)} lead={details(phone)}>
+        <button
+          class="button"
+          data-testid="phones-revoke"
+          aria-label={t('access.token.revoke.of', { name: phone.name })}
+          onclick={() => (revoking = phone.name)}>{t('access.token.revoke')}</button
+        >
+      </Row>
+    {/each}
+  </Section>
+{/if}
+{#if naming !== null}
+  <FormDialog
+    name="phone"
+    title={t('phones.connect')}
+    go={t('phones.code')}
+    disabled={naming.trim() === ''}
+    act={connect}
+    why={reason}
+    onclose={() => (naming = null)}
+  >
+    <label class="field">
+      <span>{t('phones.name')}</span>
+      <!-- svelte-ignore a11y_autofocus -->
+      <input class="input" data-testid="phone-name" dir="auto" maxlength="60" bind:value={naming} autofocus />
+    </label>
+  </FormDialog>
+{:else if connected}
+  <PhoneCode {connected} onclose={() => (connected = null)} />
+{:else if revoking !== null}
+  {@const name = revoking}
+  <Confirm
+    testid="phone-revoke"
+    title={t('access.token.revoke.title', { name: texts.isolated(name) })}
+    go={t('access.token.revoke')}
+    act={() => revoke(name)}
+    why={reason}
+    onclose={() => (revoking = null)}
+  >
+    <p>{t('phones.revoke.lead')}</p>
+  </Confirm>
+{/if}

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { reason } from '../access/reason';
+  import { getApp } from '../app.svelte';
+  import type { WatchedFolder } from '../backend/types';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import Row from '../settings/Row.svelte';
+  import Section from '../settings/Section.svelte';
+
+  const { arrivals, desktop } = getApp().backend;
+
+  const REFRESH_MS = 2000;
+
+  const acting = new AsyncAction();
+  let folders = $state.raw<readonly WatchedFolder[]>([]);
+
+  onMount(() => {
+    // The page reports it if the library does not answer.
+    const load = async () => (folders = await arrivals.watched().catch(() => folders));
+    const timer = setInterval(() => void load(), REFRESH_MS);
+    void load();
+    return () => clearInterval(timer);
+  });
+
+  function act(change: () => Promise<WatchedFolder[]>) {
+    void acting.run(async () => void (folders = await change()), reason);
+  }
+
+  async function add() {
+    const path = await desktop?.chooseFolder(t('watched.add'));
+    if (path) act(() => arrivals.watch(path));
+  }
+
+  function details({ waiting, added, added_at }: WatchedFolder): string {
+    const when = added_at ? texts.moment(added_at, { dateStyle: 'medium', timeStyle: 'short' }) : '';
+    const parts = [
+      added > 0 && t('watched.added', { count: added, when }),
+      waiting > 0 && t('watched.waiting', { count: waiting }),
+    ];
+    return parts.filter(Boolean).join(' · ') || t('watched.nothing');
+  }
+
+  function fault({ missing, trouble }: WatchedFolder): string | null {
+    if (missing) return t('watched.missing');
+    return trouble ? t('watched.trouble', { reason: trouble }) : null;
+  }
+</script>
+
+<Section testid="settings-watched" title={t('watched.title')}>
+  <Row title={t('watched.add')} lead={t('watched.lead')} fault={acting.fault}>
+    <button class="button" data-testid="watched-add" onclick={() => void add()}>{t('watched.choose')}</button>
+  </Row>
+  {#each folders as folder (folder.path)}
+    <Row
+      title={texts.isolated(folder.path)}
+      lead={folder.missing ? '' : details(folder)}
+      fault={fault(folder)}
+    >
+      <button
+        class="button"
+        data-testid="watched-remove"
+        onclick={() => act(() => arrivals.unwatch(folder.path))}>{t('watched.remove')}</button
+      >
+    </Row>
+  {/each}
+</Section>

@@ -1,0 +1,26 @@
+/** Offers to import each card that is plugged in, once, for as long as it is there. */
+import type { App } from '../app.svelte';
+import { t, texts } from '../i18n/i18n';
+
+export const delays = { lookMs: 4000 };
+
+/** Returns a function that stops it. */
+export function offerCards(app: App): () => void {
+  const offers = new Map<string, () => void>();
+  async function look() {
+    if (document.hidden || app.phase !== 'ready') return;
+    const cards = await app.backend.arrivals.cards().catch(() => [...offers.keys()]);
+    for (const [card, withdraw] of offers) {
+      if (cards.includes(card)) continue;
+      withdraw();
+      offers.delete(card);
+    }
+    for (const card of cards.filter((card) => !offers.has(card))) {
+      const name = texts.isolated(card.split(/[\\/]/).at(-2) ?? card);
+      const run = () => void app.imports.startPaths([card]);
+      offers.set(card, app.ask(t('card.found', { name }), { label: t('card.import'), run }));
+    }
+  }
+  const timer = setInterval(() => void look(), delays.lookMs);
+  return () => clearInterval(timer);
+}

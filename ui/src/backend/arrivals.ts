@@ -1,0 +1,22 @@
+/** The calls about photos that arrive by themselves. `token` is the admin's, for those that throw `token_needed_again`. */
+import { api, bearer, data } from './http';
+
+export const arrivals = {
+  watched: async () => (await data(api.GET('/api/v1/watched'))).folders,
+  watch: async (path: string) => (await data(api.POST('/api/v1/watched', { body: { path } }))).folders,
+  unwatch: async (path: string) =>
+    (await data(api.DELETE('/api/v1/watched', { params: { query: { path } } }))).folders,
+  /** The `DCIM` folders of the cards that are plugged in. */
+  cards: async () => (await data(api.GET('/api/v1/cards'))).cards,
+
+  phones: () => data(api.GET('/api/v1/phones')),
+  allowPhones: (allowed: boolean, token?: string) =>
+    data(api.PATCH('/api/v1/phones', { body: { allowed }, headers: bearer(token) })),
+  connectPhone: (name: string, token?: string) =>
+    data(api.POST('/api/v1/phones', { body: { name }, headers: bearer(token) })),
+
+  importFromImmich: (address: string, key: string) =>
+    data(api.POST('/api/v1/imports', { body: { paths: [], immich: { address, key } } })),
+};
+
+export type Arrivals = typeof arrivals;

@@ -1,0 +1,48 @@
+/** Texts of a phone's page for uploads, in German. */
+import type { phone as english } from '../en/phone';
+import type { In } from '../i18n';
+
+export const phone: In<typeof english> = {
+  title: 'Fotos an {household} senden',
+  loading: 'Verbinden …',
+  choose: 'Fotos wählen',
+  'choose.files': 'Aus Dateien wählen',
+  stay: 'Lassen Sie diese Seite offen, bis alle gesendet sind.',
+  progress: '{done} von {all} fertig',
+  sent: { one: '{count} Foto gesendet', other: '{count} Fotos gesendet' },
+  known: { one: '{count} war schon da', other: '{count} waren schon da' },
+  failed: { one: '{count} wurde nicht gesendet', other: '{count} wurden nicht gesendet' },
+  'state.waiting': 'Wartet',
+  'state.sent': 'Gesendet',
+  'state.known': 'Schon da',
+  'state.empty': 'Nicht gesendet: Die Datei ist leer oder nicht lesbar. Wählen Sie sie noch einmal.',
+  'state.large': 'Nicht gesendet: zu groß. Kopieren Sie die Datei per Kabel.',
+  'state.full': 'Nicht gesendet: Die Festplatte des Computers ist voll. Schaffen Sie dort Platz.',
+  'state.refused': 'Nicht gesendet: Der Computer hat die Datei abgelehnt. Wählen Sie sie noch einmal.',
+  offline:
+    'Kein Computer antwortet. Prüfen Sie, ob einer läuft und dieses Handy in Ihrem WLAN ist. Das Senden geht von selbst weiter.',
+  others: 'Oder versuchen Sie eine andere Adresse:',
+  unknown: 'Dieses Handy ist nicht verbunden',
+  'unknown.how':
+    'Öffnen Sie am Computer die Einstellungen von Kinfolio, wählen Sie „Ein Handy verbinden“ und scannen Sie den Code.',
+  off: 'Handys sind ausgeschaltet',
+  'off.how':
+    'Erlauben Sie am Computer in den Einstellungen von Kinfolio Handys und laden Sie diese Seite dann neu.',
+  places: 'Aufnahmeorte behalten',
+  'places.lost': {
+    one: '{count} Foto kam ohne Aufnahmeort. Vielleicht hat der Browser ihn entfernt.',
+    other: '{count} Fotos kamen ohne Aufnahmeort. Vielleicht hat der Browser ihn entfernt.',
+  },
+  'places.how':
+    'Handys entfernen oft den Aufnahmeort, wenn eine Webseite Fotos anfordert. Tippen Sie auf dem iPhone beim Auswählen auf „Optionen“ und schalten Sie „Standort“ ein. Versuchen Sie unter Android „Aus Dateien wählen“. Eine App behält ihn, wenn Sie das erlauben.',
+  apps: 'Automatisch sichern, mit einer App',
+  'apps.certificate':
+    'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikatsvertrauenseinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',
+  'apps.download': 'Zertifikat laden',
+  'apps.webdav': 'Adresse für WebDAV-Apps wie PhotoSync und FolderSync',
+  'apps.immich': 'Adresse für die Immich-App (experimentell)',
+  'apps.password': 'Passwort, mit beliebigem Benutzernamen oder beliebiger E-Mail-Adresse',
+  'apps.others': 'Adressen der Computer',
+  copy: 'Kopieren',
+  copied: 'Kopiert',
+};

@@ -1,0 +1,43 @@
+/** Texts of a phone's page for uploads, in English. */
+export const phone = {
+  title: 'Send photos to {household}',
+  loading: 'Connecting…',
+  choose: 'Choose photos',
+  'choose.files': 'Choose from files',
+  stay: 'Keep this page open until all are sent.',
+  progress: '{done} of {all} done',
+  sent: { one: '{count} photo sent', other: '{count} photos sent' },
+  known: { one: '{count} was there already', other: '{count} were there already' },
+  failed: { one: '{count} was not sent', other: '{count} were not sent' },
+  'state.waiting': 'Waiting',
+  'state.sent': 'Sent',
+  'state.known': 'Already there',
+  'state.empty': 'Not sent: the file is empty or cannot be read. Choose it again.',
+  'state.large': 'Not sent: it is too large. Copy it by cable.',
+  'state.full': 'Not sent: the computer’s disk is full. Free some space there.',
+  'state.refused': 'Not sent: the computer refused it. Choose it again.',
+  offline:
+    'No computer answers. Check that one is on and that this phone is in your Wi-Fi. Sending continues by itself.',
+  others: 'Or try another address:',
+  unknown: 'This phone is not connected',
+  'unknown.how': 'On a computer, open Kinfolio’s settings, choose “Connect a phone” and scan the code.',
+  off: 'Phones are switched off',
+  'off.how': 'On a computer, allow phones in Kinfolio’s settings, then load this page again.',
+  places: 'Keeping the places of photos',
+  'places.lost': {
+    one: '{count} photo came without its place. The browser may have removed it.',
+    other: '{count} photos came without their places. The browser may have removed them.',
+  },
+  'places.how':
+    'Phones often remove the place when a web page asks for photos. On an iPhone, tap “Options” while you choose and switch on “Location”. On Android, try “Choose from files”. An app keeps it, if you allow that.',
+  apps: 'Back up by itself, with an app',
+  'apps.certificate':
+    'First install your household’s certificate, so that apps and this browser trust your computers. On an iPhone, also switch it on under Settings, General, About, Certificate Trust Settings. On Android, install it as a CA certificate in the security settings.',
+  'apps.download': 'Download the certificate',
+  'apps.webdav': 'Address for WebDAV apps, such as PhotoSync and FolderSync',
+  'apps.immich': 'Address for the Immich app (experimental)',
+  'apps.password': 'Password, with any user name or email address',
+  'apps.others': 'Addresses of the computers',
+  copy: 'Copy',
+  copied: 'Copied',
+} as const;

@@ -1,0 +1,200 @@
+<script lang="ts">
+  import Icon from '../design/Icon.svelte';
+  import Apps from './Apps.svelte';
+  import type { Item, Sending } from './sending.svelte';
+  import { t } from './texts';
+
+  interface Props {
+    sending: Sending;
+  }
+
+  const { sending }: Props = $props();
+
+  const { items, phase } = $derived(sending);
+  const count = (...states: Item['state'][]) => items.filter(({ state }) => states.includes(state)).length;
+  const counts = $derived({
+    sent: count('sent'),
+    known: count('known'),
+    failed: count('empty', 'large', 'full', 'refused'),
+  });
+  const done = $derived(items.length - count('waiting', 'sending'));
+  const summary = $derived(
+    (['sent', 'known', 'failed'] as const)
+      .filter((what) => counts[what] > 0)
+      .map((what) => t(what, { count: counts[what] })),
+  );
+  const others = $derived(sending.addresses.filter(({ url }) => url !== location.origin));
+
+  function add({ currentTarget }: { currentTarget: HTMLInputElement }) {
+    void sending.add([...(currentTarget.files ?? [])]);
+    currentTarget.value = '';
+  }
+</script>
+
+<main data-testid="phone" data-phase={phase}>
+  {#if phase === 'open' && sending.about}
+    <header>
+      <h1 dir="auto">{t('title', { household: sending.about.household })}</h1>
+      <p class="soft" dir="auto">{sending.about.name}</p>
+    </header>
+    <div class="choose">
+      <label class="button primary">
+        <Icon name="plus" size={18} />{t('choose')}
+        <input
+          class="visually-hidden"
+          type="file"
+          multiple
+          accept="image/*,video/*"
+          data-testid="phone-files"
+          onchange={add}
+        />
+      </label>
+      <label class="button"
+        >{t('choose.files')}<input class="visually-hidden" type="file" multiple onchange={add} /></label
+      >
+    </div>
+  {:else if phase === 'unknown' || phase === 'off'}
+    <h1>{t(phase)}</h1>
+    <p class="soft">{t(`${phase}.how`)}</p>
+  {:else}
+    <h1>{t('loading')}</h1>
+  {/if}
+  {#if sending.isOffline}
+    <div role="alert" data-testid="phone-offline">
+      <p class="fault">{t('offline')}</p>
+      {#if others.length > 0}
+        <p class="soft">{t('others')}</p>
+        {#each others as { url, device } (url)}<a class="other" href="{url}/phone#{sending.token}"
+            >{device ?? url}</a
+          >{/each}
+      {/if}
+    </div>
+  {/if}
+  {#if items.length > 0}
+    <div role="status" data-testid="phone-summary" data-sent={counts.sent} data-known={counts.known}>
+      {#if sending.isBusy}
+        <progress value={done} max={items.length} aria-label={t('progress', { done, all: items.length })}
+        ></progress>
+        <p>{t('progress', { done, all: items.length })} · {t('stay')}</p>
+      {/if}
+      <p><strong>{summary.join(' · ')}</strong></p>
+    </div>
+  {/if}
+  {#if phase === 'open'}
+    <details open={sending.unplaced > 0} data-testid="phone-places">
+      <summary
+        ><Icon name="forward" size={14} />{sending.unplaced > 0
+          ? t('places.lost', { count: sending.unplaced })
+          : t('places')}</summary
+      >
+      <p class="soft">{t('places.how')}</p>
+    </details>
+    <details>
+      <summary data-testid="phone-apps"><Icon name="forward" size={14} />{t('apps')}</summary>
+      <Apps {sending} />
+    </details>
+  {/if}
+  <ul>
+    {#each items as item (item)}
+      <li>
+        <span class="name" dir="auto">{item.file.name}</span>
+        {#if item.state === 'sending'}
+          <progress value={item.offset} max={item.file.size} aria-label={item.file.name}></progress>
+        {:else}
+          <span class={['sent', 'known', 'waiting'].includes(item.state) ? 'soft' : 'fault'}
+            >{t(`state.${item.state}`)}</span
+          >
+        {/if}
+      </li>
+    {/each}
+  </ul>
+</main>
+
+<style>
+  main {
+    display: grid;
+    grid-template-columns: minmax(0, 560px);
+    place-content: start center;
+    gap: var(--space-3);
+    height: 100%;
+    padding: var(--space-5) var(--space-4);
+    overflow: auto;
+  }
+
+  h1 {
+    font-size: var(--text-title);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+
+  .soft {
+    color: var(--ink-soft);
+  }
+
+  .choose {
+    display: grid;
+    gap: var(--space-2);
+  }
+
+  label {
+    position: relative;
+    min-height: 48px;
+    cursor: pointer;
+  }
+
+  label:has(:focus-visible) {
+    outline: 2px solid var(--accent);
+    outline-offset: 2px;
+  }
+
+  progress {
+    width: 100%;
+    accent-color: var(--accent);
+  }
+
+  summary {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-weight: 600;
+  }
+
+  summary :global(svg) {
+    flex: none;
+  }
+
+  details[open] > summary :global(svg) {
+    rotate: 90deg;
+  }
+
+  summary,
+  .other {
+    padding-block: 12px;
+    cursor: pointer;
+  }
+
+  .other {
+    display: block;
+    color: var(--accent);
+  }
+
+  li {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+    padding-block: var(--space-2);
+    border-top: 1px solid var(--line);
+  }
+
+  li progress {
+    flex: 0 0 100px;
+  }
+
+  .name {
+    flex: 1 0 40%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>
