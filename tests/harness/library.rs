@@ -235,6 +235,14 @@ impl Household {
         command
     }
 
+    /// Waits until a search finds this many photos, because the index follows a change a moment later.
+    pub fn finds(&self, query: &str, count: u64) {
+        let what = format!("{query:?} finds {count}");
+        eventually(&what, || {
+            (self.json(["search", query, "--limit", "1"])["total"] == count).then_some(())
+        });
+    }
+
     /// Runs `kinfolio` to its end.
     pub fn run<S: AsRef<OsStr>>(&self, args: impl IntoIterator<Item = S>) -> Ran {
         ran(&mut self.command(args))

@@ -64,6 +64,7 @@ impl Program {
         for profiles in ["AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE"] {
             command.env(profiles, "/dev/null");
         }
+        command.env("KINFOLIO_PHONES", "127.0.0.1:0");
         command.stdin(Stdio::null()).env("XDG_STATE_HOME", state());
         command
     }

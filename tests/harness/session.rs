@@ -269,6 +269,22 @@ pub fn touch_screen(page: &Page, width: u32, height: u32) -> Result<(), Failure>
     devtools(page, "Emulation.setDeviceMetricsOverride", &metrics).map(drop)
 }
 
+/// Cuts the browser's network, or limits its uploads; -1 means no limit.
+///
+/// # Errors
+/// It is no Chromium.
+pub fn network(page: &Page, is_offline: bool, bytes_per_second: i32) -> Result<(), Failure> {
+    devtools(page, "Network.enable", &json!({}))?;
+    // The household's certificate is not installed.
+    devtools(
+        page,
+        "Security.setIgnoreCertificateErrors",
+        &json!({ "ignore": true }),
+    )?;
+    let conditions = json!({ "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": bytes_per_second });
+    devtools(page, "Network.emulateNetworkConditions", &conditions).map(drop)
+}
+
 /// What keeps the browser from installing the page as an app.
 ///
 /// # Errors

@@ -111,6 +111,12 @@ fn a_smart_album_gains_the_photos_that_its_search_finds() {
     );
     assert_eq!(letters(&client, "Trip"), "ba");
 
+    let removal = json!({ "query": "tag:Trip", "change": { "remove_albums": ["Trip"] } });
+    assert_eq!(
+        client.send("POST", "/api/v1/edits", &removal).json()["unchanged"],
+        true
+    );
+
     let broken = client.send(
         "PATCH",
         "/api/v1/albums/Trip/settings",

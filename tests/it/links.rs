@@ -277,7 +277,7 @@ fn guests_add_photos_but_no_other_files_and_none_of_five_gigabytes() {
         "{answer}"
     );
     drop(stream);
-    assert_eq!(home.json(["search", ""])["total"], 1);
+    home.finds("", 1);
 
     for _ in 0..2 {
         assert_eq!(
@@ -288,7 +288,8 @@ fn guests_add_photos_but_no_other_files_and_none_of_five_gigabytes() {
         );
     }
     assert_eq!(guest.ids().len(), 2);
-    let found = home.json(["search", "album:Lake mine"]);
+    home.finds("album:Lake mine folder:Guests", 1);
+    let found = home.json(["search", "mine"]);
     assert_eq!(
         fs::read(home.blob(found["photos"][0]["id"].as_str().unwrap())).unwrap(),
         gradient(200)

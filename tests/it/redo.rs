@@ -15,7 +15,7 @@ fn redo_repeats_what_was_undone_until_something_else_is_done() {
         assert_eq!(
             change(&client, &id, &json!({ "rating": rating })).status,
             200
-        )
+        );
     };
     let after = |step: &str| {
         let answer = client.ask("POST", &format!("/api/v1/{step}"), &[], b"");

@@ -9,7 +9,7 @@ use std::process::Command;
 use serde_json::Value;
 
 /// The crates that each of our crates may use.
-const DEPENDENCIES: [(&str, &[&str]); 18] = [
+const DEPENDENCIES: [(&str, &[&str]); 19] = [
     ("kinfolio-common", &[]),
     ("kinfolio-consensus", &[]),
     ("kinfolio-chain", &["kinfolio-common"]),
@@ -76,7 +76,11 @@ const DEPENDENCIES: [(&str, &[&str]); 18] = [
             "kinfolio-node",
         ],
     ),
-    ("kinfolio-http", &["kinfolio-common", "kinfolio-library"]),
+    ("kinfolio-immich", &["kinfolio-common", "kinfolio-library"]),
+    (
+        "kinfolio-http",
+        &["kinfolio-common", "kinfolio-immich", "kinfolio-library"],
+    ),
     (
         "kinfolio-cli",
         &["kinfolio-common", "kinfolio-http", "kinfolio-library"],

@@ -18,6 +18,7 @@ mod sharing;
 mod steps;
 mod streets;
 mod trouble;
+mod uploading;
 mod videos;
 mod words;
 

@@ -74,6 +74,7 @@ impl Display {
             .env("XDG_RUNTIME_DIR", self.home.join("run"))
             .env("HOME", &self.home)
             .env("LANG", "C.UTF-8")
+            .env("KINFOLIO_PHONES", "127.0.0.1:0")
             // No screen reader listens here.
             .env("NO_AT_BRIDGE", "1")
             .env("GTK_A11Y", "none");

@@ -119,6 +119,8 @@ fn every_route_refuses_bad_credentials_also_behind_proxies() {
     let home = Household::found();
     let node = home.serve_with([("KINFOLIO_TRUSTED_PROXY".to_owned(), "127.0.0.1".to_owned())]);
     let tokens = SCOPES.map(|scope| add_token(&home, scope, scope));
+    home.run(["phones", "on"]).succeeded();
+    let phone = add_token(&home, "phone", "phone");
     let revoked = add_token(&home, "revoked", "admin");
     home.run(["tokens", "revoke", "revoked"]).succeeded();
     let expired = home.json([
@@ -144,6 +146,7 @@ fn every_route_refuses_bad_credentials_also_behind_proxies() {
     for address in [node.api(), &proxies[0].plain, &proxies[1].plain] {
         let client = |token| Client::new(address, token);
         let bad = [None, Some("kf_wrong"), Some(expired), Some(&revoked)].map(client);
+        let phone = client(Some(&phone));
         let good = tokens.each_ref().map(|token| client(Some(token)));
         for operation in Operation::all(&node) {
             let Some(needed) = operation.scope() else {
@@ -157,6 +160,10 @@ fn every_route_refuses_bad_credentials_also_behind_proxies() {
             for client in &bad {
                 operation.send(client).is_problem(401, "unauthorized");
             }
+            if needed != "phone" {
+                operation.send(&phone).is_problem(403, "insufficient_scope");
+            }
+            let needed = if needed == "phone" { "add" } else { needed };
             let needed = SCOPES.iter().position(|scope| *scope == needed).unwrap();
             for client in &good[..needed] {
                 operation.send(client).is_problem(403, "insufficient_scope");

@@ -1,0 +1,243 @@
+//! Immich's protocol: its real command line, and the calls of its mobile app as its API description gives them.
+
+use std::fs;
+use std::process::Command;
+
+use harness::http::{Answer, Client};
+use harness::library::{Household, Node, eventually, ran};
+use harness::tools::tool;
+use serde_json::{Value, json};
+
+use crate::adjustments::{gradient, upload};
+use crate::phones::connect;
+
+/// The fields that the description requires, by schema.
+const LOGIN: &str =
+    "accessToken isAdmin isOnboarded name profileImagePath shouldChangePassword userEmail userId";
+const USER: &str = "avatarColor createdAt deletedAt email id isAdmin license name oauthId profileChangedAt profileImagePath \
+    quotaSizeInBytes quotaUsageInBytes shouldChangePassword status storageLabel updatedAt";
+const PREFERENCES: &str = "albums cast download emailNotifications folders memories people purchase ratings sharedLinks tags";
+const FEATURES: &str = "configFile duplicateDetection email facialRecognition importFaces map oauth oauthAutoLaunch \
+    passwordLogin reverseGeocoding search sidecar smartSearch trash";
+const CONFIG: &str = "externalDomain isInitialized isOnboarded loginPageMessage mapDarkStyleUrl mapLightStyleUrl \
+    oauthButtonText publicUsers trashDays userDeleteDelay";
+const STORAGE: &str =
+    "diskAvailable diskAvailableRaw diskSize diskSizeRaw diskUsagePercentage diskUse diskUseRaw";
+const SYNC_USER: &str = "deletedAt email hasProfileImage id isAdmin name oauthId pinCode profileChangedAt \
+    quotaSizeInBytes quotaUsageInBytes storageLabel";
+const SYNC_ASSET: &str = "checksum createdAt deletedAt duration fileCreatedAt fileModifiedAt height id isEdited isFavorite \
+    libraryId livePhotoVideoId localDateTime originalFileName ownerId stackId thumbhash type visibility width";
+
+fn expect_fields(value: &Value, fields: &str) {
+    for field in fields.split(' ') {
+        assert!(value.get(field).is_some(), "{field} is missing in {value}");
+    }
+}
+
+fn send(app: &Client, name: &str, photo: &[u8]) -> Answer {
+    let field = |name: &str, more: &str| {
+        format!("--b\r\ncontent-disposition: form-data; name=\"{name}\"{more}\r\n\r\n")
+    };
+    let texts = [
+        ("fileCreatedAt", "2099-01-01T00:00:00.000Z"),
+        ("fileModifiedAt", "2099-01-01T00:00:00.000Z"),
+        ("isFavorite", "true"),
+    ];
+    let texts = texts
+        .map(|(name, value)| format!("{}{value}\r\n", field(name, "")))
+        .concat();
+    let file = field("assetData", &format!("; filename=\"{name}\""));
+    let body = [
+        file.as_bytes(),
+        photo,
+        b"\r\n",
+        texts.as_bytes(),
+        b"--b--\r\n",
+    ]
+    .concat();
+    app.ask(
+        "POST",
+        "/api/assets",
+        &[("content-type", "multipart/form-data; boundary=b")],
+        &body,
+    )
+}
+
+/// The assets in the stream, which are then confirmed.
+fn sync(app: &Client) -> Vec<Value> {
+    let wanted =
+        json!({ "types": ["AuthUsersV1", "UsersV1", "AssetsV2", "AlbumsV2", "PartnersV1"] });
+    let text =
+        String::from_utf8(app.send("POST", "/api/sync/stream", &wanted).is(200).body).unwrap();
+    let lines: Vec<Value> = text
+        .lines()
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect();
+    expect_fields(&lines[0]["data"], SYNC_USER);
+    assert_eq!(lines.last().unwrap()["type"], "SyncCompleteV1");
+    let acks: Vec<_> = lines.iter().map(|line| &line["ack"]).collect();
+    assert_eq!(
+        app.send("POST", "/api/sync/ack", &json!({ "acks": acks }))
+            .status,
+        204
+    );
+    let assets = lines
+        .iter()
+        .filter(|line| line["type"] == "AssetV2")
+        .map(|line| line["data"].clone());
+    assets
+        .inspect(|asset| expect_fields(asset, SYNC_ASSET))
+        .collect()
+}
+
+#[test]
+fn the_app_signs_in_backs_up_and_continues_at_another_device() {
+    let [(home, one), (_other, two)] = Household::two();
+    let old = upload(&one.client(), "old.jpg", &gradient(10));
+    upload(&one.client(), "private.jpg", &gradient(60));
+    let (token, anybody) = (connect(&home, "Phone"), one.stranger());
+    assert_eq!(
+        anybody.get("/.well-known/immich").json()["api"]["endpoint"],
+        "/api"
+    );
+    assert_eq!(anybody.get("/api/server/ping").json()["res"], "pong");
+    for (topic, fields) in [
+        ("version", "major minor patch"),
+        ("features", FEATURES),
+        ("config", CONFIG),
+    ] {
+        expect_fields(
+            &anybody.get(&format!("/api/server/{topic}")).is(200).json(),
+            fields,
+        );
+    }
+    let login = |password: &str| {
+        anybody.send(
+            "POST",
+            "/api/auth/login",
+            &json!({ "email": "a@example.org", "password": password }),
+        )
+    };
+    assert_eq!(
+        (login("wrong").status, anybody.get("/api/users/me").status),
+        (401, 401)
+    );
+    let session = login(&token).is(201).json();
+    expect_fields(&session, LOGIN);
+    let at = |node: &Node| Client::new(node.api(), session["accessToken"].as_str());
+    let (here, there) = (at(&one), at(&two));
+    assert_eq!(
+        here.ask("POST", "/api/auth/validateToken", &[], b"").json()["authStatus"],
+        true
+    );
+    for (path, fields) in [
+        ("users/me", USER),
+        ("users/me/preferences", PREFERENCES),
+        ("server/storage", STORAGE),
+    ] {
+        expect_fields(&here.get(&format!("/api/{path}")).is(200).json(), fields);
+    }
+    assert!(sync(&here).is_empty());
+
+    // Photos from before the switch get their SHA-1 in the background.
+    let sha1 = eventually("the SHA-1", || {
+        two.client()
+            .get(&format!("/api/v1/photos/{old}"))
+            .json()
+            .get("sha1")
+            .cloned()
+    });
+    fs::write(home.folder("old.jpg"), gradient(10)).unwrap();
+    assert!(
+        ran(Command::new("sha1sum").arg(home.folder("old.jpg")))
+            .stdout
+            .starts_with(sha1.as_str().unwrap())
+    );
+    let checks = json!({ "assets": [{ "id": "a", "checksum": sha1 }, { "id": "b", "checksum": "0".repeat(40) }] });
+    let results = there
+        .send("POST", "/api/assets/bulk-upload-check", &checks)
+        .json()["results"]
+        .clone();
+    assert_eq!(
+        (&results[0]["action"], &results[1]["action"]),
+        (&json!("reject"), &json!("accept"))
+    );
+
+    let id = hex::encode(<sha2::Sha256 as sha2::Digest>::digest(gradient(110)));
+    let new = send(&here, "IMG_1.JPG", &gradient(110)).is(201).json();
+    assert_eq!(
+        send(&here, "IMG_2.JPG", &gradient(10)).is(200).json(),
+        json!({ "id": results[0]["assetId"], "status": "duplicate" })
+    );
+    let synced = sync(&here);
+    assert!(
+        synced.len() == 2 && synced.iter().any(|asset| asset["id"] == new["id"]),
+        "{synced:?}"
+    );
+    home.finds("IMG_1 is:favorite taken:<2090", 1);
+    let height = one.client().get("/api/v1/ledger").json()["height"].as_u64();
+    eventually("the other device follows", || {
+        (two.client().get("/api/v1/ledger").json()["height"].as_u64() >= height).then_some(())
+    });
+    assert_eq!(sync(&there), Vec::<Value>::new());
+
+    home.run(["edit", "IMG_1.JPG", "--trash", "on"]).succeeded();
+    let changed = eventually("the change", || sync(&there).pop());
+    assert!(changed["id"] == new["id"] && changed["deletedAt"].is_string());
+    home.run(["purge", &id, "--yes", "--last-copy", &id])
+        .succeeded();
+    assert_eq!(
+        send(&here, "IMG_1.JPG", &gradient(110)).json()["status"],
+        "duplicate"
+    );
+    home.finds("", 2);
+
+    // Without a majority, and after a new installation.
+    two.kill();
+    assert_eq!(send(&here, "IMG_3.JPG", &gradient(160)).status, 201);
+    assert_eq!(
+        sync(&Client::new(
+            one.api(),
+            login(&token).json()["accessToken"].as_str()
+        ))
+        .len(),
+        3
+    );
+}
+
+#[test]
+fn the_command_line_uploads_a_folder_with_albums_and_then_nothing() {
+    let home = Household::found();
+    let node = home.serve();
+    home.run(["phones", "on"]).succeeded();
+    let token = home
+        .run(["tokens", "add", "Script", "--scope", "add"])
+        .succeeded()
+        .stdout;
+    let folder = home.folder("photos");
+    for (name, blue) in [("Lake/a.jpg", 10), ("Lake/b.jpg", 60), ("Hills/a.jpg", 110)] {
+        fs::create_dir_all(folder.join(name).parent().unwrap()).unwrap();
+        fs::write(folder.join(name), gradient(blue)).unwrap();
+    }
+    let run = || {
+        let mut immich = Command::new(tool("immich-cli-3/node/bin/node"));
+        immich
+            .arg(tool("immich-cli-3/node_modules/.bin/immich"))
+            .args(["upload", "--recursive", "--album", "--no-progress"])
+            .arg(&folder);
+        immich
+            .env("IMMICH_INSTANCE_URL", format!("http://{}", node.api()))
+            .env("IMMICH_API_KEY", token.trim());
+        ran(immich.env("HOME", &folder)).succeeded().stdout
+    };
+    assert!(run().contains("Found 3 new files"));
+    for (query, count) in [("album:Lake", 2), ("album:Hills", 1), ("", 3)] {
+        home.finds(query, count);
+    }
+    let (height, again) = (home.ask_node("/api/v1/ledger")["height"].clone(), run());
+    assert!(
+        again.contains("Found 0 new files and 3 duplicates"),
+        "{again}"
+    );
+    assert_eq!(home.ask_node("/api/v1/ledger")["height"], height);
+}

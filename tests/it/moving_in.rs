@@ -1,0 +1,209 @@
+//! Moving in from Google Takeout's archives, digiKam, Apple Photos and Immich. `other-libraries.py` makes up their files
+//! and plays the server: none of these programs runs here.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use harness::library::{Household, ran};
+use harness::tools::{Server, free_address, project};
+use serde_json::{Value, json};
+
+use crate::adjustments::gradient;
+
+fn script(what: &str, home: &Household) -> (Command, PathBuf) {
+    let folder = home.folder(what);
+    fs::create_dir(&folder).unwrap();
+    let photos = home.folder("photos");
+    fs::create_dir_all(&photos).unwrap();
+    for n in 0..4 {
+        fs::write(photos.join(format!("{n}.jpg")), gradient(n * 60)).unwrap();
+    }
+    let mut command = Command::new("python3");
+    command
+        .arg(project("tests/it/other-libraries.py"))
+        .arg(what)
+        .arg(photos)
+        .current_dir(&folder);
+    (command, folder)
+}
+
+fn made(what: &str, home: &Household) -> PathBuf {
+    let (mut command, folder) = script(what, home);
+    ran(&mut command).succeeded();
+    folder
+}
+
+fn import(home: &Household, paths: &[PathBuf], code: i32) -> Value {
+    ran(home.command(["import", "--json"]).args(paths))
+        .exited(code)
+        .json()
+}
+
+/// Expects that each query finds exactly one photo, with this name.
+fn expect(home: &Household, found: &[(&str, &str)]) {
+    for (query, name) in found {
+        home.finds(query, 1);
+        let photos = home.json(["search", query])["photos"].clone();
+        assert_eq!(
+            (&photos[0]["name"], &photos[1]),
+            (&json!(name), &Value::Null),
+            "{query}"
+        );
+    }
+}
+
+fn contents(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
+    let paths = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
+    let mut all: Vec<_> = paths
+        .map(|path| (path.clone(), fs::read(path).unwrap_or_default()))
+        .collect();
+    all.sort();
+    all
+}
+
+#[test]
+fn the_archives_of_a_takeout_are_imported_together_and_a_missing_part_is_named() {
+    let home = Household::found();
+    let folder = made("takeout", &home);
+    let part = |name: &str| folder.join(format!("takeout-20240101T000000Z-{name}"));
+    let receipt = import(&home, &[part("001.zip"), part("003.tgz")], 3);
+    assert!(contents(&home.root().join("scratch")).is_empty());
+    assert_eq!(
+        receipt["rejected"][0]["path"], "takeout-20240101T000000Z-002",
+        "{receipt}"
+    );
+    assert!(
+        receipt["rejected"][0]["reason"]
+            .as_str()
+            .unwrap()
+            .contains("import it next")
+            && receipt["rejected"][1].is_null()
+    );
+    // The photo, its JSON and that of its album are in different parts.
+    expect(
+        &home,
+        &[
+            ("album:Crete harbour taken:2019-07-14", "Hafen ü.jpg"),
+            ("person:Anna", "b.jpg"),
+        ],
+    );
+    import(&home, &[part("002.zip")], 3);
+    expect(&home, &[("late", "c.jpg")]);
+    assert_eq!(home.json(["search", "type:photo"])["total"], 4);
+    assert!(!folder.join("../escaped.jpg").exists() && !home.root().join("escaped.jpg").exists());
+
+    let other = Household::found();
+    for (name, word) in [
+        ("001.zip", "download it again"),
+        ("003.tgz", "the end of this archive is missing"),
+    ] {
+        let whole = fs::read(part(name)).unwrap();
+        fs::write(part(name), &whole[..whole.len() / 2]).unwrap();
+        let receipt = import(&other, &[part(name)], 3);
+        assert!(receipt["rejected"].to_string().contains(word), "{receipt}");
+    }
+    assert_eq!(other.json(["search", "type:photo"])["total"], 0);
+}
+
+#[test]
+fn digikam_brings_what_only_its_database_knows() {
+    let home = Household::found();
+    let folder = made("digikam", &home);
+    let before = contents(&folder);
+    let receipt = import(&home, &[folder.join("digikam4.db")], 3);
+    assert_eq!(
+        (&receipt["added"], &receipt["rejected"][0]["path"]),
+        (&json!(2), &json!("/unplugged")),
+        "{receipt}"
+    );
+    expect(
+        &home,
+        &[
+            (
+                "tag:Places/Crete person:Anna rating:4 harbour taken:1999-05-01 near:35.5,24.0,5km",
+                "a.jpg",
+            ),
+            ("-has:tags", "b.jpg"),
+        ],
+    );
+    assert!(contents(&folder) == before);
+
+    fs::write(folder.join("digikam4.db"), "no database").unwrap();
+    assert!(
+        import(&home, &[folder.join("digikam4.db")], 3)["rejected"]
+            .to_string()
+            .contains("this database cannot be read")
+    );
+}
+
+#[test]
+fn apple_photos_brings_names_albums_and_people_but_not_its_trash() {
+    let home = Household::found();
+    let library = made("apple", &home).join("Photos Library.photoslibrary");
+    let before = contents(&library.join("database"));
+    let receipt = import(&home, std::slice::from_ref(&library), 3);
+    assert_eq!(
+        (&receipt["added"], &receipt["rejected"][0]["path"]),
+        (&json!(2), &json!("IMG_3.JPG")),
+        "{receipt}"
+    );
+    let all = "album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
+    expect(
+        &home,
+        &[
+            (&format!("{all} -edited"), "IMG_1.JPG"),
+            (&format!("{all} edited"), "IMG_1-edited.jpeg"),
+        ],
+    );
+    assert_eq!(home.json(["albums"])["albums"].as_array().unwrap().len(), 1);
+    assert!(contents(&library.join("database")) == before);
+}
+
+#[test]
+fn immich_is_copied_once_with_albums_people_and_stacks() {
+    let home = Household::found();
+    let (address, (mut command, _)) = (free_address(), script("immich", &home));
+    let _server = Server::start(command.arg(&address), &address);
+    let import = |key: &str| {
+        fs::write(home.folder("key"), key).unwrap();
+        let mut command = home.command([
+            "import",
+            "--json",
+            "--from-immich",
+            &format!("http://{address}/"),
+        ]);
+        ran(command
+            .env("NO_PROXY", "*")
+            .stdin(fs::File::open(home.folder("key")).unwrap()))
+    };
+    assert!(
+        import("wrong")
+            .exited(1)
+            .stderr
+            .contains("Immich refuses the key")
+    );
+    let receipt = import("right\n").exited(3).json();
+    assert_eq!(
+        (&receipt["added"], &receipt["rejected"][0]["path"]),
+        (&json!(3), &json!("lost.jpg")),
+        "{receipt}"
+    );
+    let first =
+        "album:Crete person:Anna is:favorite harbour taken:2019-07-15 tag:Places/Crete tag:Stacks";
+    expect(
+        &home,
+        &[
+            (first, "0.jpg"),
+            ("tag:Stacks -is:favorite", "1.jpg"),
+            ("tag:Archived", "2.jpg"),
+        ],
+    );
+    let again = import("right").exited(3).json();
+    assert_eq!(
+        (&again["added"], &again["duplicate"], &again["completed"]),
+        (&json!(0), &json!(3), &json!(0))
+    );
+}

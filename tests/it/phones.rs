@@ -1,0 +1,259 @@
+//! The switch for phones, their port, their name on the network, and what their tokens allow.
+
+use std::fs;
+use std::net::TcpStream;
+use std::process::Command;
+use std::time::Instant;
+
+use harness::http::Client;
+use harness::library::{Household, eventually, ran};
+use harness::network::{self, Switch};
+use harness::three::Three;
+use harness::tools::project;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use crate::adjustments::{gradient, upload};
+
+/// Allows phones, and returns the token of a new one.
+pub(crate) fn connect(home: &Household, name: &str) -> String {
+    home.run(["phones", "on"]).succeeded();
+    home.run(["phones", "add", name])
+        .succeeded()
+        .stdout
+        .trim()
+        .to_owned()
+}
+
+fn port(home: &Household) -> String {
+    eventually("it listens", || {
+        Some(
+            home.json(["phones"])["addresses"][0]["url"]
+                .as_str()?
+                .replace("https://", ""),
+        )
+    })
+}
+
+#[test]
+fn the_switch_opens_a_port_on_which_a_phone_can_only_upload() {
+    let home = Household::found();
+    let node = home.serve();
+    let private = upload(&node.client(), "private.jpg", &gradient(1));
+    let expect_refused = |client: &Client| {
+        for (method, path) in [
+            ("PROPFIND", "/dav/"),
+            ("GET", "/api/server/ping"),
+            ("GET", "/api/users/me"),
+            ("GET", "/api/v1/phone"),
+        ] {
+            let refused = client.ask(method, path, &[], b"").is(403);
+            assert!(
+                String::from_utf8_lossy(&refused.body).contains("does not allow phones"),
+                "{path}"
+            );
+        }
+    };
+    expect_refused(&node.client());
+    assert!(home.json(["phones"])["addresses"][0].is_null());
+    assert_eq!(home.run(["phones", "add", "Early"]).code, Some(1));
+
+    let (token, address) = (connect(&home, "Kitchen"), port(&home));
+    let phone = Client::new(&address, Some(&token));
+    assert_eq!(
+        phone
+            .ask("PUT", "/dav/Inbox/mine.jpg", &[], &gradient(99))
+            .status,
+        201
+    );
+    let asked = json!({ "ids": [private, "0".repeat(64)] });
+    assert_eq!(
+        phone.send("POST", "/api/v1/phone/known", &asked).json()["known"],
+        json!([true, false])
+    );
+    let own = phone.get("/api/v1/phone/uploads").json();
+    assert_eq!(
+        (&own["total"], &own["uploads"][0]["id"]),
+        (&json!(1), &json!(hex::encode(Sha256::digest(gradient(99)))))
+    );
+    assert!(home.json(["phones"])["phones"][0]["uploaded_at"].is_string());
+    for path in ["/dav/Inbox/mine.jpg", "/dav/Years/", "/dav/Albums/"] {
+        assert!(matches!(phone.get(path).status, 403 | 404), "{path}");
+    }
+    assert_eq!(phone.get("/api/albums").json(), json!([]));
+    assert_eq!(
+        phone
+            .send("POST", "/api/albums", &json!({ "albumName": "Mine" }))
+            .status,
+        403
+    );
+    let elsewhere = Client::new(node.api(), Some(&token));
+    elsewhere
+        .send("POST", "/api/v1/session", &json!({ "token": token }))
+        .is_problem(403, "insufficient_scope");
+    // Not even the admin gets the app there.
+    for path in [
+        "/api/v1/search",
+        "/api/v1/phones",
+        "/index.html",
+        "/metrics",
+        "/share",
+    ] {
+        assert_eq!(
+            Client::new(&address, Some(node.token())).get(path).status,
+            404,
+            "{path}"
+        );
+    }
+
+    home.run(["phones", "off"]).succeeded();
+    eventually("the port is closed", || TcpStream::connect(&address).err());
+    expect_refused(&elsewhere);
+    let tus = [("tus-resumable", "1.0.0"), ("upload-length", "5")];
+    elsewhere
+        .ask("POST", "/api/v1/uploads", &tus, b"")
+        .is_problem(403, "phones_off");
+}
+
+#[test]
+fn a_revoked_phone_is_refused_at_once_here_and_by_the_others_when_they_learn_of_it() {
+    let mut three = Three::found();
+    let token = connect(&three.homes[0], "Lost");
+    let status = |three: &Three, n: usize| {
+        Client::new(three.node(n).api(), Some(&token))
+            .get("/api/v1/phone")
+            .status
+    };
+    eventually("all accept it", || {
+        (0..3).all(|n| status(&three, n) == 200).then_some(())
+    });
+    three.kill(2);
+    three.homes[0].run(["phones", "revoke", "Lost"]).succeeded();
+    let revoked = Instant::now();
+    assert_eq!(status(&three, 0), 401);
+    eventually("the reachable device refuses it", || {
+        (status(&three, 1) == 401).then_some(())
+    });
+    eprintln!(
+        "refused by a reachable device after {:?}",
+        revoked.elapsed()
+    );
+    three.kill(0);
+    three.start(2);
+    eventually("the third device refuses it", || {
+        (status(&three, 2) == 401).then_some(())
+    });
+}
+
+#[test]
+fn a_revocation_spreads_without_a_majority() {
+    let mut three = Three::found();
+    let fourth = three.homes[0].joined("Fourth");
+    let running = fourth.serve();
+    eventually("four vote", || {
+        let members = fourth.json(["status"])["members"].clone();
+        (members
+            .as_array()?
+            .iter()
+            .filter(|one| one["role"] == "voter")
+            .count()
+            == 4)
+            .then_some(())
+    });
+    let token = connect(&three.homes[0], "Lost");
+    let status = |three: &Three| {
+        Client::new(three.node(1).api(), Some(&token))
+            .get("/api/v1/phone")
+            .status
+    };
+    eventually("another device accepts it", || {
+        (status(&three) == 200).then_some(())
+    });
+    running.kill();
+    three.kill(2);
+    assert_eq!(
+        three.homes[0].json(["phones", "revoke", "Lost"])["state"],
+        "pending"
+    );
+    eventually("it refuses it too", || {
+        (status(&three) == 401).then_some(())
+    });
+}
+
+#[test]
+fn a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate() {
+    let Some(switch) = Switch::with(3) else {
+        return eprintln!("no network namespaces may be made here");
+    };
+    let first = Household::found();
+    let _one = first.serve_on(&switch, 0);
+    let second = first.joined_from("Laptop", &switch, 1);
+    let _two = second.serve_on(&switch, 1);
+    eventually("both vote", || {
+        (first.json(["status"])["members"][1]["role"] == "voter").then_some(())
+    });
+    first.run(["phones", "on"]).succeeded();
+    eventually("the addresses of both", || {
+        first.json(["phones"])["addresses"][2].as_object().map(drop)
+    });
+    let connected = first.json(["phones", "add", "Kitchen"]);
+    let (link, token) = (
+        connected["links"][0]["url"].as_str().unwrap(),
+        connected["token"].as_str().unwrap(),
+    );
+    assert!(
+        [0, 1]
+            .iter()
+            .all(|n| link.contains(&format!("{}:8789", network::address(*n)))),
+        "{link}"
+    );
+    let host = link
+        .strip_prefix("https://")
+        .unwrap()
+        .split_once(':')
+        .unwrap()
+        .0;
+    let (certificate, photo) = (first.folder("ca.crt"), first.folder("a.jpg"));
+    fs::write(&certificate, first.at_socket().get("/kinfolio-ca.crt").body).unwrap();
+    let on_phone = |command: &mut Command| ran(&mut switch.on(2, command));
+    let send = |awake: u8| {
+        let resolved = || {
+            on_phone(
+                Command::new("python3")
+                    .arg(project("tests/it/resolve-local.py"))
+                    .arg(host),
+            )
+            .stdout
+        };
+        let address = eventually("the name leads to it", || {
+            Some(resolved()).filter(|all| all.contains(&network::address(awake)))
+        });
+        fs::write(&photo, gradient(awake * 100)).unwrap();
+        let mut curl = Command::new("curl");
+        curl.args([
+            "--fail",
+            "--silent",
+            "--noproxy",
+            "*",
+            "--user",
+            &format!("any:{token}"),
+            "--cacert",
+        ])
+        .arg(&certificate);
+        curl.args([
+            "--resolve",
+            &format!("{host}:8789:{}", network::address(awake)),
+            "--upload-file",
+        ])
+        .arg(&photo);
+        curl.arg(format!("https://{host}:8789/dav/Inbox/{awake}.jpg"));
+        eventually("it takes the photo", || {
+            (on_phone(&mut curl).code == Some(0)).then_some(address.clone())
+        })
+    };
+    send(0);
+    second.finds("", 1);
+    switch.pull(0);
+    assert_eq!(send(1).trim(), network::address(1));
+    second.finds("", 2);
+}

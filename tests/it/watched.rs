@@ -1,0 +1,172 @@
+//! Watched folders: each photo is imported once and whole, whatever happens to the program and the folder.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::Write;
+use std::path::Path;
+use std::process::Stdio;
+use std::thread::{scope, sleep};
+use std::time::Duration;
+
+use harness::library::{Household, eventually};
+use harness::pictures::small;
+use harness::prng::Prng;
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+fn status(home: &Household) -> Value {
+    home.ask_node("/api/v1/watched")["folders"][0].clone()
+}
+
+fn total(home: &Household, query: &str) -> u64 {
+    home.json(["search", query, "--limit", "1"])["total"]
+        .as_u64()
+        .unwrap()
+}
+
+fn watch(home: &Household, folder: &Path) {
+    home.run(["import", "--watch", folder.to_str().unwrap()])
+        .succeeded();
+}
+
+#[test]
+fn five_thousand_files_arrive_once_and_whole_while_the_program_is_killed() {
+    const FILES: usize = 5000;
+    let home = Household::found();
+    let folder = home.folder("drop");
+    fs::create_dir(&folder).unwrap();
+    let mut prng = Prng::new(25);
+    let photos: Vec<_> = (0..FILES).map(|_| small(&mut prng)).collect();
+    let start = || {
+        let mut command = home.command(["import", "--watch", folder.to_str().unwrap()]);
+        let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
+        // It says that it watches.
+        std::io::Read::read_exact(child.stderr.as_mut().unwrap(), &mut [0]).unwrap();
+        child
+    };
+    scope(|threads| {
+        threads.spawn(|| {
+            let mut stalled = Vec::new();
+            for (n, photo) in photos.iter().enumerate() {
+                let path = folder.join(format!("{}/{n}.png", n / 400));
+                fs::create_dir_all(path.parent().unwrap()).unwrap();
+                match n % 50 {
+                    0 => {
+                        let mut file = File::create(path).unwrap();
+                        file.write_all(&photo[..300]).unwrap();
+                        stalled.push((file, &photo[300..]));
+                    }
+                    1 => {
+                        fs::write(path.with_extension("part"), photo).unwrap();
+                        fs::rename(path.with_extension("part"), path).unwrap();
+                    }
+                    _ => fs::write(path, photo).unwrap(),
+                }
+                sleep(Duration::from_millis(2));
+            }
+            sleep(Duration::from_secs(8));
+            stalled
+                .into_iter()
+                .for_each(|(mut file, rest)| file.write_all(rest).unwrap());
+        });
+        for seconds in [1, 6, 7, 6] {
+            let mut child = start();
+            sleep(Duration::from_millis(seconds * 1000 + prng.below(900)));
+            child.kill().unwrap();
+            child.wait().unwrap();
+        }
+    });
+    let node = home.serve();
+    let mut count = 0;
+    while count < FILES as u64 {
+        count = eventually("more photos arrive", || {
+            Some(total(&home, "")).filter(|now| *now > count || *now >= FILES as u64)
+        });
+        sleep(Duration::from_secs(1));
+    }
+    eventually("nothing waits", || {
+        (status(&home)["waiting"] == 0).then_some(())
+    });
+    let found = home.json(["search", "", "--limit", "20000"]);
+    let found: BTreeSet<_> = found["photos"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|photo| photo["id"].as_str().unwrap().to_owned())
+        .collect();
+    assert!(
+        found
+            == photos
+                .iter()
+                .map(|photo| hex::encode(Sha256::digest(photo)))
+                .collect()
+    );
+    for id in found.iter().step_by(10) {
+        let history = node
+            .client()
+            .get(&format!("/api/v1/photos/{id}/history"))
+            .json();
+        assert_eq!(history["entries"].as_array().unwrap().len(), 1, "{history}");
+    }
+}
+
+#[test]
+fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
+    let home = Household::found();
+    let _node = home.serve();
+    let (share, away) = (home.folder("share"), home.folder("away"));
+    let refused = home
+        .run(["import", "--watch", share.to_str().unwrap()])
+        .exited(2);
+    assert!(
+        refused.stderr.contains("is not a folder"),
+        "{}",
+        refused.stderr
+    );
+    fs::create_dir(&share).unwrap();
+    let mut prng = Prng::new(1);
+    for name in ["trashed.png", "purged.png", "kept.png"] {
+        fs::write(share.join(name), small(&mut prng)).unwrap();
+    }
+    fs::write(share.join("bill.pdf"), "%PDF-1.4").unwrap();
+    watch(&home, &share);
+    eventually("three photos", || {
+        (status(&home)["added"] == 3).then_some(())
+    });
+    for name in ["trashed.png", "purged.png"] {
+        home.run(["edit", name, "--trash", "on"]).succeeded();
+    }
+    let id = hex::encode(Sha256::digest(fs::read(share.join("purged.png")).unwrap()));
+    home.run(["purge", &id, "--yes", "--last-copy", &id])
+        .succeeded();
+    home.run(["edit", "kept.png", "--rating", "5"]).succeeded();
+
+    fs::rename(&share, &away).unwrap();
+    eventually("it is missed", || {
+        (status(&home)["missing"] == true).then_some(())
+    });
+    assert!(
+        home.run(["import", "--watch"])
+            .succeeded()
+            .stdout
+            .contains("not there: connect it again")
+    );
+    fs::create_dir(away.join("sorted")).unwrap();
+    for name in ["trashed.png", "purged.png", "kept.png"] {
+        fs::rename(away.join(name), away.join("sorted").join(name)).unwrap();
+    }
+    fs::write(away.join("sorted/new.png"), small(&mut prng)).unwrap();
+    fs::rename(&away, &share).unwrap();
+    eventually("the new photo", || {
+        Some(status(&home)).filter(|now| now["added"] == 4 && now["waiting"] == 0)
+    });
+    assert_eq!((total(&home, ""), total(&home, "is:trashed")), (2, 1));
+    // The arrival is no action, so this is the rating.
+    home.run(["undo"]).succeeded();
+    home.finds("rating:5", 0);
+    assert_eq!(total(&home, ""), 2);
+
+    home.run(["import", "--unwatch", share.to_str().unwrap()])
+        .succeeded();
+    assert!(status(&home).is_null());
+}
