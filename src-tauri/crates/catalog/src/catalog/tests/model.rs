@@ -9,6 +9,7 @@ use proptest::test_runner::TestCaseError;
 
 use crate::catalog::Catalog;
 use crate::label::LabelKind;
+use crate::level::FeatureLevel;
 use crate::payload::{ActionName, Change, DecodedEdit, LibraryEdit};
 use crate::photo::{Field, FieldValue, Undone};
 use crate::photo_id::{ActionId, PhotoId};
@@ -99,6 +100,8 @@ impl Model {
                     tags.map(|tag| (Key::Label(LabelKind::Tags, tag.clone()), Wrote::Label(true)));
                 (vec![photo.id], tags.collect(), added)
             }
+            // The model's household is at the first level, where newer edits have no effect.
+            LibraryEdit::Change { change, .. } if change.level() > FeatureLevel::FIRST => return,
             LibraryEdit::Change { photos, change } => (photos, written(&change), None),
         };
         let photos: BTreeSet<_> = photos.into_iter().collect();

@@ -81,10 +81,13 @@ fn change() -> impl Strategy<Value = Change> {
         tag_list(),
         option::of("[ab]{0,2}"),
         option::of(0..=5u8),
-        option::of((0..4u8).prop_map(|turns| Adjustments {
-            turns,
-            ..Adjustments::default()
-        })),
+        option::weighted(
+            0.15,
+            (0..4u8).prop_map(|turns| Adjustments {
+                turns,
+                ..Adjustments::default()
+            }),
+        ),
     );
     let rest = (
         option::of(any::<bool>()),
