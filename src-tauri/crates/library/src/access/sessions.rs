@@ -27,14 +27,14 @@ const CODES_MAX: usize = 32;
 /// Sessions that were ended one by one; with more, all are ended.
 const SIGNED_OUT_MAX: usize = 10_000;
 
-/// A session has the position of its scope here.
+/// A session has the position of its scope here, so new scopes go to the end.
 const SCOPES: [Scope; 6] = [
-    Scope::Phone,
     Scope::Metrics,
     Scope::Read,
     Scope::Add,
     Scope::Edit,
     Scope::Admin,
+    Scope::Phone,
 ];
 
 /// Unused sign-in codes by their hash, the oldest first.
