@@ -338,7 +338,9 @@ fn a_folder_that_is_mounted_later_is_used_from_then_on() {
     eventually("all is well", || {
         bucket(&client)["trouble"].is_null().then_some(())
     });
-    assert!(log(&home).contains("works again"));
+    eventually("the log says so", || {
+        log(&home).contains("works again").then_some(())
+    });
     stored_as_it_was(&home, &node, &folder.join("originals"), &ids);
 }
 
