@@ -170,3 +170,45 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
         .succeeded();
     assert!(status(&home).is_null());
 }
+
+#[test]
+fn a_video_that_was_imported_in_part_is_replaced_by_the_whole_one() {
+    let home = Household::found();
+    let _node = home.serve();
+    let folder = home.folder("drop");
+    fs::create_dir(&folder).unwrap();
+    let video = |seed| {
+        let mut prng = Prng::new(seed);
+        let content = (0..200_000).map(|_| u8::try_from(prng.below(256)).unwrap());
+        let header = b"\x1A\x45\xDF\xA3webm".iter().copied();
+        header.chain(content).collect::<Vec<_>>()
+    };
+    let (cut, zeros, other) = (video(1), video(2), video(3));
+    let mut reserved = zeros.clone();
+    reserved[70_000..].fill(0);
+    let names = ["cut.webm", "zeros.webm", "other.webm"];
+    let write = |contents: [&[u8]; 3], added: u64| {
+        for (name, content) in names.iter().zip(contents) {
+            fs::write(folder.join("next.part"), content).unwrap();
+            fs::rename(folder.join("next.part"), folder.join(name)).unwrap();
+        }
+        watch(&home, &folder);
+        eventually("the videos", || {
+            (status(&home)["added"] == added).then_some(())
+        });
+    };
+    write([&cut[..70_000], &reserved, &video(4)[..70_000]], 3);
+    write([&cut, &zeros, &other], 6);
+
+    let id = |bytes: &[u8]| hex::encode(Sha256::digest(bytes));
+    let trashed = eventually("two are in the trash", || {
+        let found = home.json(["search", "is:trashed"]);
+        (found["total"] == 2).then_some(found)
+    });
+    let trashed = trashed["photos"].as_array().unwrap().iter();
+    let trashed: BTreeSet<_> = trashed
+        .map(|photo| photo["id"].as_str().unwrap().to_owned())
+        .collect();
+    assert_eq!(trashed, [id(&cut[..70_000]), id(&reserved)].into());
+    assert_eq!(total(&home, ""), 4);
+}

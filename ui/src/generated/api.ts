@@ -343,7 +343,8 @@ export interface paths {
         put?: never;
         /**
          * Exports originals to a folder of this machine
-         * @description The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique name, and no existing file is overwritten.
+         * @description The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique
+         *     name, and no existing file is overwritten.
          */
         post: operations["start_export"];
         delete?: never;

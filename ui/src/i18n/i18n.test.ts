@@ -155,8 +155,8 @@ describe('dates', () => {
 describe('sizes', () => {
   const english = new Texts(['en-GB']);
   it('are written in the unit that suits', () => {
-    expect(english.bytes(0)).toBe('0 byte');
-    expect(english.bytes(950)).toBe('950 byte');
+    expect(english.bytes(0)).toBe('0 bytes');
+    expect(english.bytes(950)).toBe('950 bytes');
     expect(english.bytes(4_250_000)).toBe('4.3 MB');
     expect(english.bytes(73_000_000)).toBe('73 MB');
   });

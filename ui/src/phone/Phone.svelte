@@ -15,7 +15,7 @@
   const counts = $derived({
     sent: count('sent'),
     known: count('known'),
-    failed: count('empty', 'large', 'full', 'refused'),
+    failed: count('empty', 'other', 'large', 'full', 'refused'),
   });
   const done = $derived(items.length - count('waiting', 'sending'));
   const summary = $derived(

@@ -13,7 +13,7 @@ const RETRY_MS = 1500;
 /** The unfinished uploads by file, so that they continue when the same files are chosen again. */
 const UPLOADS_KEY = 'kinfolio.phone.uploads';
 
-export type Outcome = 'sent' | 'known' | 'empty' | 'large' | 'full' | 'refused';
+export type Outcome = 'sent' | 'known' | 'empty' | 'other' | 'large' | 'full' | 'refused';
 
 const REFUSALS: Record<number, Outcome> = { 413: 'large', 507: 'full' };
 
@@ -87,6 +87,8 @@ export class Sending {
   private async send(item: Item): Promise<Outcome> {
     const { file } = item;
     if (file.size === 0) return 'empty';
+    // Browsers know no type for many raw files.
+    if (!/^(image\/|video\/|application\/octet-stream$|$)/.test(file.type)) return 'other';
     if (await this.isKnown(file)) return 'known';
     if (lacksPosition(await file.slice(0, HEAD_BYTES).arrayBuffer())) this.unplaced += 1;
     const key = `${file.name} ${file.size} ${file.lastModified}`;

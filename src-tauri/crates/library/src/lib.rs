@@ -67,6 +67,7 @@ pub mod suggest;
 mod takeout_parts;
 mod token;
 pub mod undo;
+mod unfinished;
 pub mod upload;
 pub mod verify;
 pub mod videos;

@@ -36,7 +36,7 @@ pub enum PhoneError {
     Off,
     /// The token is for something else.
     #[error(
-        "this token does not allow that: use a phone's token to upload, and one with the scope add for more"
+        "this token does not allow that: uploads need the scope phone or add, and albums need the scope add"
     )]
     Scope,
     /// The library failed.
@@ -247,6 +247,6 @@ pub(crate) fn notes(
     Ok(notes)
 }
 
-fn unix_ms(time: SystemTime) -> i64 {
+pub(crate) fn unix_ms(time: SystemTime) -> i64 {
     jiff::Timestamp::try_from(time).map_or(0, jiff::Timestamp::as_millisecond)
 }

@@ -26,6 +26,9 @@ use crate::import::unite::{MetadataMerger, change_of};
 use crate::library::Library;
 use crate::phones;
 
+/// 1995-01-01, before the first camera phone.
+const FIRST_PHONE_PHOTO_MS: i64 = 788_918_400_000;
+
 /// Longest name of an uploaded file in bytes, without and with its folders.
 const NAME_BYTES_MAX: usize = 1000;
 const PATH_BYTES_MAX: usize = 8192;
@@ -231,6 +234,9 @@ pub async fn record(
         entry,
         ..
     } = upload;
+    // Sync programs send 1970 or 1980 when they do not know the time.
+    let modified =
+        modified.filter(|time| sender.is_none() || phones::unix_ms(*time) >= FIRST_PHONE_PHOTO_MS);
     let import = import.unwrap_or_else(|| ImportId(random()));
     let context = arrival::context_of(import, guest.is_some() || sender.is_some());
     if sender.is_some() && arrival::is_purged(library, &received.file.id) {

@@ -19,6 +19,7 @@ use tokio_util::sync::CancellationToken;
 use crate::error::{Code, LibraryError};
 use crate::import::{self, JobState, Request};
 use crate::library::{Library, write_durably};
+use crate::unfinished;
 use scanner::Scanner;
 
 const FOLDERS_MAX: usize = 100;
@@ -59,7 +60,7 @@ pub struct Status {
 #[derive(Debug, thiserror::Error)]
 pub enum WatchError {
     /// It does not exist, is a file, or is part of the library.
-    #[error("{} is not a folder outside of the library, so it cannot be watched: choose another", .0.display())]
+    #[error("{} is not a folder, or it is part of the library: check the path", .0.display())]
     NotAFolder(PathBuf),
     /// It is not in the list.
     #[error("{} is not watched: `kinfolio import --watch` lists the folders that are", .0.display())]
@@ -246,6 +247,9 @@ async fn watch(library: &Library, folder: &Folder) -> Option<()> {
                 albums: folder.albums.clone(),
             };
             let job = import::automatically(library, request).await;
+            if let Err(error) = unfinished::trash_by_name(library, job.ids.clone()).await {
+                tracing::warn!(%error, "unfinished copies of new photos may remain");
+            }
             status.added += job.added;
             status.added_ms = if job.added > 0 {
                 Some(now_ms())

@@ -16,11 +16,12 @@ export const phone: In<typeof english> = {
   'state.sent': 'Gesendet',
   'state.known': 'Schon da',
   'state.empty': 'Nicht gesendet: Die Datei ist leer oder nicht lesbar. Wählen Sie sie noch einmal.',
+  'state.other': 'Nicht gesendet: Das ist kein Foto und kein Video.',
   'state.large': 'Nicht gesendet: zu groß. Kopieren Sie die Datei per Kabel.',
   'state.full': 'Nicht gesendet: Die Festplatte des Computers ist voll. Schaffen Sie dort Platz.',
-  'state.refused': 'Nicht gesendet: Der Computer hat die Datei abgelehnt. Wählen Sie sie noch einmal.',
+  'state.refused': 'Nicht gesendet: Der Computer hat die Datei abgelehnt. Kopieren Sie sie per Kabel.',
   offline:
-    'Kein Computer antwortet. Prüfen Sie, ob einer läuft und dieses Handy in Ihrem WLAN ist. Das Senden geht von selbst weiter.',
+    'Kein Computer antwortet. Prüfen Sie, ob einer läuft, Handys erlaubt sind und dieses Handy in Ihrem WLAN ist. Das Senden geht von selbst weiter.',
   others: 'Oder versuchen Sie eine andere Adresse:',
   unknown: 'Dieses Handy ist nicht verbunden',
   'unknown.how':
@@ -34,7 +35,7 @@ export const phone: In<typeof english> = {
     other: '{count} Fotos kamen ohne Aufnahmeort. Vielleicht hat der Browser ihn entfernt.',
   },
   'places.how':
-    'Handys entfernen oft den Aufnahmeort, wenn eine Webseite Fotos anfordert. Tippen Sie auf dem iPhone beim Auswählen auf „Optionen“ und schalten Sie „Standort“ ein. Versuchen Sie unter Android „Aus Dateien wählen“. Eine App behält ihn, wenn Sie das erlauben.',
+    'Handys entfernen oft den Aufnahmeort, wenn eine Webseite Fotos anfordert. Tippen Sie auf dem iPhone beim Auswählen auf „Optionen“ und schalten Sie „Standort“ ein. Versuchen Sie unter Android „Aus Dateien wählen“. Eine App behält ihn, wenn Sie das erlauben. Ein Foto, das Sie mit Ort noch einmal senden, kommt als zweites hinzu.',
   apps: 'Automatisch sichern, mit einer App',
   'apps.certificate':
     'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikatsvertrauenseinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',

@@ -13,11 +13,12 @@ export const phone = {
   'state.sent': 'Sent',
   'state.known': 'Already there',
   'state.empty': 'Not sent: the file is empty or cannot be read. Choose it again.',
+  'state.other': 'Not sent: it is not a photo or video.',
   'state.large': 'Not sent: it is too large. Copy it by cable.',
   'state.full': 'Not sent: the computer’s disk is full. Free some space there.',
-  'state.refused': 'Not sent: the computer refused it. Choose it again.',
+  'state.refused': 'Not sent: the computer refused it. Copy it by cable.',
   offline:
-    'No computer answers. Check that one is on and that this phone is in your Wi-Fi. Sending continues by itself.',
+    'No computer answers. Check that one is on, that it allows phones, and that this phone is in your Wi-Fi. Sending continues by itself.',
   others: 'Or try another address:',
   unknown: 'This phone is not connected',
   'unknown.how': 'On a computer, open Kinfolio’s settings, choose “Connect a phone” and scan the code.',
@@ -29,7 +30,7 @@ export const phone = {
     other: '{count} photos came without their places. The browser may have removed them.',
   },
   'places.how':
-    'Phones often remove the place when a web page asks for photos. On an iPhone, tap “Options” while you choose and switch on “Location”. On Android, try “Choose from files”. An app keeps it, if you allow that.',
+    'Phones often remove the place when a web page asks for photos. On an iPhone, tap “Options” while you choose and switch on “Location”. On Android, try “Choose from files”. An app keeps it, if you allow that. A photo that you send again with its place is added as a second one.',
   apps: 'Back up by itself, with an app',
   'apps.certificate':
     'First install your household’s certificate, so that apps and this browser trust your computers. On an iPhone, also switch it on under Settings, General, About, Certificate Trust Settings. On Android, install it as a CA certificate in the security settings.',

@@ -19,6 +19,7 @@ use tokio_util::io::ReaderStream;
 use crate::edit::send;
 use crate::error::{Code, LibraryError};
 use crate::library::Library;
+use crate::unfinished;
 use crate::upload::{self, Upload};
 
 const PATH_BYTES_MAX: usize = 1000;
@@ -270,9 +271,15 @@ impl Inbox {
             ..Upload::named(path)
         };
         let bytes = ReaderStream::with_capacity(tokio::fs::File::open(file).await?, 512 << 10);
-        upload::store(&self.library, about, bytes)
+        let earlier = self.entry(path).await.map(|entry| entry.content);
+        let new = upload::store(&self.library, about, bytes)
             .await
             .map_err(file_error)?;
+        if let Ok(Content::Photo(earlier)) = earlier {
+            unfinished::trash_if_continued(&self.library, earlier, new.id)
+                .await
+                .map_err(file_error)?;
+        }
         ignore_missing(tokio::fs::remove_file(self.local(path)?).await).map(|()| true)
     }
 

@@ -115,6 +115,8 @@ fn missing_parts(archives: &[PathBuf]) -> Vec<String> {
         .iter()
         .filter_map(|path| stem(path)?.rsplit_once('-'))
     {
+        // A browser appends ` (1)` to the name of a second download.
+        let number = number.split(' ').next().unwrap_or_default();
         exports
             .entry(export)
             .or_default()
