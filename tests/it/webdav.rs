@@ -8,6 +8,7 @@ use std::process::Command;
 use harness::http::Client;
 use harness::library::{Household, Node, Ran, eventually, ran};
 use serde_json::json;
+use sha2::{Digest, Sha256};
 
 use crate::adjustments::{change, gradient, upload};
 use crate::phones::connect;
@@ -316,4 +317,24 @@ fn davfs2_mounts_the_inbox() {
     home.finds("", 1);
     let id = home.json(["search", ""])["photos"][0]["id"].clone();
     assert!(fs::read(home.blob(id.as_str().unwrap())).unwrap() == gradient(10));
+}
+
+#[test]
+fn a_file_that_grows_replaces_its_part_and_a_time_of_1980_is_not_its_date() {
+    let home = Household::found();
+    let node = home.serve();
+    let phone = Client::new(node.api(), Some(&connect(&home, "Phone")));
+    let video = [b"\x1A\x45\xDF\xA3webm".as_slice(), &[7; 9000]].concat();
+    for (length, status) in [(5000, 201), (video.len(), 204)] {
+        let time = [("x-oc-mtime", "330000000")];
+        let answer = phone.ask("PUT", "/dav/Inbox/clip.webm", &time, &video[..length]);
+        drop(answer.is(status));
+    }
+    let found = |query| home.json(["search", query])["photos"][0]["id"].clone();
+    let id = |bytes: &[u8]| json!(hex::encode(Sha256::digest(bytes)));
+    eventually("the part is in the trash", || {
+        (found("is:trashed") == id(&video[..5000])).then_some(())
+    });
+    assert_eq!(found(""), id(&video));
+    assert!(found("taken:1980").is_null());
 }
