@@ -241,8 +241,13 @@ impl Page {
     pub fn until<T>(
         &self,
         what: &str,
-        ask: impl FnMut() -> Result<Option<T>, Failure>,
+        mut ask: impl FnMut() -> Result<Option<T>, Failure>,
     ) -> Result<T, Failure> {
+        // A page that is being loaded again has no answer yet.
+        let ask = || match ask() {
+            Err(Failure::Driver { error, .. }) if error == "no such frame" => Ok(None),
+            answer => answer,
+        };
         wait_for(what, SHOW_LIMIT, ask).inspect_err(|failure| {
             if self.picture("failed").is_err() {
                 eprintln!("no picture could be taken of the page on which {failure}");
