@@ -10,8 +10,9 @@ use crate::steps::{
 
 const PHONE: (u32, u32) = (390, 844);
 const TABLET: (u32, u32) = (820, 1180);
-const PAGES: [&str; 9] = [
+const PAGES: [&str; 10] = [
     "map",
+    "people",
     "favorites",
     "videos",
     "albums",

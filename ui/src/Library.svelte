@@ -65,6 +65,8 @@
       <Lazy component={lazyPages.results} props={{}} />
     {:else if 'label' in page}
       {#key addressOf(page)}<Lazy component={lazyPages.label} props={{ page }} />{/key}
+    {:else if 'group' in page}
+      {#key page.group}<Lazy component={lazyPages.person} props={{ id: page.group }} />{/key}
     {:else if empty && plain?.needsPhotos}
       <EmptyLibrary />
     {:else if plain?.component}

@@ -419,7 +419,7 @@ export class App {
       this.ledger = { ...this.ledger, height: event.height, tip: event.tip };
     }
     // Changes that wait for other devices arrive without a block.
-    if (event.type !== 'import' && event.type !== 'export') this.refreshLedger();
+    if (event.type === 'block' || event.type === 'photos') this.refreshLedger();
     if (event.type === 'import') this.withdrawUndo();
     this.timeline.onEvent(event);
     this.search.onEvent(event);

@@ -8,6 +8,7 @@ export const lazyPages = {
   results: new LazyComponent(() => import('./search/Results.svelte')),
   question: new LazyComponent(() => import('./selection/Question.svelte')),
   label: new LazyComponent(() => import('./organise/LabelPage.svelte')),
+  person: new LazyComponent(() => import('./people/Person.svelte')),
   place: new LazyComponent(() => import('./selection/PlaceQuestion.svelte')),
   keys: new LazyComponent(() => import('./commands/ShortcutsDialog.svelte')),
   saveSearch: new LazyComponent(() => import('./search/SaveSearch.svelte')),

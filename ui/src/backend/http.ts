@@ -10,6 +10,7 @@ import { albums, links } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
 import { rowOf } from './row';
 import { arrivals } from './arrivals';
+import { people } from './people';
 import { streets } from './streets';
 import type {
   AboutUpload,
@@ -18,6 +19,7 @@ import type {
   Counted,
   DeviceChange,
   EditState,
+  FaceDecision,
   FileFormat,
   HouseholdSettingsChange,
   InvitationOptions,
@@ -156,6 +158,9 @@ export class HttpClient {
   keepBest = (keep: string, others: string[]) =>
     data(api.POST('/api/v1/alike/keep', { body: { keep, others, group } }));
 
+  /** Names, merges, splits, rejects or hides faces. One undo reverts it. */
+  decideFaces = (body: FaceDecision) => data(api.POST('/api/v1/face-decisions', { body }));
+
   /** Every edit of a photo, oldest first. */
   history = async (id: string) => (await data(api.GET('/api/v1/photos/{id}/history', at({ id })))).entries;
 
@@ -283,6 +288,7 @@ export class HttpClient {
   readonly links = links;
   readonly streets = streets;
   readonly arrivals = arrivals;
+  readonly people = people;
 }
 
 export function pageOf(found: SearchResults): SearchPage {

@@ -1,6 +1,7 @@
 /** The photos of the memory backend, with edits, labels and undo. */
 import { shifted } from '../selection/local-date-time';
 import { BackendError } from './backend';
+import { withRenamedFaces } from './memory-people';
 import {
   hash,
   idOf,
@@ -179,6 +180,17 @@ export class MemoryLibrary {
     return { state: 'committed', height: this.height, photos: 1 + others.length };
   }
 
+  /** Replaces records. With a `change`, this is an action that can be undone. */
+  replace(photos: readonly Photo[], change?: Change): Bulk {
+    if (change)
+      this.remember(
+        photos.map(({ id }) => this.photo(id)),
+        change,
+      );
+    this.keep(photos);
+    return { state: 'committed', height: this.height, photos: photos.length };
+  }
+
   undo(): Undone {
     const last = this.actions.findLast((action) => !action.undone);
     if (!last) throw new BackendError('nothing_to_undo', 'There is nothing to undo.', { status: 409 });
@@ -276,7 +288,8 @@ export class MemoryLibrary {
     this.keep(
       having.map((photo) => {
         const names = photo[list].flatMap((name) => (below(name) ? moved(name) : [name]));
-        return { ...structuredClone(photo), [list]: [...new Set(names)].sort() };
+        const next = { ...structuredClone(photo), [list]: [...new Set(names)].sort() };
+        return list === 'people' ? withRenamedFaces(next, from, to) : next;
       }),
     );
     return { state: 'committed', height: this.height, photos: having.length };

@@ -7,6 +7,7 @@ import { MemoryExports } from './memory-exports';
 import { MemoryHousehold } from './memory-household';
 import { MemoryImports, planned, uploaded } from './memory-imports';
 import { MemoryLibrary } from './memory-library';
+import { MemoryPeople } from './memory-people';
 import { hash } from './memory-photos';
 import { MemoryShell } from './memory-shell';
 import { MemoryVideos } from './memory-videos';
@@ -18,6 +19,7 @@ import type {
   Change,
   DeviceChange,
   EditState,
+  FaceDecision,
   FileFormat,
   HouseholdSettingsChange,
   InvitationOptions,
@@ -63,6 +65,7 @@ export class MemoryBackend implements Backend {
 
   readonly access = new MemoryAccess();
   readonly albums: MemoryAlbums;
+  readonly people: MemoryPeople;
   readonly links = new MemoryLinks();
   readonly streets = new MemoryStreets();
   readonly arrivals = new MemoryArrivals();
@@ -85,6 +88,7 @@ export class MemoryBackend implements Backend {
       this.emit({ type: 'photos', height: this.library.height, ids });
     });
     this.albums = new MemoryAlbums(this.library, this.links, (act) => this.later(act));
+    this.people = new MemoryPeople(this.library, () => this.emit({ type: 'recognition' }));
     this.library.holders = this.others.ids();
     this.jobs = new MemoryImports(
       () => this.library.add(),
@@ -229,6 +233,7 @@ export class MemoryBackend implements Backend {
     return this.library.keepBest(keep, others);
   }
 
+  decideFaces = (decision: FaceDecision) => this.edits().then(() => this.people.decide(decision));
   history = (id: string) => this.later(() => this.library.history(id, this.others.here.name));
   undo = () => this.later(() => this.library.undo());
   redo = () => this.later(() => this.library.redo());

@@ -141,5 +141,7 @@ export type BackendEvent =
   | ({ type: 'export' } & ExportJob)
   | { type: 'photos'; height: number; ids?: string[] | null }
   | { type: 'devices'; members: number; reachable: number; quorum: boolean }
+  /** Findings, groups of faces or the status of recognition have changed. */
+  | { type: 'recognition' }
   /** The connection for events was lost or is back. */
   | { type: 'connection'; open: boolean };

@@ -28,6 +28,12 @@ export function changeLine(change: Change): string {
     [change.remove_people, (people) => t('change.people.remove', { people })],
   ];
   for (const [names, line] of lists) if (names?.length) parts.push(line(names.join(', ')));
+  const faces = (change.faces ?? []).map(({ verdict, name }) =>
+    verdict === 'is_not' && !name
+      ? t('change.face.left')
+      : t(`change.face.${verdict}`, { name: texts.isolated(name ?? '') }),
+  );
+  parts.push(...new Set(faces));
   for (const field of FIELDS) {
     if (!(field in change)) continue;
     if (field === 'favorite' || field === 'trash' || field === 'separate')
@@ -135,6 +141,7 @@ function changedParts(change: Change): string[] {
     [[change.add_people, change.remove_people], 'label.person'],
   ];
   const labels = lists.filter(([names]) => names.some((list) => list?.length)).map(([, key]) => t(key));
+  if (change.faces?.length && !labels.includes(t('label.person'))) labels.push(t('label.face'));
   const fields = FIELDS.filter((field) => field in change).map(fieldName);
   return [...labels, ...fields, ...Object.keys(change.fields ?? {})];
 }

@@ -16,6 +16,7 @@ import { invite } from './de/invite';
 import { status } from './de/status';
 import { map } from './de/map';
 import { organise } from './de/organise';
+import { people } from './de/people';
 import { preferences } from './de/preferences';
 import { search } from './de/search';
 import { selection } from './de/selection';
@@ -55,4 +56,5 @@ export const de: Catalogue = {
   ...arrivals,
   ...share,
   ...edit,
+  ...people,
 };

@@ -16,6 +16,7 @@ import { invite } from './en/invite';
 import { status } from './en/status';
 import { map } from './en/map';
 import { organise } from './en/organise';
+import { people } from './en/people';
 import { preferences } from './en/preferences';
 import { search } from './en/search';
 import { selection } from './en/selection';
@@ -53,4 +54,5 @@ export const en = {
   ...arrivals,
   ...share,
   ...edit,
+  ...people,
 } as const;

@@ -57,6 +57,7 @@ const SAME: Key[] = [
   'prefs.about.version',
   'fields.type.text',
   'alike.fact.tags',
+  'people.card',
 ];
 
 function placeholders(message: Message): string[] {

@@ -45,6 +45,12 @@ export class Navigation {
     if (this.address !== before && !this.returning) history.pushState(null, '', this.address);
   }
 
+  /** Follows a page to its new address. Back skips the old one. */
+  replace(page: Page): void {
+    this.page = page;
+    if (!this.returning) this.correct();
+  }
+
   /** Stores the search in the URL. Starting a search adds a history entry, changing it does not. */
   noteSearch(searched: string): void {
     const before = this.searched;

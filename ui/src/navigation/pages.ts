@@ -37,6 +37,14 @@ export const PAGES = table([
     drop: (actions) => actions.ask('place'),
   },
   {
+    name: 'people',
+    icon: 'people',
+    keys: 'g e',
+    load: () => import('../people/People.svelte'),
+    needsPhotos: true,
+    inBar: true,
+  },
+  {
     name: 'favorites',
     icon: 'heart',
     keys: 'g f',
@@ -88,7 +96,10 @@ const LABELLED = ['album', 'tag'] as const;
 
 export type PlainName = (typeof PAGES)[number]['name'];
 export type LabelledName = (typeof LABELLED)[number];
-export type Page = { name: PlainName } | { name: LabelledName; label: string };
+export type Page = { name: PlainName } | { name: LabelledName; label: string } | PersonPage;
+
+/** The page of a person, or of a group of faces without a name. Its URL is `#/people/GROUP`. */
+export type PersonPage = { name: 'person'; group: string };
 
 export const FIRST: Page = { name: 'photos' };
 
@@ -100,6 +111,7 @@ export function pageOf(hash: string): Page {
   if (plain && rest.length === 0) return { name: plain.name };
   const labelled = LABELLED.find((known) => known === name);
   const label = decoded(rest.join('/'));
+  if (name === 'people' && label) return { name: 'person', group: label };
   return labelled && label ? { name: labelled, label } : FIRST;
 }
 
@@ -116,14 +128,25 @@ export function photoAt(hash: string): string {
 }
 
 export function addressOf(page: Page, searched = '', photo = ''): string {
-  const place = 'label' in page ? `#/${page.name}/${encodeURIComponent(page.label)}` : `#/${page.name}`;
+  const place = placeOf(page);
   const over = Object.entries({ q: searched, photo }).filter(([, value]) => value !== '');
   if (over.length === 0) return place;
   return `${place}?${over.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`;
 }
 
+function placeOf(page: Page): string {
+  if ('group' in page) return `#/people/${encodeURIComponent(page.group)}`;
+  return 'label' in page ? `#/${page.name}/${encodeURIComponent(page.label)}` : `#/${page.name}`;
+}
+
+/** The page of a person with this name. */
+export function pageOfPerson(name: string): PersonPage {
+  return { name: 'person', group: `person:${name}` };
+}
+
 /** The link that is marked while a page is open. */
 export function linkOf(page: Page): PlainName {
+  if ('group' in page) return 'people';
   return 'label' in page ? 'albums' : page.name;
 }
 

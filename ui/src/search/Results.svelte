@@ -10,7 +10,7 @@
   import { FiltersShown } from './filters.svelte';
   import PhraseChips from './PhraseChips.svelte';
   import ShorterQueries from './ShorterQueries.svelte';
-  import { hasWords, normalised } from './tokens';
+  import { hasWords, isRanked, normalised } from './tokens';
 
   const { search } = getApp();
   const { found } = search;
@@ -71,7 +71,7 @@
       {#if !search.fault}{summary}{/if}
     </p>
     {#if phone.current}<PhraseChips />{/if}
-    {#if hasWords(search.text) && found.total > 1 && !search.fault}
+    {#if hasWords(search.text) && !isRanked(search.text) && found.total > 1 && !search.fault}
       <div class="order" role="group" aria-label={t('search.sort')}>
         {#each ORDERS as order (order)}
           <button

@@ -9,6 +9,9 @@ export const FIELDS = [
   'camera',
   'lens',
   'taken',
+  'thing',
+  'text',
+  'about',
   'rating',
   'is',
   'has',
@@ -23,6 +26,7 @@ export const FIELDS = [
   'height',
   'folder',
   'device',
+  'like',
 ] as const;
 
 export type Field = (typeof FIELDS)[number];

@@ -9,6 +9,7 @@ import {
   begun,
   hasWords,
   isDivided,
+  isRanked,
   joined,
   normalised,
   sameThing,
@@ -192,7 +193,9 @@ export class SearchState {
   }
 
   onEvent(event: BackendEvent): void {
-    this.found.onEvent(event);
+    // Ranked results would change their order every second while photos are analysed.
+    const isNews = event.type === 'recognition' && !isRanked(this.asked);
+    this.found.onEvent(isNews ? { type: 'photos', height: 0 } : event);
   }
 
   run(): Promise<void> {
@@ -203,7 +206,7 @@ export class SearchState {
     clearTimeout(this.debounce);
     this.asked = query;
     this.note(query);
-    this.found.sort = hasWords(this.asked) ? this.order : 'newest';
+    this.found.sort = isRanked(query) ? 'relevance' : hasWords(query) ? this.order : 'newest';
     return this.found.search(this.asked);
   }
 

@@ -125,6 +125,14 @@ export function hasWords(query: string): boolean {
   return tokenise(query).some(({ kind }) => kind === 'word' || kind === 'quoted');
 }
 
+/** Whether the query asks for similar photos, which only make sense with the best match first. */
+export function isRanked(query: string): boolean {
+  return tokenise(query).some(
+    ({ kind, text }, i, tokens) =>
+      kind === 'term' && /^(like|about):/i.test(text) && tokens[i - 1]?.kind !== 'minus',
+  );
+}
+
 /** The words outside parentheses, each with the remaining query. */
 export function words(query: string): { text: string; rest: string }[] {
   const tokens = tokenise(query);

@@ -8,6 +8,7 @@
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
+  import RecognitionSettings from '../people/RecognitionSettings.svelte';
   import ShellSettings from '../shell/ShellSettings.svelte';
   import DeviceSettings from './DeviceSettings.svelte';
   import FieldsSettings from './FieldsSettings.svelte';
@@ -35,6 +36,7 @@
     <WatchedSettings />
     <MovingIn />
   {/if}
+  <RecognitionSettings />
   <FieldsSettings />
   <StreetSettings />
   <AccessSettings />

@@ -75,8 +75,8 @@
   });
 
   $effect(() => {
-    const { day, years, checks } = app.onThisDay;
-    if (checks > 0) untrack(() => void shell.onThisDay(day, years));
+    const { day, years, born, checks } = app.onThisDay;
+    if (checks > 0) untrack(() => void shell.onThisDay(day, years, born));
   });
 
   function take() {

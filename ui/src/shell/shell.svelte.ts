@@ -12,7 +12,7 @@ import { isOver } from '../import/progress';
 import { receiptLine } from '../import/receipt';
 import { t, texts } from '../i18n/i18n';
 import { read, write } from '../settings/stored';
-import type { Year } from '../timeline/on-this-day.svelte';
+import type { Born, Year } from '../timeline/on-this-day.svelte';
 import { news, type HouseholdProblem } from './household-problems';
 
 const KEPT_KEY = 'kinfolio.shell.kept';
@@ -83,19 +83,21 @@ export class ShellState {
     write(DAY_KEY, on);
   }
 
-  /** Notifies of the photos from earlier years, once a day. */
-  async onThisDay(day: string, years: readonly Year[]): Promise<void> {
+  /** Notifies of the photos from earlier years and of birthdays, once a day. */
+  async onThisDay(day: string, years: readonly Year[], born: readonly Born[] = []): Promise<void> {
     const isDue = read(DAY_TOLD_KEY, '') !== day && new Date().getHours() >= MORNING;
-    if (!this.dayNotices || years.length === 0 || !isDue) return;
+    if (!this.dayNotices || years.length + born.length === 0 || !isDue) return;
     write(DAY_TOLD_KEY, day);
     const count = years.reduce((sum, year) => sum + year.count, 0);
-    const body = t('day.notice', {
+    const photos = t('day.notice', {
       count,
       years: texts.list(
         years.map(({ year }) => String(year)),
         'conjunction',
       ),
     });
+    const birthdays = born.map(({ name }) => t('day.birthday', { name }));
+    const body = [...birthdays, ...(count > 0 ? [photos] : [])].join('\n');
     await this.quietly(() => this.desktop.notify(t('day.title'), body));
   }
 

@@ -2,8 +2,10 @@
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import { pageOfPerson } from '../navigation/pages';
 
-  const { backend, onThisDay, search, selection } = getApp();
+  const app = getApp();
+  const { backend, onThisDay, search, selection } = app;
   const id = $props.id();
 
   function open(query: string) {
@@ -23,6 +25,17 @@
     onclick={() => onThisDay.hideForToday()}><Icon name="close" size={18} /></button
   >
   <ul>
+    {#each onThisDay.born as { name, years } (name)}
+      <li>
+        <button data-testid="on-this-day-birthday" onclick={() => app.show(pageOfPerson(name))}>
+          <span class="cake"><Icon name="cake" size={30} /></span>
+          <span>
+            <strong>{t('day.birthday', { name: texts.isolated(name) })}</strong>
+            <small>{t('day.born', { count: years })}</small>
+          </span>
+        </button>
+      </li>
+    {/each}
     {#each onThisDay.years as { year, count, query, row } (year)}
       <li>
         <button data-testid="on-this-day-year" onclick={() => open(query)}>
@@ -80,6 +93,15 @@
     width: 84px;
     height: 64px;
     object-fit: cover;
+  }
+
+  .cake {
+    display: grid;
+    place-items: center;
+    width: 64px;
+    height: 64px;
+    background: var(--accent-soft);
+    color: var(--accent);
   }
 
   small {

@@ -1,4 +1,4 @@
-/** Photos from today's date in earlier years. */
+/** Photos from today's date in earlier years, and today's birthdays. */
 import type { Backend } from '../backend/backend';
 import type { BackendEvent, Row } from '../backend/types';
 import { read, write } from '../settings/stored';
@@ -18,8 +18,24 @@ export interface Year {
   row: Row;
 }
 
+export interface Born {
+  name: string;
+  /** How many years ago. */
+  years: number;
+}
+
+/** Who has a birthday on this day. In years without 29 February, that birthday is on 1 March. */
+export function bornOn(day: string, birthdays: readonly { name: string; birthday: string }[]): Born[] {
+  const year = Number(day.slice(0, 4));
+  return birthdays.flatMap(({ name, birthday }) => {
+    const [born = year, month = 1, date = 1] = birthday.split('-').map(Number);
+    const isToday = new Date(Date.UTC(year, month - 1, date)).toISOString().startsWith(day);
+    return isToday && born < year ? [{ name, years: year - born }] : [];
+  });
+}
+
 /** As `yyyy-mm-dd`, by this computer's time zone. */
-function today(): string {
+export function today(): string {
   const now = new Date();
   return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
@@ -27,6 +43,7 @@ function today(): string {
 export class OnThisDay {
   /** The latest first. */
   years = $state.raw<readonly Year[]>([]);
+  born = $state.raw<readonly Born[]>([]);
   /** The date that they are for. */
   day = $state('');
   /** Counts the searches. */
@@ -43,7 +60,7 @@ export class OnThisDay {
   }
 
   get visible(): boolean {
-    return this.enabled && this.years.length > 0 && this.hiddenOn !== this.day;
+    return this.enabled && this.years.length + this.born.length > 0 && this.hiddenOn !== this.day;
   }
 
   enable(on: boolean): void {
@@ -60,7 +77,7 @@ export class OnThisDay {
   }
 
   onEvent(event: BackendEvent): void {
-    if (event.type === 'photos' && delays.searchMs < Infinity)
+    if ((event.type === 'photos' || event.type === 'block') && delays.searchMs < Infinity)
       this.soon ??= setTimeout(() => void this.load(), delays.searchMs);
   }
 
@@ -79,7 +96,9 @@ export class OnThisDay {
     const day = today();
     // The timeline reports it if the library does not answer.
     const years = await this.search(day).catch(() => null);
-    if (years) [this.day, this.years, this.checks] = [day, years, this.checks + 1];
+    const birthdays = await this.backend.people.birthdays().catch(() => null);
+    if (!years || !birthdays) return;
+    [this.day, this.years, this.born, this.checks] = [day, years, bornOn(day, birthdays), this.checks + 1];
   }
 
   /** `day:` leaves out photos of which only the month or the year is known. */

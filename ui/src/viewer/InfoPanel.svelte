@@ -6,6 +6,9 @@
   import History from '../history/History.svelte';
   import { t, texts } from '../i18n/i18n';
   import SmallMap from '../map/SmallMap.svelte';
+  import { ageText } from '../people/faces';
+  import Findings from '../people/Findings.svelte';
+  import PhotoFaces from '../people/PhotoFaces.svelte';
   import Caption from './Caption.svelte';
   import { exposure, offset, pixels, position, takenSource, typeName } from './facts';
   import Labels from './Labels.svelte';
@@ -23,6 +26,7 @@
   const { actions, viewer } = getApp();
 
   const photo = $derived(record.photo);
+  const withFace = $derived(photo?.faces?.flatMap(({ person }) => person ?? []) ?? []);
   const zone = $derived(photo ? offset(photo.taken_at) : '');
   const settings = $derived(photo ? exposure(photo) : '');
   const tags = $derived(Object.entries(photo?.exif ?? {}).sort(([a], [b]) => a.localeCompare(b)));
@@ -121,7 +125,10 @@
     </dl>
     {#if photo.files?.length}<OtherFiles {photo} />{/if}
     <OwnFields {record} fields={viewer.fields} />
-    <Labels {record} list="people" />
+    <Labels {record} list="people" except={withFace} note={(name) => ageText(photo.ages?.[name])}>
+      <PhotoFaces {record} {photo} />
+    </Labels>
+    <Findings {photo} />
     <Labels {record} list="albums" />
     <StoredOn {photo} />
     <!-- Technical details come last. -->

@@ -6,7 +6,7 @@
 </script>
 
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import { getApp } from '../app.svelte';
   import type { Counted } from '../backend/types';
   import Combobox from '../design/Combobox.svelte';
@@ -19,17 +19,23 @@
     list: LabelList;
     /** Whether the input field is always visible, without an "Add" button. */
     open?: boolean;
+    /** Labels without a chip, because `children` shows them. */
+    except?: readonly string[];
+    /** A short text after a label. */
+    note?: (name: string) => string;
+    /** Shown above the chips. */
+    children?: Snippet;
   }
 
-  const { record, list, open = false }: Props = $props();
+  const { record, list, open = false, except = [], note, children }: Props = $props();
   const { backend } = getApp();
 
   let known = $state.raw<readonly Counted[]>([]);
   let finding = $state(false);
   let section: HTMLElement;
 
-  const chips = $derived(record.labels[list]);
-  const present = $derived(chips.map((chip) => chip.name));
+  const chips = $derived(record.labels[list].filter(({ name }) => !except.includes(name)));
+  const present = $derived(record.labels[list].map((chip) => chip.name));
   const fault = $derived(record.labelFaults[list]);
   const testid = $derived(NAMES[list]);
 
@@ -54,6 +60,7 @@
 
 <section bind:this={section} aria-label={t(`info.${list}`)} onfocusout={onFocusOut}>
   <h4>{t(`info.${list}`)}</h4>
+  {@render children?.()}
   <ul class="chips">
     {#each chips as chip (chip.name)}
       <li
@@ -64,6 +71,7 @@
         title={chip.name}
       >
         <span dir="auto">{chip.name}</span>
+        {#if note?.(chip.name)}<small>{note(chip.name)}</small>{/if}
         <button
           aria-label={t(`info.${list}.remove`, { name: chip.name })}
           onclick={() => void record.removeLabel(list, chip.name)}
@@ -124,6 +132,13 @@
 
   .chip {
     transition: opacity var(--calm);
+  }
+
+  small {
+    flex: none;
+    margin-inline-start: 6px;
+    color: var(--ink-soft);
+    font-size: var(--text-small);
   }
 
   .chip[data-state='saving'] {

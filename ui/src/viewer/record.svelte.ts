@@ -90,6 +90,14 @@ export class PhotoRecord {
     }
   }
 
+  /** Recognition reports every second while it works, mostly about other photos. The record then stays as it is. */
+  async loadFindings(): Promise<void> {
+    const before = this.photo;
+    const photo = await this.backend.photo(this.id).catch(() => null);
+    if (!photo || !before || this.photo !== before || this.underWay > 0) return;
+    if (findingsOf(photo) !== findingsOf(before)) this.accept(photo);
+  }
+
   async loadHistory(): Promise<void> {
     try {
       this.history = await this.backend.history(this.id);
@@ -261,6 +269,10 @@ export class PhotoRecord {
   private setLabelFault(list: LabelList, fault: string): void {
     this.labelFaults = { ...this.labelFaults, [list]: fault };
   }
+}
+
+function findingsOf({ faces, things, text, ages, comparable }: Photo): string {
+  return JSON.stringify([faces, things, text, ages, comparable]);
 }
 
 /** The change that makes a conflicting value the current one. */

@@ -173,6 +173,7 @@ export class ViewerState {
     if (!row) return;
     if (event.type === 'devices') this.original?.retry();
     if (event.type === 'connection' && event.open) this.onReturn();
+    if (event.type === 'recognition') void this.record?.loadFindings();
     if (event.type === 'block')
       this.readingFields ??= setTimeout(() => void this.readFields(), FIELDS_SOON_MS);
     if (event.type !== 'photos') return;

@@ -5,6 +5,7 @@ import type { In } from '../i18n';
 export const commands: In<typeof english> = {
   'page.photos': 'Fotos',
   'page.map': 'Karte',
+  'page.people': 'Personen',
   'page.favorites': 'Favoriten',
   'page.favorites.empty': 'Noch keine Favoriten',
   'page.favorites.how':

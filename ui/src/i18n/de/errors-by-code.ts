@@ -169,4 +169,13 @@ export const errorsByCode: Partial<Record<string, string>> = {
   phones_off: 'Dieser Haushalt erlaubt keine Handys. Schalten Sie das in den Einstellungen ein.',
   not_a_folder: 'Das ist kein Ordner außerhalb der Bibliothek. Wählen Sie einen anderen.',
   not_watched: 'Dieser Ordner wird nicht überwacht. Laden Sie die Seite neu.',
+  bad_birthday:
+    'Dieses Geburtsdatum ist nicht möglich. Geben Sie einen Tag ein, der nicht in der Zukunft liegt.',
+  bad_decision: 'Das ist mit diesen Gesichtern nicht möglich. Prüfen Sie die Auswahl und den Namen.',
+  face_unknown: 'Dieses Gesicht gibt es nicht mehr. Wählen Sie es neu aus.',
+  group_unknown: 'Diese Gruppe gibt es nicht mehr. Sie wurde inzwischen benannt oder zusammengeführt.',
+  no_scene_model:
+    'Für die Suche nach Beschreibung fehlt ein Modell. In den Einstellungen steht unter „Erkennung“, wohin es gehört.',
+  not_compared:
+    'Dieses Foto wurde noch nicht angesehen. Versuchen Sie es später, und prüfen Sie in den Einstellungen, ob Motive erkannt werden.',
 };

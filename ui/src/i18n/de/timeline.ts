@@ -26,6 +26,8 @@ export const timeline: In<typeof english> = {
   'burst.close': 'Serie aus {count} Fotos schließen (S)',
   'day.title': 'An diesem Tag',
   'day.hide': 'Für heute ausblenden',
+  'day.birthday': '{name} hat Geburtstag',
+  'day.born': { one: 'Vor {count} Jahr geboren', other: 'Vor {count} Jahren geboren' },
   'day.setting': 'Zeigt Fotos von diesem Tag in früheren Jahren über der Zeitleiste.',
   'day.notice': { one: '{count} Foto aus {years}', other: '{count} Fotos aus {years}' },
   'day.notices': 'An „An diesem Tag“ erinnern',

@@ -2,6 +2,7 @@
 export const commands = {
   'page.photos': 'Photos',
   'page.map': 'Map',
+  'page.people': 'People',
   'page.favorites': 'Favourites',
   'page.favorites.empty': 'No favourites yet',
   'page.favorites.how': 'To add photos, select them anywhere, then click the heart or press F.',

@@ -23,6 +23,8 @@ export const timeline = {
   'burst.close': 'Close the burst of {count} photos (S)',
   'day.title': 'On this day',
   'day.hide': 'Hide for today',
+  'day.birthday': 'It’s {name}’s birthday',
+  'day.born': { one: 'Born {count} year ago', other: 'Born {count} years ago' },
   'day.setting': 'Shows photos from this day in earlier years above the timeline.',
   'day.notice': { one: '{count} photo from {years}', other: '{count} photos from {years}' },
   'day.notices': 'Remind me of “On this day”',

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { reason } from '../access/reason';
+  import { getApp } from '../app.svelte';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import { t } from '../i18n/i18n';
+  import JobState from './JobState.svelte';
+  import { Live } from './live.svelte';
+
+  const app = getApp();
+  const { people } = app.backend;
+
+  const status = new Live(app, people.recognition);
+  const acting = new AsyncAction();
+
+  const job = $derived(status.value?.jobs.find(({ job }) => job === 'faces'));
+
+  onMount(() => status.follow());
+
+  async function switchOn() {
+    await people.switchRecognition('faces', true);
+    await status.load();
+  }
+</script>
+
+<!-- Why people may be missing on the People page. Nothing while all is done. -->
+{#if job && !job.enabled}
+  <div data-testid="people-off">
+    <h3>{t('recognition.off')}</h3>
+    <p>{t('recognition.off.lead')}</p>
+    {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
+    <button
+      class="button primary"
+      data-testid="people-switch-on"
+      disabled={acting.busy}
+      onclick={() => void acting.run(switchOn, reason)}>{t('recognition.on')}</button
+    >
+  </div>
+{:else if job && status.value && (job.problem || job.done < job.total || job.other_models.length > 0)}
+  <div data-testid="people-status">
+    {#if job.problem}<h3>{t('recognition.problem')}</h3>{/if}
+    <JobState {job} status={status.value} />
+  </div>
+{/if}
+
+<style>
+  div {
+    display: grid;
+    gap: var(--space-1);
+    max-width: 760px;
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-card);
+    background: var(--paper-raised);
+  }
+
+  h3 {
+    font-size: var(--text-body);
+    font-weight: 600;
+  }
+
+  p:not(.fault) {
+    color: var(--ink-soft);
+  }
+
+  button {
+    justify-self: start;
+    margin-top: var(--space-1);
+  }
+</style>

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '../design/Icon.svelte';
+
+  interface Props {
+    /** The accessible name of the tick. */
+    label: string;
+    selected: boolean;
+    /** Whether anything on the page is selected. All ticks are visible then. */
+    selecting: boolean;
+    ontoggle: (event: MouseEvent) => void;
+    children: Snippet;
+  }
+
+  const { label, selected, selecting, ontoggle, children }: Props = $props();
+</script>
+
+<!-- A face with a tick in its corner. -->
+<div class:selected class:selecting>
+  {@render children()}
+  <button
+    role="checkbox"
+    aria-checked={selected}
+    aria-label={label}
+    data-testid="face-tick"
+    onclick={ontoggle}
+  >
+    <span><Icon name="check" size={14} /></span>
+  </button>
+</div>
+
+<style>
+  div {
+    position: relative;
+  }
+
+  .selected :global(.face) {
+    outline: 3px solid var(--accent);
+    outline-offset: 2px;
+  }
+
+  button {
+    position: absolute;
+    inset-block-start: -4px;
+    inset-inline-start: -4px;
+    display: grid;
+    place-items: center;
+    width: 44px;
+    height: 44px;
+    border-radius: 50%;
+    outline-offset: -8px;
+    opacity: 0;
+    transition: opacity var(--quick);
+  }
+
+  div:hover button,
+  div:focus-within button,
+  .selecting button {
+    opacity: 1;
+  }
+
+  @media (hover: none), (pointer: coarse) {
+    button {
+      opacity: 1;
+    }
+  }
+
+  span {
+    display: grid;
+    place-items: center;
+    width: 22px;
+    height: 22px;
+    border: 1.5px solid var(--ink-faint);
+    border-radius: 50%;
+    background: var(--veil);
+    color: transparent;
+  }
+
+  .selected span {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--accent-ink);
+  }
+</style>

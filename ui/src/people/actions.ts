@@ -1,0 +1,35 @@
+/** What the pages about people and the viewer do with faces. */
+import type { App } from '../app.svelte';
+import { messageOf } from '../backend/backend';
+import type { Decided, FaceDecision } from '../backend/types';
+import { t, texts } from '../i18n/i18n';
+
+export const unchanged = (error: unknown): string => t('people.unchanged', { reason: messageOf(error) });
+
+/** Sends a decision and shows a notice that offers to undo it. Throws on failure. */
+export async function decide(app: App, decision: FaceDecision): Promise<Decided> {
+  const { action, groups, name } = decision;
+  const faces = decision.faces?.map(({ photo, area }) => ({ photo, area }));
+  const done = await app.backend.decideFaces({ ...decision, faces });
+  const count = action === 'name' ? done.photos : (faces ?? groups ?? []).length;
+  app.undoable(t(`people.did.${action}`, { count, name: texts.isolated(name ?? '') }), done.state);
+  return done;
+}
+
+/** The same outside a dialog: a notice shows the error, and the result is null. */
+export async function tryToDecide(app: App, decision: FaceDecision): Promise<Decided | null> {
+  try {
+    return await decide(app, decision);
+  } catch (error) {
+    app.notify(unchanged(error));
+    app.trouble(error);
+    return null;
+  }
+}
+
+/** Closes the open photo and shows the results of a search. */
+export function searchFor(app: App, query: string): void {
+  app.show(app.navigation.page);
+  app.search.type(query);
+  app.search.enter();
+}
