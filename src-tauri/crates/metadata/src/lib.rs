@@ -2,6 +2,8 @@
 //! types.
 
 mod adjustments;
+mod area;
+mod face_mark;
 mod photo_id;
 mod wall_time;
 
@@ -9,6 +11,8 @@ use kinfolio_messages::Message;
 use serde::{Deserialize, Serialize};
 
 pub use adjustments::{Adjustments, AdjustmentsError, Crop, Tone};
+pub use area::{Area, AreaError};
+pub use face_mark::{FaceMark, PeopleInPhoto, Verdict};
 pub use photo_id::PhotoId;
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 

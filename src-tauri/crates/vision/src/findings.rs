@@ -1,0 +1,73 @@
+//! What the models find in one picture. Devices store and exchange these values, so their order of fields is a format.
+
+use std::fmt;
+
+use kinfolio_metadata::Area;
+use serde::{Deserialize, Serialize};
+
+use crate::Embedding;
+
+/// Most faces of one photo. The largest are kept.
+pub const FACES_MAX: usize = 100;
+
+/// A kind of recognition, with models of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Job {
+    /// Finds and compares faces.
+    Faces,
+    /// Names things, and compares pictures.
+    Things,
+    /// Reads text.
+    Text,
+    /// Compares pictures with descriptions. People add these models themselves.
+    Scenes,
+}
+
+impl Job {
+    /// All of them.
+    pub const ALL: [Job; 4] = [Job::Faces, Job::Things, Job::Text, Job::Scenes];
+
+    /// The name of its folder of models, and its name in the API.
+    pub fn name(self) -> &'static str {
+        match self {
+            Job::Faces => "faces",
+            Job::Things => "things",
+            Job::Text => "text",
+            Job::Scenes => "scenes",
+        }
+    }
+}
+
+/// The start of a hash of a job's model files. Only embeddings of one model can be compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct ModelId(pub [u8; 8]);
+
+impl fmt::Display for ModelId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}", u64::from_be_bytes(self.0))
+    }
+}
+
+/// A human face.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Face {
+    /// Where it is.
+    pub area: Area,
+    /// From 0 to 255: how well it would do as a cover.
+    pub quality: u8,
+    /// What it looks like.
+    pub embedding: Embedding,
+}
+
+/// The result of one job for one picture. The parts of other jobs are empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Findings {
+    /// [`Job::Faces`]: at most [`FACES_MAX`], the largest first.
+    pub faces: Vec<Face>,
+    /// [`Job::Things`]: the ids of [`Thing`](crate::things::Thing)s.
+    pub things: Vec<String>,
+    /// [`Job::Things`] and [`Job::Scenes`]: what the whole picture looks like.
+    pub embedding: Option<Embedding>,
+    /// [`Job::Text`]: the lines in reading order.
+    pub text: String,
+}
