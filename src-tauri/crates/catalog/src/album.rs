@@ -132,16 +132,8 @@ pub(crate) type Renames = [(Stamp, LabelRename)];
 impl Entry {
     /// The album's current name; `None` if it was removed.
     fn album(&self, renames: &Renames) -> Option<String> {
-        let mut name = self.album.clone();
-        for (by, rename) in renames {
-            if rename.list == LabelKind::Albums
-                && rename.from == name
-                && !self.by.has_seen(self.base, by)
-            {
-                name = rename.to.clone()?;
-            }
-        }
-        Some(name)
+        self.by
+            .name_now(self.base, LabelKind::Albums, &self.album, renames)
     }
 
     fn replaces(&self, other: &Entry, renames: &Renames) -> bool {

@@ -42,6 +42,8 @@ impl FeatureLevel {
     /// Tokens of phones, the setting that allows them, and [`LibraryEdit::Uploads`](crate::LibraryEdit::Uploads) are
     /// supported.
     pub const PHONES: Self = Self(2);
+    /// [`Change::faces`](crate::Change::faces), birthdays and the switches of recognition are supported.
+    pub const RECOGNITION: Self = Self(2);
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(2);
 }

@@ -13,6 +13,7 @@ pub mod label;
 pub mod level;
 mod merge;
 pub mod payload;
+pub mod people;
 pub mod photo;
 pub mod photo_id;
 pub mod settings;
@@ -20,8 +21,9 @@ mod upload_note;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
-    Adjustments, AdjustmentsError, Crop, EmbeddedVideo, Exposure, Kind, Metadata, Position,
-    Precision, READING_REVISION, Taken, TakenSource, Tone, WallTime, YearMonth,
+    Adjustments, AdjustmentsError, Area, Crop, EmbeddedVideo, Exposure, FaceMark, Kind, Metadata,
+    PeopleInPhoto, Position, Precision, READING_REVISION, Taken, TakenSource, Tone, Verdict,
+    WallTime, YearMonth,
 };
 
 pub use catalog::{

@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::payload::{ActionName, Change};
+use crate::people::MarkLog;
 use crate::photo::{Conflict, Field, FieldValue, Written};
 use crate::photo_id::ActionId;
 use kinfolio_metadata::{Adjustments, Position, WallTime};
@@ -70,6 +71,23 @@ impl Stamp {
     /// Whether the author of this edit, who had seen the chain up to `base`, had seen another edit.
     pub(crate) fn has_seen(&self, base: Height, other: &Stamp) -> bool {
         other.height <= base || other.is_own_past_of(self)
+    }
+
+    /// The name that a label in this edit has after the renames that its author had not seen; `None` if it was removed.
+    pub(crate) fn name_now(
+        &self,
+        base: Height,
+        list: LabelKind,
+        name: &str,
+        renames: &crate::album::Renames,
+    ) -> Option<String> {
+        let mut name = name;
+        for (by, rename) in renames {
+            if rename.list == list && rename.from == name && !self.has_seen(base, by) {
+                name = rename.to.as_deref()?;
+            }
+        }
+        Some(name.to_owned())
     }
 
     /// Whether this is an earlier edit of the device that wrote `later`. Two incarnations with the same counter are a
@@ -129,6 +147,7 @@ pub(crate) struct Annotations {
     separate: Register<bool>,
     adjustments: Register<Adjustments>,
     fields: BTreeMap<String, Register<Option<String>>>,
+    pub(crate) faces: MarkLog,
     worked: RecentWork,
 }
 
@@ -236,6 +255,7 @@ impl Annotations {
                 self.adjustments.write(author, adjustments),
             );
         }
+        self.faces.write(author, &change.faces);
         if let Some(separate) = change.separate {
             // Nothing is lost if somebody else decided otherwise, so this is no conflict.
             self.separate.write(author, separate);

@@ -4,12 +4,11 @@
 //! stay as they are. This module does not depend on the effect of the settings.
 
 mod conflicts;
+mod placement;
 mod span;
 mod tokens;
 
 use std::collections::BTreeMap;
-use std::fmt;
-use std::str::FromStr;
 
 use kinfolio_chain::DeviceId;
 use serde::{Deserialize, Serialize};
@@ -17,8 +16,10 @@ use serde::{Deserialize, Serialize};
 use crate::album::{AlbumSetting, SEQUENCE_MAX};
 use crate::field::{self, FieldError, FieldType};
 use crate::label::{LABEL_CHARS_MAX, LabelKind};
+use crate::people::{Birthday, BirthdayLog, Recognition, RecognitionChange};
 pub(crate) use conflicts::Writers;
 pub use conflicts::{Setting, SettingConflict};
+pub use placement::{ParsePlacementError, Placement};
 pub use span::{ParseSpanError, Span};
 pub use tokens::{
     NamedToken, Scope, TOKEN_NAME_CHARS_MAX, TOKENS_MAX, TokenChanges, TokenHash, is_token_name,
@@ -81,6 +82,9 @@ pub struct Settings {
     pub public_address: Option<String>,
     /// Whether phones may upload.
     pub phones: bool,
+    /// What devices recognise in photos.
+    pub recognition: Recognition,
+    pub(crate) birthdays: BirthdayLog,
 }
 
 impl Default for Settings {
@@ -98,6 +102,8 @@ impl Default for Settings {
             secrets_version: 0,
             public_address: None,
             phones: false,
+            recognition: Recognition::default(),
+            birthdays: BirthdayLog::default(),
         }
     }
 }
@@ -125,6 +131,7 @@ impl Settings {
         if let Some(time_zone) = change.time_zone {
             self.time_zone = time_zone;
         }
+        self.recognition.apply(change.recognition);
         self.phones = change.phones.unwrap_or(self.phones);
         if let Some(address) = change.public_address {
             self.public_address = address;
@@ -173,6 +180,10 @@ pub struct SettingsChange {
     pub phones: Option<bool>,
     /// Settings of albums, each with the album's name. Needs the same.
     pub albums: Vec<(String, AlbumSetting)>,
+    /// [`Settings::recognition`]. Needs [`FeatureLevel::RECOGNITION`](crate::FeatureLevel::RECOGNITION).
+    pub recognition: RecognitionChange,
+    /// Birthdays to set or to remove, each with the person's name. Needs the same.
+    pub birthdays: Vec<(String, Option<Birthday>)>,
 }
 
 /// Applies definitions, up to the maximum number.
@@ -241,6 +252,9 @@ pub enum SettingsError {
     /// An album's name or link is not valid.
     #[error("an album needs a valid name, and a link valid hashes")]
     Album,
+    /// A birthday or its person is not valid.
+    #[error("this is not a birthday: write a day in the past like 2015-06-01")]
+    Birthday,
     /// A folder's name is not valid.
     #[error(
         "a folder needs a name of 1 to {LABEL_CHARS_MAX} characters on one line: choose another"
@@ -318,6 +332,13 @@ impl SettingsChange {
         {
             return Err(SettingsError::Token);
         }
+        if self
+            .birthdays
+            .iter()
+            .any(|(name, _)| LabelKind::People.label(name).is_err())
+        {
+            return Err(SettingsError::Birthday);
+        }
         let fields = self.fields.into_iter().map(|(name, of)| {
             let of = of.map(FieldType::checked).transpose()?;
             Ok((field::name(&name)?, of))
@@ -335,67 +356,6 @@ impl SettingsChange {
             albums,
             ..self
         })
-    }
-}
-
-/// Which originals a device keeps. Every device has all previews.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Placement {
-    /// All of them.
-    #[default]
-    All,
-    /// Favourites, and photos taken or added within this many days.
-    Recent {
-        /// Number of days.
-        days: u32,
-    },
-    /// Only originals that have no other copy yet.
-    OnDemand,
-}
-
-impl Placement {
-    pub(crate) fn checked(self) -> Result<Placement, SettingsError> {
-        match self {
-            Placement::Recent { days } if !(1..=RECENT_DAYS_MAX).contains(&days) => {
-                Err(SettingsError::Recent(days))
-            }
-            placement => Ok(placement),
-        }
-    }
-}
-
-impl fmt::Display for Placement {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Placement::All => f.write_str("all"),
-            Placement::Recent { days } => write!(f, "recent:{days}"),
-            Placement::OnDemand => f.write_str("on-demand"),
-        }
-    }
-}
-
-/// The text is not a placement.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "{0:?} is not a placement: write all, recent, recent:DAYS (1 to {RECENT_DAYS_MAX}) or on-demand"
-)]
-pub struct ParsePlacementError(String);
-
-impl FromStr for Placement {
-    type Err = ParsePlacementError;
-
-    fn from_str(text: &str) -> Result<Placement, ParsePlacementError> {
-        let placement = match text {
-            "all" => Some(Placement::All),
-            "recent" => Some(Placement::Recent { days: RECENT_DAYS }),
-            "on-demand" => Some(Placement::OnDemand),
-            text => text
-                .strip_prefix("recent:")
-                .and_then(|days| days.parse().ok())
-                .map(|days| Placement::Recent { days }),
-        };
-        let placement = placement.and_then(|placement| placement.checked().ok());
-        placement.ok_or_else(|| ParsePlacementError(text.chars().take(80).collect()))
     }
 }
 

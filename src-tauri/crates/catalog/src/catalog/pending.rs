@@ -24,6 +24,7 @@ use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::merge::{Author, PENDING, Stamp};
 use crate::payload::{ActionName, EditContext};
+use crate::people::{Birthday, RecognitionChange};
 use crate::photo::Undone;
 use crate::photo_id::PhotoId;
 use crate::settings::{SettingsChange, TokenChanges};
@@ -49,6 +50,8 @@ pub(super) struct Layer {
     pub(super) items: PendingItems,
     pub(super) tokens: TokenChanges,
     pub(super) phones: Option<bool>,
+    pub(super) recognition: Vec<RecognitionChange>,
+    pub(super) birthdays: Vec<(Author, Birthdays)>,
     pub(super) albums: Vec<(Author, Vec<(String, AlbumSetting)>)>,
     pub(super) upload_notes: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
     /// Number of replayed edits.
@@ -57,6 +60,8 @@ pub(super) struct Layer {
 
 /// An edit of a list of labels, with the photos whose labels it changed; `None` if it was undone.
 type Relabel = (Arc<RelabelRow>, Arc<[PhotoId]>);
+
+type Birthdays = Vec<(String, Option<Birthday>)>;
 
 /// A photo that pending edits affect.
 pub(super) struct PendingPhoto {
@@ -374,13 +379,15 @@ impl ReplayState for PendingState<'_> {
         Ok(())
     }
 
-    /// Household settings take effect only once they are in the chain, except for those of tokens and albums.
+    /// Household settings take effect only once they are in the chain, except for those that are kept here.
     fn put_settings(
         &mut self,
         author: &Author,
         change: SettingsChange,
     ) -> Result<(), CatalogError> {
         self.layer.phones = change.phones.or(self.layer.phones);
+        self.layer.recognition.push(change.recognition);
+        self.layer.birthdays.push((*author, change.birthdays));
         self.layer.tokens.extend(change.tokens);
         self.layer.albums.push((*author, change.albums));
         Ok(())

@@ -125,6 +125,13 @@ impl PhotoRow {
         })
     }
 
+    /// Whether it is a picture with previews, and neither in the trash nor purged.
+    pub(super) fn is_shown_picture(&self) -> bool {
+        let is_picture = matches!(self.sketch.kind, Kind::Photo | Kind::Raw)
+            && !self.sketch.thumbhash.is_empty();
+        is_picture && self.purged.is_none() && !self.annotations.trashed()
+    }
+
     pub(super) fn taken_at(&self) -> WallTime {
         self.annotations.taken_at().unwrap_or(self.sketch.taken_at)
     }

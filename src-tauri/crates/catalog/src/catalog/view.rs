@@ -6,6 +6,7 @@
 //! depend on where pending edits come from.
 
 mod items;
+mod people;
 mod undoing;
 
 use std::collections::{BTreeMap, BTreeSet};

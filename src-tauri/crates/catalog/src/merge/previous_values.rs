@@ -76,7 +76,8 @@ impl PreviousValues {
             false => change.removes(*list).contains(label) && !change.adds(*list).contains(label),
         };
         let mut fields = self.fields.iter();
-        self.labels.iter().all(is_same_label)
+        change.faces.is_empty()
+            && self.labels.iter().all(is_same_label)
             && fields.all(|(name, before)| same(Some(before), change.fields.get(name), Some(&None)))
             && same(
                 self.caption.as_ref(),
@@ -123,7 +124,7 @@ impl Annotations {
         before: PreviousValues,
         forgets: bool,
     ) -> bool {
-        let mut any = false;
+        let mut any = self.faces.take_back(stamp);
         for (list, label, state) in before.labels {
             any |= self.labels_mut(list).restore(stamp, label, state);
         }

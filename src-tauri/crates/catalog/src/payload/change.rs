@@ -6,7 +6,8 @@ use super::{CAPTION_CHARS_MAX, RATING_MAX};
 use crate::field::{self, FieldError};
 use crate::label::{LabelError, LabelKind};
 use crate::level::FeatureLevel;
-use kinfolio_metadata::{Adjustments, AdjustmentsError, Position, WallTime};
+use crate::people::MARKS_MAX;
+use kinfolio_metadata::{Adjustments, AdjustmentsError, FaceMark, Position, WallTime};
 
 /// A change of photos; `None` or empty fields keep the current value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,6 +45,8 @@ pub struct Change {
     pub separate: Option<bool>,
     /// How they are shown; the default resets them. Needs [`FeatureLevel::ADJUSTMENTS`].
     pub adjustments: Option<Adjustments>,
+    /// Decisions about faces. Needs [`FeatureLevel::RECOGNITION`].
+    pub faces: Vec<FaceMark>,
 }
 
 /// Why a change is invalid.
@@ -58,6 +61,9 @@ pub enum ChangeError {
     /// The adjustments are invalid.
     #[error(transparent)]
     Adjustments(#[from] AdjustmentsError),
+    /// The area of a face is invalid.
+    #[error(transparent)]
+    Area(#[from] kinfolio_metadata::AreaError),
     /// A caption is too long.
     #[error("the caption is {0} characters long; at most {CAPTION_CHARS_MAX} are allowed")]
     Caption(usize),
@@ -84,7 +90,11 @@ impl Change {
     pub fn level(&self) -> FeatureLevel {
         let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
         let adjustments = self.adjustments.map(|_| FeatureLevel::ADJUSTMENTS);
-        separate.max(adjustments).unwrap_or(FeatureLevel::FIRST)
+        let faces = self.faces.first().map(|_| FeatureLevel::RECOGNITION);
+        separate
+            .max(adjustments)
+            .max(faces)
+            .unwrap_or(FeatureLevel::FIRST)
     }
 
     /// The labels of a list that it adds.
@@ -135,7 +145,7 @@ impl Change {
     ///
     /// # Errors
     /// [`ChangeError`] describes the first invalid value.
-    pub fn checked(self) -> Result<Change, ChangeError> {
+    pub fn checked(mut self) -> Result<Change, ChangeError> {
         if self == Change::default() {
             return Err(ChangeError::Nothing);
         }
@@ -152,6 +162,14 @@ impl Change {
         }
         if let Some(Some(Position { lat, lon })) = self.position {
             Position::new(lat, lon).ok_or(ChangeError::Position { lat, lon })?;
+        }
+        self.faces.truncate(MARKS_MAX);
+        for name in self
+            .faces
+            .iter_mut()
+            .filter_map(|mark| mark.verdict.name_mut())
+        {
+            *name = LabelKind::People.label(name)?;
         }
         let fields = self.fields.into_iter().map(|(name, value)| {
             let value = value.as_deref().map(field::value).transpose()?;

@@ -125,6 +125,7 @@ fn change() -> impl Strategy<Value = Change> {
                 adjustments,
                 sidecar: None,
                 separate: None,
+                faces: Vec::new(),
             }
         },
     )

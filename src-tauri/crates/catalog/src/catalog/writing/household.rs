@@ -72,9 +72,16 @@ impl Tables<'_> {
         author: &Author,
         mut change: SettingsChange,
     ) -> Result<(), CatalogError> {
+        let mut renames = Vec::new();
+        if !change.albums.is_empty() || !change.birthdays.is_empty() {
+            renames.extend(
+                self.labels
+                    .moves_above(0)?
+                    .into_iter()
+                    .map(|(_, by, rename)| (by, rename)),
+            );
+        }
         if !change.albums.is_empty() {
-            let renames = self.labels.moves_above(0)?.into_iter();
-            let renames: Vec<_> = renames.map(|(_, by, rename)| (by, rename)).collect();
             let mut albums = read_albums(&self.settings)?;
             albums.write(author, std::mem::take(&mut change.albums), &renames);
             let row = row::encode(&albums, "settings")?;
@@ -85,6 +92,9 @@ impl Tables<'_> {
         let row = row::encode(&writers, "settings")?;
         self.settings.insert(tables::WRITERS_KEY, row.as_slice())?;
         let mut settings = read_settings(&self.settings)?;
+        settings
+            .birthdays
+            .write(author, std::mem::take(&mut change.birthdays), &renames);
         settings.apply(change);
         self.write_settings(&settings)
     }

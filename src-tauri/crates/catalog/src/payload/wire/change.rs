@@ -1,9 +1,12 @@
 //! Converts changes of photos and their labels. Strict, because a partly applied change is worse than none.
 
+use super::proto::face_mark::Verdict as WireVerdict;
 use super::{DecodeError, position_to_wire, proto, time_from_wire, time_to_wire};
 use crate::label::{LabelKind, LabelRename};
 use crate::payload::{Change, ChangeError, LibraryEdit, RATING_MAX};
-use kinfolio_metadata::{Adjustments, AdjustmentsError, Crop, Position, Tone};
+use kinfolio_metadata::{
+    Adjustments, AdjustmentsError, AreaError, Crop, FaceMark, Position, Tone, Verdict,
+};
 
 pub(super) fn to_wire(change: &Change) -> proto::Change {
     let fields = change.fields.iter().map(|(name, value)| proto::FieldValue {
@@ -30,7 +33,43 @@ pub(super) fn to_wire(change: &Change) -> proto::Change {
         sidecar: change.sidecar.clone(),
         separate: change.separate,
         adjustments: change.adjustments.map(adjustments_to_wire),
+        faces: change.faces.iter().map(mark_to_wire).collect(),
     }
+}
+
+fn mark_to_wire(mark: &FaceMark) -> proto::FaceMark {
+    let [left, top, right, bottom] = <[u16; 4]>::from(mark.area).map(u32::from);
+    let verdict = Some(match mark.verdict.clone() {
+        Verdict::Is(name) => WireVerdict::Is(name),
+        Verdict::IsNot(name) => WireVerdict::IsNot(name),
+        Verdict::Group(number) => WireVerdict::Group(number),
+        Verdict::Hidden(is_hidden) => WireVerdict::Hidden(is_hidden),
+        Verdict::Cover => WireVerdict::Cover(proto::Empty {}),
+    });
+    proto::FaceMark {
+        left,
+        top,
+        right,
+        bottom,
+        verdict,
+    }
+}
+
+fn mark_from_wire(mark: proto::FaceMark) -> Result<FaceMark, DecodeError> {
+    let edges = [mark.left, mark.top, mark.right, mark.bottom]
+        .map(|edge| edge.try_into().unwrap_or(u16::MAX));
+    Ok(FaceMark {
+        area: edges
+            .try_into()
+            .map_err(|error: AreaError| ChangeError::from(error))?,
+        verdict: match mark.verdict.ok_or(DecodeError::Newer)? {
+            WireVerdict::Is(name) => Verdict::Is(name),
+            WireVerdict::IsNot(name) => Verdict::IsNot(name),
+            WireVerdict::Group(number) => Verdict::Group(number),
+            WireVerdict::Hidden(is_hidden) => Verdict::Hidden(is_hidden),
+            WireVerdict::Cover(_) => Verdict::Cover,
+        },
+    })
 }
 
 fn adjustments_to_wire(
@@ -109,6 +148,11 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
         sidecar: change.sidecar,
         separate: change.separate,
         adjustments: change.adjustments.map(adjustments_from_wire).transpose()?,
+        faces: change
+            .faces
+            .into_iter()
+            .map(mark_from_wire)
+            .collect::<Result<_, _>>()?,
     };
     Ok(change.checked()?)
 }

@@ -2,6 +2,7 @@
 
 use super::{DecodeError, album, device_id, proto};
 use crate::field::FieldType;
+use crate::people::RecognitionChange;
 use crate::settings::{
     NamedToken, Placement, Scope, SettingsChange, SettingsError, Span, TokenHash,
 };
@@ -42,6 +43,17 @@ pub(super) fn to_wire(change: &SettingsChange) -> proto::SettingsChanged {
         fields: change.fields.iter().map(field_to_wire).collect(),
         searches: searches.collect(),
         tokens: change.tokens.iter().map(token_to_wire).collect(),
+        faces: change.recognition.faces,
+        things: change.recognition.things,
+        text: change.recognition.text,
+        birthdays: change
+            .birthdays
+            .iter()
+            .map(|(person, day)| proto::BirthdayChanged {
+                person: person.clone(),
+                day: day.map(|day| day.to_string()).unwrap_or_default(),
+            })
+            .collect(),
         phones: change.phones,
         secrets_version: change.secrets_version,
         albums: change.albums.iter().map(album::to_wire).collect(),
@@ -145,7 +157,17 @@ pub(super) fn from_wire(change: proto::SettingsChanged) -> Result<SettingsChange
     let searches = change.searches.into_iter();
     let tokens = change.tokens.into_iter().map(token_from_wire);
     let albums = change.albums.into_iter().map(album::from_wire);
+    let birthdays = change.birthdays.into_iter().map(|one| {
+        let day = Some(one.day).filter(|day| !day.is_empty());
+        Ok((one.person, day.map(|day| day.parse()).transpose()?))
+    });
     let change = SettingsChange {
+        birthdays: birthdays.collect::<Result<_, SettingsError>>()?,
+        recognition: RecognitionChange {
+            faces: change.faces,
+            things: change.things,
+            text: change.text,
+        },
         albums: albums.collect::<Result<_, DecodeError>>()?,
         public_address: change
             .public_address

@@ -1,0 +1,65 @@
+//! Reads of what is recorded about people and recognition. Pending edits count on their device.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use kinfolio_metadata::PeopleInPhoto;
+
+use super::View;
+use crate::catalog::CatalogError;
+use crate::catalog::row::PhotoRow;
+use crate::label::LabelKind;
+use crate::people::{Birthday, Recognition};
+use crate::photo_id::PhotoId;
+
+impl View {
+    /// What the devices recognise in photos.
+    pub fn recognition(&self) -> Result<Recognition, CatalogError> {
+        let mut recognition = self.snapshot.settings()?.recognition;
+        self.layer
+            .recognition
+            .iter()
+            .for_each(|change| recognition.apply(*change));
+        Ok(recognition)
+    }
+
+    /// The known birthdays, by name.
+    pub fn birthdays(&self) -> Result<BTreeMap<String, Birthday>, CatalogError> {
+        let renames = self.layer.renames(&self.snapshot)?;
+        let mut log = self.snapshot.settings()?.birthdays;
+        for (author, days) in &self.layer.birthdays {
+            log.write(author, days.clone(), &renames);
+        }
+        Ok(log.birthdays(&renames))
+    }
+
+    /// Whether a file is a picture that the timeline shows.
+    pub fn is_shown_picture(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        Ok(self.row(id)?.is_some_and(|row| row.is_shown_picture()) && !self.is_part(id)?)
+    }
+
+    /// The people in a photo, and the decisions about its faces; empty if it is unknown.
+    pub fn people_in(&self, id: &PhotoId) -> Result<PeopleInPhoto, CatalogError> {
+        let Some(row) = self.row(id)? else {
+            return Ok(PeopleInPhoto::default());
+        };
+        let names = row
+            .annotations
+            .labels(LabelKind::People)
+            .names()
+            .map(str::to_owned)
+            .collect();
+        let marks = match &row.annotations.faces {
+            log if log.is_empty() => Vec::new(),
+            log => log.marks(&self.layer.renames(&self.snapshot)?),
+        };
+        Ok(PeopleInPhoto { names, marks })
+    }
+
+    fn row(&self, id: &PhotoId) -> Result<Option<Cow<'_, PhotoRow>>, CatalogError> {
+        Ok(match self.layer.photos.get(id) {
+            Some(layered) => Some(Cow::Borrowed(&layered.now)),
+            None => self.snapshot.row(id)?.map(Cow::Owned),
+        })
+    }
+}

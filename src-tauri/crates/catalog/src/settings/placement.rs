@@ -1,0 +1,69 @@
+//! Which originals a device keeps, and its text form.
+
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+
+use super::{RECENT_DAYS, RECENT_DAYS_MAX, SettingsError};
+
+/// Which originals a device keeps. Every device has all previews.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Placement {
+    /// All of them.
+    #[default]
+    All,
+    /// Favourites, and photos taken or added within this many days.
+    Recent {
+        /// Number of days.
+        days: u32,
+    },
+    /// Only originals that have no other copy yet.
+    OnDemand,
+}
+
+impl Placement {
+    pub(crate) fn checked(self) -> Result<Placement, SettingsError> {
+        match self {
+            Placement::Recent { days } if !(1..=RECENT_DAYS_MAX).contains(&days) => {
+                Err(SettingsError::Recent(days))
+            }
+            placement => Ok(placement),
+        }
+    }
+}
+
+impl fmt::Display for Placement {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Placement::All => f.write_str("all"),
+            Placement::Recent { days } => write!(f, "recent:{days}"),
+            Placement::OnDemand => f.write_str("on-demand"),
+        }
+    }
+}
+
+/// The text is not a placement.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "{0:?} is not a placement: write all, recent, recent:DAYS (1 to {RECENT_DAYS_MAX}) or on-demand"
+)]
+pub struct ParsePlacementError(String);
+
+impl FromStr for Placement {
+    type Err = ParsePlacementError;
+
+    fn from_str(text: &str) -> Result<Placement, ParsePlacementError> {
+        let placement = match text {
+            "all" => Some(Placement::All),
+            "recent" => Some(Placement::Recent { days: RECENT_DAYS }),
+            "on-demand" => Some(Placement::OnDemand),
+            text => text
+                .strip_prefix("recent:")
+                .and_then(|days| days.parse().ok())
+                .map(|days| Placement::Recent { days }),
+        };
+        let placement = placement.and_then(|placement| placement.checked().ok());
+        placement.ok_or_else(|| ParsePlacementError(text.chars().take(80).collect()))
+    }
+}
