@@ -33,10 +33,12 @@ use kinfolio_metadata::{Position, Taken};
 
 pub use removed::Removed;
 pub use sidecar_finder::{MOVIES, PICTURES};
+pub use sidecar_writer::regions::FaceRegions;
 pub use sidecar_writer::{
     CurrentDetails, is_mergeable, is_of_other, is_own_sidecar, merged_sidecar, new_sidecar,
     xmp_sidecar,
 };
+pub use xmp::regions::face_regions;
 
 /// Maximum number of tags, albums or people of one photo.
 pub const NAMES_MAX: usize = 256;

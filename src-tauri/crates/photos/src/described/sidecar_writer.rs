@@ -4,6 +4,8 @@
 //! as they are: titles, colour labels, develop settings, face regions. This module does not know where packets are
 //! stored.
 
+pub(super) mod regions;
+
 use quick_xml::escape::escape;
 
 use super::faces::{self, Face};
@@ -57,6 +59,8 @@ pub struct CurrentDetails {
     pub removed: Removed,
     /// People who have another name now: the old and the new one.
     pub renamed_people: Vec<(String, String)>,
+    /// The faces that people have named in Kinfolio.
+    pub faces: regions::FaceRegions,
     /// Whether a person set the date.
     pub is_date_corrected: bool,
     /// Whether a person set the position.
@@ -169,6 +173,7 @@ fn update(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
             simple(packet, "photoshop:DateCreated", &date);
         }
     }
+    now.faces.write(packet);
     own(packet, account, now);
 }
 

@@ -3,6 +3,7 @@
 //! Sources: XMP specification part 1 (RDF) and 2 (properties); MWG guidelines 2.0 (regions, meaning of properties).
 //! This module does not know where a packet is in a file.
 
+pub(super) mod regions;
 mod tree;
 
 use std::borrow::Cow;

@@ -30,6 +30,7 @@ pub(super) enum Namespace {
     Photoshop,
     Iptc,
     Regions,
+    Area,
     MicrosoftPeople,
     Kinfolio,
     Other,
@@ -51,6 +52,7 @@ impl Namespace {
             "http://ns.adobe.com/photoshop/1.0/" => Self::Photoshop,
             "http://iptc.org/std/Iptc4xmpExt/2008-02-29/" => Self::Iptc,
             "http://www.metadataworkinggroup.com/schemas/regions/" => Self::Regions,
+            "http://ns.adobe.com/xmp/sType/Area#" => Self::Area,
             "http://ns.microsoft.com/photo/1.2/"
             | "http://ns.microsoft.com/photo/1.2/t/RegionInfo#"
             | "http://ns.microsoft.com/photo/1.2/t/Region#" => Self::MicrosoftPeople,
