@@ -31,6 +31,7 @@ const DEPENDENCIES: [(&str, &[&str]); 19] = [
             "kinfolio-resize",
         ],
     ),
+    ("kinfolio-vision", &["kinfolio-metadata", "kinfolio-resize"]),
     ("kinfolio-bucket", &["kinfolio-common"]),
     (
         "kinfolio-catalog",
@@ -74,6 +75,7 @@ const DEPENDENCIES: [(&str, &[&str]); 19] = [
             "kinfolio-catalog",
             "kinfolio-search",
             "kinfolio-node",
+            "kinfolio-vision",
         ],
     ),
     ("kinfolio-immich", &["kinfolio-common", "kinfolio-library"]),

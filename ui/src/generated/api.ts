@@ -151,6 +151,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/birthdays": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the known birthdays */
+        get: operations["birthdays"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/cameras": {
         parameters: {
             query?: never;
@@ -313,7 +330,8 @@ export interface paths {
          * Streams events
          * @description `block` (a `BlockEvent`), `import` (an `ImportJob` without its ids and with the last 100 rejected files), `export`
          *     (an `ExportJob` with the last 100 photos that failed; only in the app's window and on `api.sock`), `photos` (a
-         *     `PhotosEvent`), `devices` (a `DevicesEvent`). A client that was too slow gets `photos` with `ids: null`.
+         *     `PhotosEvent`), `devices` (a `DevicesEvent`), `recognition` (`{}`: more was recognised in photos).
+         *     A client that was too slow gets `photos` with `ids: null`.
          *
          *     The id of an event is a height up to which all changes of photos were sent. A client that returns with it in
          *     `Last-Event-ID` or `since` misses no change, but can get one twice.
@@ -366,6 +384,60 @@ export interface paths {
         post?: never;
         /** Cancels an export; files already written stay */
         delete: operations["cancel_export"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/face-decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Names, merges, splits, rejects or hides faces, or chooses a cover
+         * @description One undo reverts it.
+         */
+        post: operations["decide_faces"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/face-groups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the people with names, and the groups of faces that have none yet */
+        get: operations["face_groups"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/face-groups/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the faces of a group */
+        get: operations["face_group"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -864,6 +936,23 @@ export interface paths {
         patch: operations["rename_people"];
         trace?: never;
     };
+    "/api/v1/people/{name}/birthday": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Sets or removes a person's birthday */
+        put: operations["set_birthday"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone": {
         parameters: {
             query?: never;
@@ -992,6 +1081,23 @@ export interface paths {
         };
         /** Returns a photo as an export would write it */
         get: operations["exported"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/photos/{id}/face": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a square picture of a face */
+        get: operations["face"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1222,6 +1328,27 @@ export interface paths {
         options?: never;
         head?: never;
         patch?: never;
+        trace?: never;
+    };
+    "/api/v1/recognition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says how many photos are analysed, and what is missing for that */
+        get: operations["recognition_status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Switches the recognition of faces, things or text on or off for the household
+         * @description Every device deletes what it has found for a kind that is off. Names stay.
+         */
+        patch: operations["switch_recognition"];
         trace?: never;
     };
     "/api/v1/redo": {
@@ -1961,6 +2088,19 @@ export interface components {
             /** @description The secret. It is also in the file `api-token`. */
             token: string;
         };
+        /** @description How old a person was. */
+        Age: {
+            /**
+             * Format: int32
+             * @description Full months beyond them.
+             */
+            months: number;
+            /**
+             * Format: int32
+             * @description Full years.
+             */
+            years: number;
+        };
         /** @description An album. */
         AlbumBody: {
             /**
@@ -2032,6 +2172,23 @@ export interface components {
          * @enum {string}
          */
         Badge: "live" | "motion" | "raw" | "edited" | "extras";
+        /** @description A person's birthday. */
+        BirthdayBody: {
+            /** @description `YYYY-MM-DD`. */
+            birthday: string;
+            /** @description The person. */
+            name: string;
+        };
+        /** @description A person's new birthday. */
+        BirthdayChange: {
+            /** @description `YYYY-MM-DD`; `null` removes it. */
+            birthday: string | null;
+        };
+        /** @description The known birthdays. */
+        Birthdays: {
+            /** @description By name. */
+            birthdays: components["schemas"]["BirthdayBody"][];
+        };
         /** @description A block without its edits. */
         BlockBody: {
             /**
@@ -2147,6 +2304,8 @@ export interface components {
             adjustments?: null | components["schemas"]["AdjustmentsBody"];
             /** @description The new caption; empty removes it. */
             caption?: string | null;
+            /** @description Only in answers: decisions about faces. `POST /api/v1/face-decisions` makes them. */
+            faces?: components["schemas"]["FaceMarkBody"][];
             /** @description Whether it is a favourite. */
             favorite?: boolean | null;
             /** @description Values of custom fields by name, with numbers as numbers or text; `null` removes a value. */
@@ -2228,6 +2387,23 @@ export interface components {
             day: string;
             /** @description `Town, Region, Country`, as in a photo's record; repeated names are left out. */
             place: string;
+        };
+        /** @description The result of a decision. */
+        Decided: {
+            /** @description The id of the group that the faces are in now, if they are in one. */
+            group: string | null;
+            /**
+             * Format: int64
+             * @description The height that shows it.
+             */
+            height: number;
+            /**
+             * Format: int64
+             * @description Number of photos with a face that it is about.
+             */
+            photos: number;
+            /** @description Whether it is in the chain. */
+            state: components["schemas"]["State"];
         };
         /** @description The result of defining a field or search. */
         Defined: {
@@ -2480,6 +2656,83 @@ export interface components {
              */
             iso?: number | null;
         };
+        /**
+         * @description What is decided about faces.
+         * @enum {string}
+         */
+        FaceAction: "name" | "merge" | "split" | "reject" | "hide" | "show" | "cover";
+        /** @description A face. */
+        FaceBody: {
+            /** @description Left, top, right and bottom, in ten-thousandths of the upright picture without adjustments. */
+            area: number[];
+            /** @description The id of its group. */
+            group: string;
+            /** @description Who it is, if the photo has that name. */
+            person: string | null;
+            /** @description The photo's id. */
+            photo: string;
+            /** @description Who it resembles, if nobody has confirmed that. */
+            suggested: string | null;
+        };
+        /** @description A decision about all faces of `groups`, and about `faces`. */
+        FaceDecision: {
+            /** @description What is decided. */
+            action: components["schemas"]["FaceAction"];
+            /** @description Single faces. */
+            faces?: components["schemas"]["FaceRef"][];
+            /** @description Ids of groups. */
+            groups?: string[];
+            /** @description With `name`: the person. If there is one with this name, the faces are added. */
+            name?: string | null;
+        };
+        /** @description A person, with or without a name. */
+        FaceGroup: {
+            /** @description `YYYY-MM-DD`. */
+            birthday: string | null;
+            cover: null | components["schemas"]["FaceRef"];
+            /** @description Whether somebody has hidden it. */
+            hidden: boolean;
+            /** @description `person:NAME`, or a number in hexadecimal. The same on all devices. */
+            id: string;
+            /** @description The person's name. */
+            name: string | null;
+            /**
+             * Format: int64
+             * @description Number of photos, including suggestions.
+             */
+            photos: number;
+            /**
+             * Format: int64
+             * @description Number of faces that nobody has confirmed.
+             */
+            suggestions: number;
+        };
+        /** @description The household's people. */
+        FaceGroups: {
+            /** @description Those with names first. */
+            groups: components["schemas"]["FaceGroup"][];
+        };
+        /** @description A recorded decision about a face. */
+        FaceMarkBody: {
+            /** @description Where the face is. */
+            area: number[];
+            /** @description The person that it names. */
+            name: string | null;
+            /** @description What was decided. */
+            verdict: components["schemas"]["FaceVerdict"];
+        };
+        /** @description The place of a face. */
+        FaceRef: {
+            /** @description Left, top, right and bottom, in ten-thousandths of the upright picture without adjustments. */
+            area: number[];
+            /** @description The photo's id. */
+            photo: string;
+        };
+        /**
+         * @description What a decision says about one face.
+         * @enum {string}
+         */
+        FaceVerdict: "is" | "is_not" | "group" | "hidden" | "shown" | "cover";
         /** @description Common properties of the results, most frequent first. */
         FacetsBody: {
             /** @description Albums. */
@@ -2559,6 +2812,18 @@ export interface components {
         GroupBody: {
             /** @description At least two photos, best first: most pixels, largest file, highest rating, earliest capture time. */
             photos: components["schemas"]["PhotoCard"][];
+        };
+        /** @description A page of a group's faces. */
+        GroupFaces: {
+            /** @description Suggestions first. */
+            faces: components["schemas"]["FaceBody"][];
+            /** @description The group. */
+            group: components["schemas"]["FaceGroup"];
+            /**
+             * Format: int64
+             * @description Number of all its faces.
+             */
+            total: number;
         };
         /** @description The result of the health check. */
         Health: {
@@ -2877,6 +3142,38 @@ export interface components {
          * @enum {string}
          */
         InvitationState: "open" | "expired" | "asking" | "joining" | "joined";
+        /**
+         * @description A kind of recognition.
+         * @enum {string}
+         */
+        JobName: "faces" | "things" | "text" | "scenes";
+        /** @description How far one kind of recognition is. */
+        JobStatus: {
+            /**
+             * Format: int64
+             * @description Pictures that any device has analysed.
+             */
+            done: number;
+            /** @description Whether it is switched on. */
+            enabled: boolean;
+            /** @description The kind. */
+            job: components["schemas"]["JobName"];
+            /** @description Identifies this device's model. */
+            model: string | null;
+            /** @description Names of the devices that have another model. */
+            other_models: string[];
+            problem: null | components["schemas"]["ModelProblem"];
+            /**
+             * Format: int64
+             * @description Pictures that this device has analysed since it started.
+             */
+            processed_here: number;
+            /**
+             * Format: int64
+             * @description All pictures.
+             */
+            total: number;
+        };
         /** @description The photo to keep, and those to merge into it. */
         KeepBody: {
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
@@ -3131,6 +3428,18 @@ export interface components {
             /** @description Why the two devices cannot sync, and what to do. */
             trouble?: string | null;
         };
+        /** @description Why a device cannot do a job. */
+        ModelProblem: {
+            /** @description The kind of problem. */
+            code: components["schemas"]["ModelProblemCode"];
+            /** @description What is wrong, in English. */
+            detail: string;
+        };
+        /**
+         * @description A kind of problem with models.
+         * @enum {string}
+         */
+        ModelProblemCode: "no_model" | "no_runtime" | "unusable";
         /** @description Photos of one month. */
         Month: {
             /**
@@ -3470,6 +3779,10 @@ export interface components {
             adjusted?: string;
             /** @description If it was edited: how. */
             adjustments?: components["schemas"]["AdjustmentsBody"];
+            /** @description How old its people were, by name. */
+            ages?: {
+                [key: string]: components["schemas"]["Age"];
+            };
             /** @description Albums that contain it. */
             albums: string[];
             /**
@@ -3495,6 +3808,8 @@ export interface components {
             camera_name?: string | null;
             /** @description The caption. */
             caption: string;
+            /** @description Whether `like:` can search for similar photos. */
+            comparable?: boolean;
             /** @description Fields that two devices changed without knowing of each other's change. */
             conflicts: components["schemas"]["ConflictBody"][];
             /** @description EXIF tags by name, as displayed. */
@@ -3503,6 +3818,8 @@ export interface components {
             };
             /** @description Exposure settings. */
             exposure: components["schemas"]["ExposureBody"];
+            /** @description Its faces, from left to right. */
+            faces?: components["schemas"]["FaceBody"][];
             /** @description Whether it is a favourite. */
             favorite: boolean;
             /** @description Values of custom fields, by name. */
@@ -3559,6 +3876,8 @@ export interface components {
             size: number;
             /** @description Whether everything shown here is in the chain. */
             state: components["schemas"]["State"];
+            /** @description People whose faces it seems to show. Nobody has confirmed them. */
+            suggested_people?: string[];
             /** @description Tags, sorted. */
             tags: string[];
             /** @description The camera's local time, RFC 3339; the offset is `-00:00` if it is unknown. */
@@ -3572,6 +3891,10 @@ export interface components {
              *     `file_name`, `exif_modified` or `file_time`.
              */
             taken_source: string;
+            /** @description The text that was read in it. */
+            text?: string;
+            /** @description The things that were recognised in it. */
+            things?: components["schemas"]["ThingBody"][];
             /** @description A tiny placeholder image, base64; empty if there is none. */
             thumbhash: string;
             /** @description Whether it is in the trash. */
@@ -3705,6 +4028,23 @@ export interface components {
              */
             photos: number;
         };
+        /** @description Switches kinds of recognition on or off. What is left out stays. */
+        RecognitionChange: {
+            /** @description Faces. */
+            faces?: boolean | null;
+            /** @description Text in pictures. */
+            text?: boolean | null;
+            /** @description Things, similar photos and search by description. */
+            things?: boolean | null;
+        };
+        /** @description How far recognition is. */
+        RecognitionStatus: {
+            /** @description The folder for models that people add. */
+            folder: string;
+            /** @description Each kind of recognition. */
+            jobs: components["schemas"]["JobStatus"][];
+            waiting_for: null | components["schemas"]["WaitingFor"];
+        };
         /** @description Continues without the devices that are permanently lost. */
         RecoverBody: {
             /** @description The household's name, if the user typed it as confirmation. */
@@ -3827,7 +4167,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -4076,6 +4416,15 @@ export interface components {
             /** @description Tasks that a device has claimed, by name. */
             tasks: components["schemas"]["TaskBody"][];
         };
+        /** @description A thing in a picture. */
+        ThingBody: {
+            /** @description Its German name. */
+            de: string;
+            /** @description Its English name. */
+            en: string;
+            /** @description The value for `thing:`. */
+            id: string;
+        };
         /** @description What a phone knows about itself. */
         ThisPhone: {
             /** @description Where it reaches the household. */
@@ -4287,6 +4636,11 @@ export interface components {
              */
             upload_bytes_max: number;
         };
+        /**
+         * @description Why a device waits.
+         * @enum {string}
+         */
+        WaitingFor: "battery" | "import";
         /** @description A watched folder. */
         WatchedFolder: {
             /** @description Whether a running program watches it now. */
@@ -4407,12 +4761,16 @@ export interface components {
 }
 export type AdjustmentsBody = components['schemas']['AdjustmentsBody'];
 export type AdminToken = components['schemas']['AdminToken'];
+export type Age = components['schemas']['Age'];
 export type AlbumBody = components['schemas']['AlbumBody'];
 export type AlbumChange = components['schemas']['AlbumChange'];
 export type Albums = components['schemas']['Albums'];
 export type AlikeBody = components['schemas']['AlikeBody'];
 export type AwayDevice = components['schemas']['AwayDevice'];
 export type Badge = components['schemas']['Badge'];
+export type BirthdayBody = components['schemas']['BirthdayBody'];
+export type BirthdayChange = components['schemas']['BirthdayChange'];
+export type Birthdays = components['schemas']['Birthdays'];
 export type BlockBody = components['schemas']['BlockBody'];
 export type BlockDetail = components['schemas']['BlockDetail'];
 export type BlockEvent = components['schemas']['BlockEvent'];
@@ -4425,6 +4783,7 @@ export type ClusterBody = components['schemas']['ClusterBody'];
 export type ConflictBody = components['schemas']['ConflictBody'];
 export type Counted = components['schemas']['Counted'];
 export type DayPlace = components['schemas']['DayPlace'];
+export type Decided = components['schemas']['Decided'];
 export type Defined = components['schemas']['Defined'];
 export type DeviceBody = components['schemas']['DeviceBody'];
 export type DeviceChange = components['schemas']['DeviceChange'];
@@ -4439,6 +4798,14 @@ export type ExportJob = components['schemas']['ExportJob'];
 export type ExportState = components['schemas']['ExportState'];
 export type Exports = components['schemas']['Exports'];
 export type ExposureBody = components['schemas']['ExposureBody'];
+export type FaceAction = components['schemas']['FaceAction'];
+export type FaceBody = components['schemas']['FaceBody'];
+export type FaceDecision = components['schemas']['FaceDecision'];
+export type FaceGroup = components['schemas']['FaceGroup'];
+export type FaceGroups = components['schemas']['FaceGroups'];
+export type FaceMarkBody = components['schemas']['FaceMarkBody'];
+export type FaceRef = components['schemas']['FaceRef'];
+export type FaceVerdict = components['schemas']['FaceVerdict'];
 export type FacetsBody = components['schemas']['FacetsBody'];
 export type FieldBody = components['schemas']['FieldBody'];
 export type FieldChange = components['schemas']['FieldChange'];
@@ -4448,6 +4815,7 @@ export type FileRole = components['schemas']['FileRole'];
 export type FormatBody = components['schemas']['FormatBody'];
 export type FormatName = components['schemas']['FormatName'];
 export type GroupBody = components['schemas']['GroupBody'];
+export type GroupFaces = components['schemas']['GroupFaces'];
 export type Health = components['schemas']['Health'];
 export type History = components['schemas']['History'];
 export type HistoryItem = components['schemas']['HistoryItem'];
@@ -4463,6 +4831,8 @@ export type InvitationBody = components['schemas']['InvitationBody'];
 export type InvitationListed = components['schemas']['InvitationListed'];
 export type InvitationMade = components['schemas']['InvitationMade'];
 export type InvitationState = components['schemas']['InvitationState'];
+export type JobName = components['schemas']['JobName'];
+export type JobStatus = components['schemas']['JobStatus'];
 export type KeepBody = components['schemas']['KeepBody'];
 export type KnownPhotos = components['schemas']['KnownPhotos'];
 export type LabelChange = components['schemas']['LabelChange'];
@@ -4474,6 +4844,8 @@ export type Links = components['schemas']['Links'];
 export type ListBody = components['schemas']['ListBody'];
 export type MapBody = components['schemas']['MapBody'];
 export type MemberBody = components['schemas']['MemberBody'];
+export type ModelProblem = components['schemas']['ModelProblem'];
+export type ModelProblemCode = components['schemas']['ModelProblemCode'];
 export type Month = components['schemas']['Month'];
 export type MonthCount = components['schemas']['MonthCount'];
 export type MonthDays = components['schemas']['MonthDays'];
@@ -4520,6 +4892,8 @@ export type Problem = components['schemas']['Problem'];
 export type ProvingBody = components['schemas']['ProvingBody'];
 export type PurgeBody = components['schemas']['PurgeBody'];
 export type PurgeForeseen = components['schemas']['PurgeForeseen'];
+export type RecognitionChange = components['schemas']['RecognitionChange'];
+export type RecognitionStatus = components['schemas']['RecognitionStatus'];
 export type RecoverBody = components['schemas']['RecoverBody'];
 export type RecoveredBody = components['schemas']['RecoveredBody'];
 export type RecoveryKeyBody = components['schemas']['RecoveryKeyBody'];
@@ -4555,6 +4929,7 @@ export type Tags = components['schemas']['Tags'];
 export type TakenPrecision = components['schemas']['TakenPrecision'];
 export type TaskBody = components['schemas']['TaskBody'];
 export type Tasks = components['schemas']['Tasks'];
+export type ThingBody = components['schemas']['ThingBody'];
 export type ThisPhone = components['schemas']['ThisPhone'];
 export type Timeline = components['schemas']['Timeline'];
 export type TokenBody = components['schemas']['TokenBody'];
@@ -4572,6 +4947,7 @@ export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
 export type VideoState = components['schemas']['VideoState'];
 export type VisitBody = components['schemas']['VisitBody'];
+export type WaitingFor = components['schemas']['WaitingFor'];
 export type WatchedFolder = components['schemas']['WatchedFolder'];
 export type WatchedFolders = components['schemas']['WatchedFolders'];
 export type WebhookBody = components['schemas']['WebhookBody'];
@@ -4961,6 +5337,31 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    birthdays: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Birthdays"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -5430,6 +5831,112 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    decide_faces: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "action": "name",
+                 *       "groups": [
+                 *         "5d41402abc4b2a76"
+                 *       ],
+                 *       "name": "Anna"
+                 *     }
+                 */
+                "application/json": components["schemas"]["FaceDecision"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Decided"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    face_groups: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FaceGroups"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    face_group: {
+        parameters: {
+            query?: {
+                /** @description Number of faces to skip. */
+                from?: number;
+                /** @description Most faces to return: 200 unless given. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description the group's id, percent-encoded
+                 * @example person:Anna
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GroupFaces"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -6718,6 +7225,52 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    set_birthday: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "birthday": "2015-06-01"
+                 *     }
+                 */
+                "application/json": components["schemas"]["BirthdayChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Defined"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     this_phone: {
         parameters: {
             query?: never;
@@ -7087,6 +7640,46 @@ export interface operations {
                 };
                 content: {
                     "*/*": string;
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    face: {
+        parameters: {
+            query: {
+                /**
+                 * @description The face's `area`, with commas.
+                 * @example 4000,2000,6000,5000
+                 */
+                area: string;
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description SHA-256 of the original, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
                 };
             };
             400: components["responses"]["Problem"];
@@ -7582,6 +8175,71 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PurgeForeseen"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    recognition_status: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecognitionStatus"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    switch_recognition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "text": true
+                 *     }
+                 */
+                "application/json": components["schemas"]["RecognitionChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Defined"];
                 };
             };
             400: components["responses"]["Problem"];

@@ -22,6 +22,7 @@ pub(crate) mod links;
 pub(crate) mod manual;
 pub(crate) mod phones;
 pub(crate) mod purge;
+pub(crate) mod recognition;
 pub(crate) mod recovery_key;
 pub(crate) mod reindex;
 pub(crate) mod restore;
@@ -97,6 +98,8 @@ pub(crate) enum Command {
     Cameras,
     /// List the household's custom fields, or define or remove one
     Fields(fields::FieldsArgs),
+    /// Show how many photos are analysed, or switch the recognition of faces, things or text on or off
+    Recognition(recognition::RecognitionArgs),
     /// List the phones that upload; allow them, or add or revoke one
     Phones(phones::PhonesArgs),
     /// List the links to albums; add or revoke one
@@ -154,6 +157,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failu
         Command::People(args) => labels::run(&folder(data)?, PEOPLE, &args, output).await,
         Command::Cameras => labels::list(&folder(data)?, CAMERAS, output).await,
         Command::Fields(args) => fields::run(&folder(data)?, &args, output).await,
+        Command::Recognition(args) => recognition::run(&folder(data)?, &args, output).await,
         Command::Phones(args) => phones::run(&folder(data)?, &args, output).await,
         Command::Links(args) => links::run(&folder(data)?, &args, output).await,
         Command::Undo(args) => undo::run(&folder(data)?, &args, output).await,

@@ -4,6 +4,7 @@
 pub mod files;
 mod id;
 pub mod platform;
+pub mod power;
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -19,6 +19,7 @@ mod map;
 mod phones;
 mod photos;
 mod pictures;
+mod recognition;
 mod recovery;
 mod search;
 mod session;
@@ -100,6 +101,16 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(visits::guest_upload))
         .routes(routes!(labels::people, labels::make_people))
         .routes(routes!(labels::rename_people, labels::remove_people))
+        .routes(routes!(recognition::set_birthday))
+        .routes(routes!(recognition::birthdays))
+        .routes(routes!(recognition::face_groups))
+        .routes(routes!(recognition::face_group))
+        .routes(routes!(recognition::decide_faces))
+        .routes(routes!(recognition::face))
+        .routes(routes!(
+            recognition::recognition_status,
+            recognition::switch_recognition
+        ))
         .routes(routes!(fields::fields, fields::define_field))
         .routes(routes!(fields::change_field, fields::remove_field))
         .routes(routes!(fields::searches, fields::save_search))

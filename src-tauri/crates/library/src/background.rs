@@ -77,6 +77,10 @@ pub(crate) enum Change {
     BackupDisk,
     /// A copy may be missing or damaged.
     SuspectCopy,
+    /// Another device has news about recognition, or somebody asks for its status.
+    RecognitionNews,
+    /// The findings on this device have changed.
+    Findings,
 }
 
 impl Change {
@@ -88,6 +92,8 @@ impl Change {
             Self::Household => self.of(library.node().watch_household()),
             Self::BackupDisk => self.of(library.bucket().disk_changes()),
             Self::SuspectCopy => self.of(library.suspect_copies().watch()),
+            Self::RecognitionNews => self.of(library.recognition().news.subscribe()),
+            Self::Findings => self.of(library.recognition().store.watch()),
         }
     }
 

@@ -460,6 +460,9 @@ pub enum LibraryError {
     /// The export failed.
     #[error(transparent)]
     Export(#[from] ExportError),
+    /// A request about faces or things is not possible.
+    #[error(transparent)]
+    Recognition(#[from] crate::recognition::RecognitionError),
     /// A file operation failed.
     #[error("cannot {doing} {path}: {source}")]
     Io {

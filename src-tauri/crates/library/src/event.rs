@@ -37,6 +37,8 @@ pub enum Event {
     Import(Box<import::Job>),
     /// An export has made progress or ended.
     Export(Box<export::Job>),
+    /// More was recognised in photos, or the state of that work has changed.
+    Recognition,
 }
 
 /// Largest number of photos listed in an event.

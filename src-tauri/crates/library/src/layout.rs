@@ -239,6 +239,16 @@ impl Layout {
     pub(crate) fn streets(&self) -> PathBuf {
         self.root.join("streets")
     }
+
+    /// What was recognised in photos.
+    pub(crate) fn recognised(&self) -> PathBuf {
+        self.root.join("recognised")
+    }
+
+    /// The models that people add.
+    pub fn models(&self) -> PathBuf {
+        self.root.join("models")
+    }
 }
 
 /// The default name of this device: the machine's name.

@@ -82,6 +82,7 @@ struct Inner {
     uploads: resumable::Active,
     phones: crate::phones::State,
     watched: crate::watched::State,
+    recognition: Arc<crate::recognition::State>,
     imports: Imports,
     exports: Exports,
     claims: AddsInProgress,
@@ -267,6 +268,10 @@ impl Library {
 
     pub(crate) fn phones(&self) -> &crate::phones::State {
         &self.inner.phones
+    }
+
+    pub(crate) fn recognition(&self) -> &crate::recognition::State {
+        &self.inner.recognition
     }
 
     pub(crate) fn watched(&self) -> &crate::watched::State {

@@ -12,6 +12,7 @@ use crate::error::LibraryError;
 use crate::household::settings;
 use crate::library::Library;
 use crate::messages;
+use crate::recognition;
 
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
@@ -59,6 +60,7 @@ pub async fn search(library: &Library, wanted: Wanted) -> Result<Found, LibraryE
     if wanted.of_items {
         query = query.of_items();
     }
+    let query = recognition::search::with_findings(library, query, &wanted.query).await?;
     library.wait_for_initial_index().await?;
     let here = library.clone();
     library
@@ -205,10 +207,11 @@ pub(crate) async fn count(library: &Library, query: &str) -> Result<u64, Library
 /// belong together count as one.
 pub(crate) async fn all(
     library: &Library,
-    query: &str,
+    text: &str,
     of_items: bool,
 ) -> Result<Vec<PhotoId>, LibraryError> {
-    let mut query = parse(library, query)?;
+    let mut query =
+        recognition::search::with_findings(library, parse(library, text)?, text).await?;
     if of_items {
         query = query.of_items();
     }

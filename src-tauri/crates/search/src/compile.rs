@@ -137,6 +137,23 @@ impl Compiler<'_> {
                 let rectangle = *rectangle;
                 self.place(&rectangle, move |lat, lon| rectangle.holds(lat, lon))
             }
+            Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) => Box::new(EmptyQuery),
+            Node::Photos(photos) => {
+                let terms = photos
+                    .iter()
+                    .map(|id| Term::from_field_bytes(self.fields.id, &id.0));
+                fixed(TermSetQuery::new(terms), 0.0)
+            }
+            Node::Ranked(photos) => {
+                let ranked = (2_u16..).zip(photos).map(|(rank, id)| {
+                    let term = Term::from_field_bytes(self.fields.id, &id.0);
+                    fixed(
+                        TermQuery::new(term, IndexRecordOption::Basic),
+                        SCORE_TYPO / f32::from(rank),
+                    )
+                });
+                any(ranked.collect())
+            }
             Node::Flag(Flag::Duplicate) => {
                 let photos = self.alike.photos();
                 let terms = photos.map(|id| Term::from_field_bytes(self.fields.id, &id.0));

@@ -27,4 +27,4 @@ pub use index::{Index, IndexError};
 pub use map::Cluster;
 pub use names::Named;
 pub use page::{CursorError, Facets, Page};
-pub use query::{Meaning, Phrase, Query, QueryError, Sort, messages};
+pub use query::{Asked, Meaning, Pattern, Phrase, Query, QueryError, Searchable, Sort, messages};

@@ -7,17 +7,20 @@ mod amount;
 pub mod messages;
 mod parser;
 mod phrases;
+mod recognised;
 mod taken;
 mod value;
 
 use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
+use kinfolio_catalog::PhotoId;
 use kinfolio_messages::Message;
 
 use crate::geo::{Circle, Rectangle};
 use crate::own::Between;
 pub use phrases::Meaning;
+pub use recognised::{Asked, Pattern, Searchable};
 
 /// Maximum length of a query in characters.
 pub const QUERY_CHARS_MAX: usize = 4_000;
@@ -99,6 +102,18 @@ pub(crate) enum Node {
     Type(String),
     /// A device's id or its prefix, or words of its name.
     Device(String),
+    /// A recognised thing. This and the next three match nothing until [`Query::recognise`] replaces them.
+    Thing(Words),
+    /// Words in the picture.
+    Text(Words),
+    /// Pictures that look like this one.
+    Like(PhotoId),
+    /// Pictures that fit a description.
+    About(String),
+    /// These photos.
+    Photos(Vec<PhotoId>),
+    /// These photos, the most relevant first.
+    Ranked(Vec<PhotoId>),
 }
 
 /// The name of a tag or album.
@@ -256,7 +271,7 @@ impl Query {
 
     /// The default order: by relevance for queries with words, otherwise newest first.
     pub fn default_sort(&self) -> Sort {
-        let words = |node: &Node| matches!(node, Node::Words(_));
+        let words = |node: &Node| matches!(node, Node::Words(_) | Node::Ranked(_));
         if self.root.as_ref().is_some_and(|root| root.any(&words)) {
             Sort::Relevance
         } else {
@@ -303,8 +318,9 @@ impl Node {
         };
         let is_words = |node: &Node| matches!(node, Node::Words(_));
         let (words, others): (Vec<_>, Vec<_>) = nodes.iter().partition(|node| is_words(node));
+        let is_scored = |node: &Node| matches!(node, Node::Words(_) | Node::Ranked(_));
         match words[..] {
-            [Node::Words(words)] if !others.iter().any(|node| node.any(&is_words)) => {
+            [Node::Words(words)] if !others.iter().any(|node| node.any(&is_scored)) => {
                 Some((words, others))
             }
             _ => None,

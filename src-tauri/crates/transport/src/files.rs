@@ -36,6 +36,8 @@ pub enum FileKind {
     Video,
     /// The household's secrets, which belong to no photo.
     Secrets,
+    /// What was recognised in all photos.
+    Findings,
 }
 
 /// An open file at some offset.

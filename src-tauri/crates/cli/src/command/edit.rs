@@ -124,6 +124,7 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone,
         fields: args.fields.iter().cloned().collect(),
         trash: args.trash.map(Into::into),
         separate: None,
+        faces: Vec::new(),
         adjustments: None,
     };
     let meant = match change.trash {

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use kinfolio_http::dto::change::{ChangeBody, MovedBody};
+use kinfolio_http::dto::faces::{FaceMarkBody, FaceVerdict};
 use kinfolio_http::dto::history::{ConflictBody, History, HistoryItem, WrittenBody};
 use serde_json::Value;
 
@@ -71,6 +72,18 @@ pub(super) fn relabelled(label: Option<&MovedBody>) -> String {
     }
 }
 
+fn face(mark: &FaceMarkBody) -> String {
+    let name = mark.name.as_deref().unwrap_or_default();
+    match mark.verdict {
+        FaceVerdict::Is => format!("a face is {name}"),
+        FaceVerdict::IsNot => format!("a face is not {name}"),
+        FaceVerdict::Group => "a face put into a group".to_owned(),
+        FaceVerdict::Hidden => "a face hidden".to_owned(),
+        FaceVerdict::Shown => "a face shown again".to_owned(),
+        FaceVerdict::Cover => "a face chosen as cover".to_owned(),
+    }
+}
+
 /// Describes a change, one part for each field.
 pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
     let ChangeBody {
@@ -89,8 +102,9 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         trash,
         separate,
         adjustments,
+        faces,
     } = change;
-    let mut parts = Vec::new();
+    let mut parts: Vec<String> = faces.iter().map(face).collect();
     let lists = [
         (add_tags, "+#", ""),
         (remove_tags, "-#", ""),

@@ -79,6 +79,17 @@ fn describe(photo: &PhotoRecord) -> String {
     rows.push(("tags", photo.tags.join(", ")));
     rows.push(("albums", photo.albums.join(", ")));
     rows.push(("people", photo.people.join(", ")));
+    rows.push(("maybe", photo.suggested_people.join(", ")));
+    rows.push((
+        "things",
+        photo
+            .things
+            .iter()
+            .map(|thing| &*thing.en)
+            .collect::<Vec<_>>()
+            .join(", "),
+    ));
+    rows.push(("text", photo.text.replace('\n', " ")));
     for (name, value) in &photo.fields {
         rows.push((name, value.clone()));
     }

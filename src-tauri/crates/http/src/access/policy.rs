@@ -51,6 +51,8 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "links/{id}",
             "people",
             "people/{name}",
+            "people/{name}/birthday",
+            "face-decisions",
             "fields",
             "fields/{name}",
             "searches",

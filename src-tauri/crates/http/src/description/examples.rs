@@ -35,6 +35,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
     Some(match (name, collection) {
         ("id", "photos" | "visits") => PHOTO.into(),
         ("link", _) | ("id", "imports" | "exports" | "links") => DEVICE[..16].into(),
+        ("id", "face-groups") => "person:Anna".into(),
         ("id", _) => DEVICE.into(),
         ("name", "tokens") => "Photo frame".into(),
         ("name", "webhooks") => "home-assistant".into(),
@@ -48,6 +49,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
         ("height", _) if route.ends_with("/proof") => return None,
         ("height" | "from" | "Upload-Offset", _) => 0.into(),
         ("month", _) => "2019-07".into(),
+        ("area", _) => "4000,2000,6000,5000".into(),
         ("bbox", _) => "47,5,55,15".into(),
         ("zoom", _) => 6.into(),
         ("q", _) => "hol".into(),
@@ -62,6 +64,9 @@ fn body(schema: &str) -> Option<Value> {
     Some(match schema {
         "NewLabel" => json!({ "name": "Holidays" }),
         "LabelChange" => json!({ "name": "Summer holidays" }),
+        "FaceDecision" => json!({ "action": "name", "groups": [DEVICE[..16]], "name": "Anna" }),
+        "BirthdayChange" => json!({ "birthday": "2015-06-01" }),
+        "RecognitionChange" => json!({ "text": true }),
         "KeepBody" => json!({ "keep": PHOTO, "others": [OTHER_PHOTO] }),
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),

@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use kinfolio_library::LibraryError;
 use kinfolio_library::catalog::{ActionKind, Change, LabelRename, PhotoId, Position};
 use kinfolio_library::edit::parse_taken;
+use kinfolio_library::recognition::RecognitionError;
 use kinfolio_library::undo::Undone;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use super::adjustments::AdjustmentsBody;
+use super::faces::FaceMarkBody;
 use super::photo::PhotoRecord;
 use super::{State, moment};
 
@@ -72,6 +74,9 @@ pub struct ChangeBody {
     /// How it is shown; replaces all earlier adjustments. Videos and other files stay as they are.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adjustments: Option<AdjustmentsBody>,
+    /// Only in answers: decisions about faces. `POST /api/v1/face-decisions` makes them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub faces: Vec<FaceMarkBody>,
 }
 
 /// Distinguishes `null` (remove) from an absent field (keep).
@@ -109,7 +114,14 @@ impl TryFrom<ChangeBody> for Change {
     type Error = LibraryError;
 
     fn try_from(body: ChangeBody) -> Result<Self, LibraryError> {
+        if !body.faces.is_empty() {
+            return Err(RecognitionError::BadDecision(
+                "send decisions about faces to /api/v1/face-decisions",
+            )
+            .into());
+        }
         Ok(Self {
+            faces: Vec::new(),
             add_tags: body.add_tags,
             remove_tags: body.remove_tags,
             add_albums: body.add_albums,

@@ -186,6 +186,7 @@ impl From<&Change> for ChangeBody {
                 .map(|place| place.map(|at| [at.lat, at.lon])),
             trash: change.trash,
             separate: change.separate,
+            faces: change.faces.iter().map(Into::into).collect(),
             adjustments: change.adjustments.map(Into::into),
         }
     }

@@ -12,8 +12,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::adjustments::{AdjustmentsBody, short};
+use super::faces::FaceBody;
 use super::history::{ConflictBody, Names};
 use super::items::{Badge, ItemFacts, OtherFile, PartBody};
+use super::recognition::{Age, ThingBody};
 use super::said::SaidBody;
 use super::{State, moment};
 
@@ -236,6 +238,24 @@ pub struct PhotoRecord {
     pub albums: Vec<String>,
     /// People in the photo.
     pub people: Vec<String>,
+    /// People whose faces it seems to show. Nobody has confirmed them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub suggested_people: Vec<String>,
+    /// Its faces, from left to right.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub faces: Vec<FaceBody>,
+    /// How old its people were, by name.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub ages: BTreeMap<String, Age>,
+    /// The things that were recognised in it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub things: Vec<ThingBody>,
+    /// The text that was read in it.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub text: String,
+    /// Whether `like:` can search for similar photos.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub comparable: bool,
     /// Devices that hold the original, and the bucket if it does.
     pub replicas: Vec<Replica>,
     /// The device that added it.
@@ -352,6 +372,12 @@ impl PhotoRecord {
             fields: photo.fields.iter().cloned().collect(),
             albums: photo.albums.clone(),
             people: photo.people.clone(),
+            suggested_people: Vec::new(),
+            faces: Vec::new(),
+            ages: BTreeMap::new(),
+            things: Vec::new(),
+            text: String::new(),
+            comparable: false,
             replicas: replicas.iter().map(Replica::new).collect(),
             added_by: photo.added_by.to_string(),
             added_at: photo.added_ms.map(moment),

@@ -54,9 +54,11 @@ async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
     let sha1 = kinfolio_library::phones::uploads::sha1(&app.library, id)
         .await?
         .map(hex::encode);
+    let recognised =
+        kinfolio_library::recognition::people::in_photo(&app.library, &at.value.what).await?;
     Ok(PhotoRecord {
         sha1,
-        ..PhotoRecord::new(&at, &replicas, &item)
+        ..PhotoRecord::new(&at, &replicas, &item).with_recognised(recognised)
     })
 }
 

@@ -22,6 +22,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::io::ReaderStream;
 
 use super::SuspectCopies;
+use crate::recognition;
 use crate::secrets::Secrets;
 
 /// Checkpoints served at the same time. Each reads the whole catalogue.
@@ -47,6 +48,7 @@ pub(crate) struct FileProvider {
     /// Only one original at a time is hashed for other devices.
     hashing: Arc<Semaphore>,
     secrets: Arc<Secrets>,
+    recognition: Arc<recognition::State>,
 }
 
 impl fmt::Debug for FileProvider {
@@ -67,6 +69,7 @@ impl Files for FileProvider {
             FileKind::Preview256 => provider.preview(id, PreviewSize::Small, offset).boxed(),
             FileKind::Preview1080 => provider.preview(id, PreviewSize::Large, offset).boxed(),
             FileKind::Video => provider.video(id, offset).boxed(),
+            FileKind::Findings => recognition::serve(provider.recognition, file.id, offset).boxed(),
             FileKind::Secrets => {
                 let bytes = self.secrets.to_bytes();
                 let size = bytes.len() as u64;
@@ -99,6 +102,7 @@ impl FileProvider {
         catalog: Arc<OnceLock<Catalog>>,
         suspect_copies: Arc<SuspectCopies>,
         secrets: Arc<Secrets>,
+        recognition: Arc<recognition::State>,
     ) -> Self {
         Self {
             originals,
@@ -108,6 +112,7 @@ impl FileProvider {
             checkpoints: Arc::new(Semaphore::new(CHECKPOINTS_AT_ONCE)),
             suspect_copies,
             secrets,
+            recognition,
             hashing: Arc::new(Semaphore::new(1)),
         }
     }

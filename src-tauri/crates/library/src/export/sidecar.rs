@@ -10,9 +10,12 @@ use std::time::{Duration, SystemTime};
 
 use kinfolio_catalog::{Change, LabelKind, Photo, PhotoId, View};
 use kinfolio_photos::described::{
-    CurrentDetails, Described, Removed, is_own_sidecar, kept, merged_sidecar, new_sidecar,
+    CurrentDetails, Described, FaceRegions, Removed, is_own_sidecar, kept, merged_sidecar,
+    new_sidecar,
 };
 use kinfolio_photos::{Taken, TakenSource};
+
+use kinfolio_vision::groups::named_areas;
 
 use crate::error::LibraryError;
 use crate::import::unite::past::Past;
@@ -54,7 +57,10 @@ impl Outgoing {
     pub(super) fn of(view: &View, photo: &Photo) -> Result<Self, LibraryError> {
         let past = Past::of(view, &photo.id)?;
         Ok(Self {
-            now: current(photo, &past),
+            now: CurrentDetails {
+                faces: regions(view, photo)?,
+                ..current(photo, &past)
+            },
             sidecar: past.sidecar().and_then(kept::unpack),
         })
     }
@@ -73,6 +79,22 @@ impl Outgoing {
             },
         }
     }
+}
+
+fn regions(view: &View, photo: &Photo) -> Result<FaceRegions, LibraryError> {
+    let (file, named) = (&photo.metadata, named_areas(&view.people_in(&photo.id)?));
+    let is_turned = (5..=8).contains(&file.orientation);
+    Ok(FaceRegions {
+        pixels: if is_turned {
+            (file.height, file.width)
+        } else {
+            (file.width, file.height)
+        },
+        faces: named
+            .into_iter()
+            .map(|(name, area)| (name, area.stored(file.orientation)))
+            .collect(),
+    })
 }
 
 fn current(photo: &Photo, past: &Past) -> CurrentDetails {

@@ -36,6 +36,7 @@ use crate::follow;
 use crate::follow_progress::Followed;
 use crate::import::Imports;
 use crate::layout::{Layout, folder_marks};
+use crate::recognition;
 use crate::renewal;
 use crate::reread;
 use crate::restore::{ContinuationCheck, SourceBucket};
@@ -61,6 +62,7 @@ pub(super) struct Parts {
     proving: Option<CheckpointVerification>,
     suspect_copies: Arc<SuspectCopies>,
     secrets: Arc<Secrets>,
+    recognition: Arc<recognition::State>,
     /// Whether this process connects to other devices.
     is_node: bool,
     lock: File,
@@ -84,6 +86,7 @@ impl Parts {
         let given = Arc::new(OnceLock::new());
         let suspect_copies = Arc::new(SuspectCopies::default());
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
+        let recognition = Arc::new(recognition::State::new(&layout));
         let is_node = options.is_some();
         let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
@@ -98,6 +101,7 @@ impl Parts {
                     catalog,
                     suspect_copies,
                     Arc::clone(&secrets),
+                    Arc::clone(&recognition),
                 );
                 options.files = Some(FileOptions {
                     files: Arc::new(provider),
@@ -125,6 +129,7 @@ impl Parts {
             proving,
             suspect_copies,
             secrets,
+            recognition,
             is_node,
             lock,
         })
@@ -145,6 +150,7 @@ impl Parts {
         let inner = Inner {
             access: AccessState::read(&self.layout),
             secrets: self.secrets,
+            recognition: self.recognition,
             uploads: resumable::Active::default(),
             phones: crate::phones::State::default(),
             watched: crate::watched::State::default(),
@@ -209,6 +215,7 @@ impl Parts {
             background::start(&library, secrets::Fetching::default());
             background::start(&library, resumable::Expiring);
             background::start(&library, crate::phones::Hashing::default());
+            recognition::start(&library);
         }
         scrub::start(&library);
         background::start(&library, videos::Converting::default());

@@ -8,14 +8,14 @@ use kinfolio_messages::MessageText;
 use super::parser::{Value, in_each_spelling, shown, words, wrong};
 use super::{
     FieldCondition, FieldValueKind, Flag, Label, Node, NumberField, Numbers, Own, QueryError,
-    TextField, amount, messages, taken,
+    TextField, Words, amount, messages, taken,
 };
 use crate::fold;
 use crate::geo::{Circle, Rectangle};
 use crate::own::Between;
 
-const FIELDS: &str = "tag, album, person, place, camera, lens, iso, taken, day, near, in, has, is, rating, type, \
-    size, pixels, width, height, device, folder, field.NAME";
+const FIELDS: &str = "tag, album, person, thing, text, place, camera, lens, iso, taken, day, near, in, has, is, \
+    rating, type, size, pixels, width, height, device, folder, like, about, field.NAME";
 
 /// Parses `name:value`; `start` is the position of the name.
 pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, QueryError> {
@@ -42,6 +42,16 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "pixels" => |value: &Value| number(NumberField::Pixels, value),
         "width" => |value: &Value| number(NumberField::Width, value),
         "height" => |value: &Value| number(NumberField::Height, value),
+        "thing" => |value: &Value| spelled(value, Node::Thing),
+        "text" => |value: &Value| spelled(value, Node::Text),
+        "like" => |value: &Value| {
+            value
+                .text
+                .parse()
+                .map(Node::Like)
+                .map_err(|_| wrong(value.at, messages::LIKE))
+        },
+        "about" => |value: &Value| Ok(Node::About(value.text.trim().to_owned())),
         "day" => taken::days,
         "taken" => |value: &Value| taken::range(value).map(Node::Taken),
         "near" => near,
@@ -160,10 +170,12 @@ fn bounds(text: &str) -> Option<(Bound<f64>, Bound<f64>)> {
 }
 
 fn within(field: TextField, value: &Value) -> Result<Node, QueryError> {
+    spelled(value, |words| Node::Within(field, words))
+}
+
+fn spelled(value: &Value, node: impl Fn(Words) -> Node) -> Result<Node, QueryError> {
     let words = words(value.at, &value.text, !value.quoted, false)?;
-    Ok(in_each_spelling(&value.text, &words, |words| {
-        Node::Within(field, words)
-    }))
+    Ok(in_each_spelling(&value.text, &words, node))
 }
 
 fn has(value: &Value) -> Result<Node, QueryError> {

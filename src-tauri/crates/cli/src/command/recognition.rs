@@ -1,0 +1,109 @@
+//! `kinfolio recognition`: says how many photos are analysed, and switches faces, things and text on or off.
+
+use std::fmt::Write;
+use std::path::Path;
+use std::process::ExitCode;
+
+use clap::{Args, ValueEnum};
+use kinfolio_http::dto::labels::Defined;
+use kinfolio_http::dto::recognition::{
+    JobName, ModelProblemCode, RecognitionChange, RecognitionStatus, WaitingFor,
+};
+
+use crate::api::Api;
+use crate::failure::Failure;
+use crate::output::{Output, grouped, safe};
+
+const PATH: &str = "/api/v1/recognition";
+
+#[derive(Debug, Args)]
+pub(crate) struct RecognitionArgs {
+    /// Find and group faces. Switching off deletes what was found, on all devices. Names stay
+    #[arg(long, value_name = "on|off", hide_possible_values = true)]
+    faces: Option<Switch>,
+    /// Find things and similar photos
+    #[arg(long, value_name = "on|off", hide_possible_values = true)]
+    things: Option<Switch>,
+    /// Read the text in pictures
+    #[arg(long, value_name = "on|off", hide_possible_values = true)]
+    text: Option<Switch>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Switch {
+    On,
+    Off,
+}
+
+pub(crate) async fn run(
+    root: &Path,
+    args: &RecognitionArgs,
+    output: &Output,
+) -> Result<ExitCode, Failure> {
+    let api = Api::open(root).await?;
+    let done = act(&api, args, output).await;
+    api.close().await;
+    done.map(|()| ExitCode::SUCCESS)
+}
+
+async fn act(api: &Api, args: &RecognitionArgs, output: &Output) -> Result<(), Failure> {
+    let [faces, things, text] =
+        [args.faces, args.things, args.text].map(|one| one.map(|one| one == Switch::On));
+    let change = RecognitionChange {
+        faces,
+        things,
+        text,
+    };
+    if change != RecognitionChange::default() {
+        let _: Defined = api.patch(PATH, &change).await?;
+    }
+    output.print(&api.get(PATH).await?, |status| {
+        describe(status, api.is_running_node())
+    })
+}
+
+fn describe(status: &RecognitionStatus, is_running: bool) -> String {
+    let mut text = String::new();
+    for job in &status.jobs {
+        let is_missing = job
+            .problem
+            .as_ref()
+            .is_some_and(|problem| problem.code == ModelProblemCode::NoModel);
+        let name = match job.job {
+            JobName::Faces => "faces",
+            JobName::Things => "things",
+            JobName::Text => "text",
+            JobName::Scenes if is_missing => continue,
+            JobName::Scenes => "scenes",
+        };
+        let mut parts = vec![format!(
+            "{} of {} photos",
+            grouped(job.done),
+            grouped(job.total)
+        )];
+        parts.extend(
+            job.problem
+                .iter()
+                .map(|problem| format!("on this device {}", problem.detail)),
+        );
+        parts.extend(
+            job.other_models
+                .iter()
+                .map(|device| format!("{device} has another model")),
+        );
+        let state = if job.enabled {
+            parts.join("; ")
+        } else {
+            "off".to_owned()
+        };
+        // Writing to a String cannot fail.
+        let _ = writeln!(text, "{name:<7} {}", safe(&state));
+    }
+    let _ = writeln!(text, "models  {}", safe(&status.folder));
+    text + match status.waiting_for {
+        Some(WaitingFor::Battery) => "This device waits until it is plugged in.\n",
+        Some(WaitingFor::Import) => "This device waits until its import is done.\n",
+        None if is_running => "",
+        None => "Photos are analysed while the app or `kinfolio serve` runs.\n",
+    }
+}

@@ -1,0 +1,215 @@
+//! The state of recognition, its switches, and what was recognised in a photo.
+
+use std::collections::BTreeMap;
+
+use kinfolio_library::catalog::people;
+use kinfolio_library::recognition::people::Recognised;
+use kinfolio_library::recognition::{self, Pause};
+use kinfolio_library::vision::{Job, VisionError};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::faces::FaceBody;
+use super::photo::PhotoRecord;
+
+/// How far recognition is.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct RecognitionStatus {
+    /// Each kind of recognition.
+    pub jobs: Vec<JobStatus>,
+    /// Why this device analyses nothing at the moment.
+    #[schema(required = true)]
+    pub waiting_for: Option<WaitingFor>,
+    /// The folder for models that people add.
+    pub folder: String,
+}
+
+/// Why a device waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum WaitingFor {
+    /// It runs on its battery.
+    Battery,
+    /// It is importing.
+    Import,
+}
+
+impl From<Pause> for WaitingFor {
+    fn from(pause: Pause) -> Self {
+        match pause {
+            Pause::Battery => Self::Battery,
+            Pause::Import => Self::Import,
+        }
+    }
+}
+
+/// A kind of recognition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum JobName {
+    /// Faces.
+    Faces,
+    /// Things.
+    Things,
+    /// Text in pictures.
+    Text,
+    /// Search by description, with models that people add. It is on while things are.
+    Scenes,
+}
+
+/// How far one kind of recognition is.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct JobStatus {
+    /// The kind.
+    pub job: JobName,
+    /// Whether it is switched on.
+    pub enabled: bool,
+    /// Pictures that any device has analysed.
+    pub done: u64,
+    /// All pictures.
+    pub total: u64,
+    /// Pictures that this device has analysed since it started.
+    pub processed_here: u64,
+    /// Identifies this device's model.
+    #[schema(required = true)]
+    pub model: Option<String>,
+    /// Why this device cannot do the job. It still shows what others have found.
+    #[schema(required = true)]
+    pub problem: Option<ModelProblem>,
+    /// Names of the devices that have another model.
+    pub other_models: Vec<String>,
+}
+
+/// Why a device cannot do a job.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ModelProblem {
+    /// The kind of problem.
+    pub code: ModelProblemCode,
+    /// What is wrong, in English.
+    pub detail: String,
+}
+
+/// A kind of problem with models.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ModelProblemCode {
+    /// The models are not installed.
+    NoModel,
+    /// ONNX Runtime is not installed.
+    NoRuntime,
+    /// A file is damaged or unsuitable.
+    Unusable,
+}
+
+impl From<recognition::JobStatus> for JobStatus {
+    fn from(status: recognition::JobStatus) -> Self {
+        let problem = |error: &VisionError| ModelProblem {
+            code: match error {
+                VisionError::NoModel => ModelProblemCode::NoModel,
+                VisionError::NoRuntime => ModelProblemCode::NoRuntime,
+                VisionError::Unusable { .. } | VisionError::Picture(_) => {
+                    ModelProblemCode::Unusable
+                }
+            },
+            detail: error.to_string(),
+        };
+        Self {
+            job: match status.job {
+                Job::Faces => JobName::Faces,
+                Job::Things => JobName::Things,
+                Job::Text => JobName::Text,
+                Job::Scenes => JobName::Scenes,
+            },
+            enabled: status.is_on,
+            done: status.done,
+            total: status.total,
+            processed_here: status.processed,
+            model: status.model.as_ref().ok().map(ToString::to_string),
+            problem: status.model.as_ref().err().map(problem),
+            other_models: status.other_models,
+        }
+    }
+}
+
+/// Switches kinds of recognition on or off. What is left out stays.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RecognitionChange {
+    /// Faces.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub faces: Option<bool>,
+    /// Things, similar photos and search by description.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub things: Option<bool>,
+    /// Text in pictures.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub text: Option<bool>,
+}
+
+impl From<RecognitionChange> for people::RecognitionChange {
+    fn from(
+        RecognitionChange {
+            faces,
+            things,
+            text,
+        }: RecognitionChange,
+    ) -> Self {
+        Self {
+            faces,
+            things,
+            text,
+        }
+    }
+}
+
+/// A thing in a picture.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ThingBody {
+    /// The value for `thing:`.
+    pub id: String,
+    /// Its English name.
+    pub en: String,
+    /// Its German name.
+    pub de: String,
+}
+
+/// How old a person was.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Age {
+    /// Full years.
+    pub years: u32,
+    /// Full months beyond them.
+    pub months: u32,
+}
+
+impl PhotoRecord {
+    pub(crate) fn with_recognised(self, found: Recognised) -> Self {
+        let faces: Vec<FaceBody> = found.faces.iter().map(Into::into).collect();
+        let things = found.things.iter().map(|thing| ThingBody {
+            id: thing.id.to_owned(),
+            en: thing.id.to_owned(),
+            de: thing.german.to_owned(),
+        });
+        let age = |(name, months): (String, u32)| {
+            (
+                name,
+                Age {
+                    years: months / 12,
+                    months: months % 12,
+                },
+            )
+        };
+        Self {
+            suggested_people: faces
+                .iter()
+                .filter_map(|face| face.suggested.clone())
+                .collect(),
+            faces,
+            things: things.collect(),
+            text: found.text,
+            ages: found.ages.into_iter().map(age).collect::<BTreeMap<_, _>>(),
+            comparable: found.is_comparable,
+            ..self
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! Faces and their groups, birthdays, and the state of recognition.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::response::Response;
+use kinfolio_library::catalog::{Area, PhotoId};
+use kinfolio_library::query::SEARCH_LIMIT_MAX;
+use kinfolio_library::recognition::{self, decisions, people};
+
+use super::photos::FOR_GOOD;
+use super::pictures::jpeg_response;
+use super::search::bounded;
+use crate::App;
+use crate::dto::faces::{
+    AreaParams, BirthdayBody, BirthdayChange, Birthdays, Decided, FaceDecision, FaceGroups,
+    FacesParams, GroupFaces, group_id,
+};
+use crate::dto::labels::Defined;
+use crate::dto::recognition::{RecognitionChange, RecognitionStatus};
+use crate::extract::{self, Query, Segment};
+use crate::problem::Problem;
+
+const FACES_DEFAULT: u32 = 200;
+
+/// Lists the people with names, and the groups of faces that have none yet
+#[utoipa::path(get, path = "/api/v1/face-groups", tag = "organise", responses((status = 200, body = FaceGroups)))]
+pub(crate) async fn face_groups(State(app): State<Arc<App>>) -> Result<Json<FaceGroups>, Problem> {
+    let groups = people::list(&app.library)
+        .await?
+        .into_iter()
+        .map(Into::into)
+        .collect();
+    Ok(Json(FaceGroups { groups }))
+}
+
+/// Lists the faces of a group
+#[utoipa::path(
+    get,
+    path = "/api/v1/face-groups/{id}",
+    tag = "organise",
+    params(("id" = String, Path, description = "the group's id, percent-encoded"), FacesParams),
+    responses((status = 200, body = GroupFaces))
+)]
+pub(crate) async fn face_group(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<String>,
+    Query(params): Query<FacesParams>,
+) -> Result<Json<GroupFaces>, Problem> {
+    let limit = bounded(params.limit, FACES_DEFAULT, SEARCH_LIMIT_MAX)?;
+    let (person, members) = people::one(&app.library, group_id(&id)?).await?;
+    Ok(Json(GroupFaces {
+        group: person.into(),
+        faces: members
+            .iter()
+            .skip(params.from as usize)
+            .take(limit)
+            .map(Into::into)
+            .collect(),
+        total: members.len() as u64,
+    }))
+}
+
+/// Names, merges, splits, rejects or hides faces, or chooses a cover
+///
+/// One undo reverts it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/face-decisions",
+    tag = "organise",
+    request_body = FaceDecision,
+    responses((status = 200, body = Decided))
+)]
+pub(crate) async fn decide_faces(
+    State(app): State<Arc<App>>,
+    extract::Json(body): extract::Json<FaceDecision>,
+) -> Result<Json<Decided>, Problem> {
+    let (decision, faces) = body.try_into()?;
+    let (done, group) = decisions::decide(&app.library, decision, faces).await?;
+    Ok(Json(Decided {
+        state: done.settled.into(),
+        height: done.height,
+        photos: done.photos,
+        group: group.map(|id| id.to_string()),
+    }))
+}
+
+/// Returns a square picture of a face
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/face",
+    tag = "photos",
+    params(("id" = String, Path, description = "SHA-256 of the original, hex"), AreaParams),
+    responses((status = 200, body = Vec<u8>, content_type = "image/jpeg"))
+)]
+pub(crate) async fn face(
+    State(app): State<Arc<App>>,
+    Segment(id): Segment<PhotoId>,
+    Query(params): Query<AreaParams>,
+) -> Result<Response, Problem> {
+    let area = params.area.parse::<Area>();
+    let area = area.map_err(|error| {
+        Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", error.to_string())
+    })?;
+    let tag = format!("\"{id}-face-{}\"", area.to_string().replace(',', "-"));
+    Ok(jpeg_response(
+        people::picture(&app.library, id, area).await?,
+        tag,
+        FOR_GOOD,
+    ))
+}
+
+/// Lists the known birthdays
+#[utoipa::path(get, path = "/api/v1/birthdays", tag = "organise", responses((status = 200, body = Birthdays)))]
+pub(crate) async fn birthdays(State(app): State<Arc<App>>) -> Result<Json<Birthdays>, Problem> {
+    let all = people::birthdays(&app.library).await?.into_iter();
+    let birthdays = all
+        .map(|(name, day)| BirthdayBody {
+            name,
+            birthday: day.to_string(),
+        })
+        .collect();
+    Ok(Json(Birthdays { birthdays }))
+}
+
+/// Sets or removes a person's birthday
+#[utoipa::path(
+    put,
+    path = "/api/v1/people/{name}/birthday",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    request_body = BirthdayChange,
+    responses((status = 200, body = Defined))
+)]
+pub(crate) async fn set_birthday(
+    State(app): State<Arc<App>>,
+    Segment(name): Segment<String>,
+    extract::Json(body): extract::Json<BirthdayChange>,
+) -> Result<Json<Defined>, Problem> {
+    let state = people::set_birthday(&app.library, &name, body.birthday.as_deref())
+        .await?
+        .into();
+    Ok(Json(Defined { state }))
+}
+
+/// Says how many photos are analysed, and what is missing for that
+#[utoipa::path(
+    get,
+    path = "/api/v1/recognition",
+    tag = "organise",
+    responses((status = 200, body = RecognitionStatus))
+)]
+pub(crate) async fn recognition_status(
+    State(app): State<Arc<App>>,
+) -> Result<Json<RecognitionStatus>, Problem> {
+    let status = recognition::status(&app.library).await?;
+    Ok(Json(RecognitionStatus {
+        jobs: status.jobs.into_iter().map(Into::into).collect(),
+        waiting_for: status.pause.map(Into::into),
+        folder: app.library.layout().models().display().to_string(),
+    }))
+}
+
+/// Switches the recognition of faces, things or text on or off for the household
+///
+/// Every device deletes what it has found for a kind that is off. Names stay.
+#[utoipa::path(
+    patch,
+    path = "/api/v1/recognition",
+    tag = "organise",
+    request_body = RecognitionChange,
+    responses((status = 200, body = Defined))
+)]
+pub(crate) async fn switch_recognition(
+    State(app): State<Arc<App>>,
+    extract::Json(body): extract::Json<RecognitionChange>,
+) -> Result<Json<Defined>, Problem> {
+    let state = recognition::switch(&app.library, body.into()).await?.into();
+    Ok(Json(Defined { state }))
+}

@@ -1,0 +1,316 @@
+//! Analyses this device's share of the photos, one at a time on one core.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use kinfolio_catalog::{PhotoId, View};
+use kinfolio_common::{now_ms, power};
+use kinfolio_photos::PreviewSize;
+use kinfolio_search::Searchable;
+use kinfolio_vision::{Findings, Job, ModelId, VisionError};
+use parking_lot::Mutex;
+
+use super::changed::Pictures;
+use super::exchange::{Offer, Peers, Plan};
+use super::jobs;
+use super::status::Pause;
+use super::store::Record;
+use crate::background::{Change, Errors, Next, Worker};
+use crate::error::{Code, LibraryError};
+use crate::event::Event;
+use crate::jobs::Job as _;
+use crate::library::Library;
+
+/// After this time the device passes its findings on, and looks for changes.
+const ROUND: Duration = Duration::from_secs(1);
+const ROUND_PHOTOS_MAX: usize = 32;
+/// How often it asks whether it runs on its battery, while there is work.
+const BATTERY_INTERVAL: Duration = Duration::from_secs(10);
+const IMPORT_INTERVAL: Duration = Duration::from_secs(2);
+/// After this time it tries photos again whose previews it could not get.
+const LONG_PAUSE: Duration = Duration::from_secs(600);
+
+#[derive(Default)]
+pub(super) struct Analysing {
+    peers: Peers,
+    backlog: Arc<Mutex<Backlog>>,
+    battery: Option<(Instant, bool)>,
+    is_loaded: bool,
+}
+
+/// The photos that the models of this device have not seen.
+#[derive(Default)]
+struct Backlog {
+    /// Photos that other devices have done are removed when they are met.
+    open: BTreeMap<(Job, ModelId), BTreeSet<PhotoId>>,
+    /// Photos that failed, with the time of the first failure and the devices at that time.
+    failed: BTreeSet<(Job, PhotoId)>,
+    failed_since: Option<(Instant, usize)>,
+    pictures: Pictures,
+}
+
+impl Worker for Analysing {
+    const ERRORS: Errors = Errors::Log("photos are not analysed at the moment");
+    const CHANGES: &'static [Change] = &[
+        Change::Catalogue,
+        Change::Household,
+        Change::RecognitionNews,
+    ];
+    const COLLECT: Duration = Duration::from_millis(300);
+    /// The first photos are on the screen by then.
+    const DELAY: Duration = Duration::from_secs(2);
+
+    async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
+        let (state, device) = (library.recognition(), library.device().0);
+        let (here, backlog) = (library.clone(), Arc::clone(&self.backlog));
+        let (jobs, has_work) = library
+            .read(move |view| backlog.lock().follow(&here, view))
+            .await?
+            .value;
+        let models: BTreeMap<_, _> = self.backlog.lock().open.keys().copied().collect();
+        let pause = if has_work {
+            self.pause(library).await?
+        } else {
+            None
+        };
+        state.served.lock().plan.get_or_insert_default();
+        let is_complete = self.peers.copy(library, &jobs).await?;
+        let mut plan = self.peers.offers();
+        plan.extend((!models.is_empty()).then_some((
+            device,
+            Offer {
+                models,
+                is_paused: pause.is_some(),
+            },
+        )));
+        state.activity.lock().pause = pause;
+        if state.served.lock().plan.replace(plan.clone()).as_ref() != Some(&plan) {
+            self.peers.announce();
+            library.tell(Event::Recognition);
+            return Ok(Next::Now);
+        }
+        let wait = self.peers.wait_for(&plan);
+        if has_work && pause.is_none() && wait.is_zero() && self.work(library, &jobs, plan).await? {
+            self.peers.announce();
+            return Ok(Next::Now);
+        }
+        if std::mem::take(&mut self.is_loaded) {
+            let here = library.clone();
+            library
+                .blocking(move || {
+                    here.recognition().models.unload();
+                    Ok(())
+                })
+                .await?;
+        }
+        Ok(match pause {
+            Some(Pause::Import) => Next::Within(IMPORT_INTERVAL),
+            Some(Pause::Battery) => Next::Within(BATTERY_INTERVAL),
+            None if has_work && !wait.is_zero() => Next::Within(wait.min(IMPORT_INTERVAL)),
+            None if !is_complete => Next::Retry,
+            None => Next::Within(LONG_PAUSE),
+        })
+    }
+}
+
+impl Analysing {
+    async fn pause(&mut self, library: &Library) -> Result<Option<Pause>, LibraryError> {
+        if library
+            .imports()
+            .list()
+            .iter()
+            .any(|import| !import.is_over())
+        {
+            return Ok(Some(Pause::Import));
+        }
+        if self
+            .battery
+            .is_none_or(|(asked, _)| asked.elapsed() >= BATTERY_INTERVAL)
+        {
+            self.battery = Some((
+                Instant::now(),
+                library.blocking(|| Ok(power::is_on_battery())).await?,
+            ));
+        }
+        Ok(self
+            .battery
+            .filter(|(_, is_on_battery)| *is_on_battery)
+            .map(|_| Pause::Battery))
+    }
+
+    /// Analyses photos for the time of a round. Returns whether there were any.
+    async fn work(
+        &mut self,
+        library: &Library,
+        jobs: &[Job],
+        plan: Plan,
+    ) -> Result<bool, LibraryError> {
+        let (here, backlog, jobs) = (library.clone(), Arc::clone(&self.backlog), jobs.to_vec());
+        let share = library
+            .read(move |view| backlog.lock().share(&here, view, &jobs, &plan))
+            .await?
+            .value;
+        let began = Instant::now();
+        for &(job, photo) in share.iter().take_while(|_| began.elapsed() < ROUND) {
+            self.is_loaded = true;
+            if !analyse(library, job, photo).await? {
+                let mut backlog = self.backlog.lock();
+                backlog.failed.insert((job, photo));
+                backlog
+                    .failed_since
+                    .get_or_insert((Instant::now(), reachable(library)));
+            }
+        }
+        Ok(!share.is_empty())
+    }
+}
+
+fn reachable(library: &Library) -> usize {
+    library
+        .node()
+        .status()
+        .members
+        .iter()
+        .filter(|member| member.reachable)
+        .count()
+}
+
+/// Does one job on one photo. Returns whether that was possible.
+async fn analyse(library: &Library, job: Job, photo: PhotoId) -> Result<bool, LibraryError> {
+    let jpeg = match crate::exchange::preview(library, photo, PreviewSize::Large, None).await {
+        Ok(jpeg) => jpeg,
+        Err(error) if matches!(error.code(), Code::DiskFull | Code::Unavailable) => {
+            return Err(error);
+        }
+        Err(_) => return Ok(false),
+    };
+    let here = library.clone();
+    let work = move || {
+        let state = here.recognition();
+        let result = match state.models.analyse(job, &jpeg) {
+            Err(VisionError::Picture(_)) => state
+                .models
+                .model(job)
+                .map(|model| (model, Findings::default())),
+            result => result,
+        };
+        let failed =
+            |error: &VisionError| tracing::debug!(%photo, %error, "a photo was not analysed");
+        let Ok((model, findings)) = result.inspect_err(failed) else {
+            return Ok(false);
+        };
+        let (made, text) = ((now_ms(), here.device().0), Searchable::new(&findings.text));
+        state.store.add(vec![Record {
+            photo,
+            job,
+            model,
+            made,
+            findings,
+            text,
+        }])?;
+        *state.activity.lock().processed.entry(job).or_default() += 1;
+        Ok(true)
+    };
+    library.blocking(work).await
+}
+
+impl Backlog {
+    /// Takes in the changes of photos, switches and models. Returns the jobs that are on, and whether photos are open.
+    fn follow(&mut self, library: &Library, view: &View) -> Result<(Vec<Job>, bool), LibraryError> {
+        let (state, jobs) = (library.recognition(), jobs(view.recognition()?));
+        let models: Vec<_> = jobs
+            .iter()
+            .filter_map(|&job| Some((job, state.models.model(job).ok()?)))
+            .collect();
+        self.open.retain(|model, _| models.contains(model));
+        if models.is_empty() && state.store.contents()?.is_empty() {
+            return state.store.keep_only(&jobs, &[]).map(|()| (jobs, false));
+        }
+        let changed = self.pictures.follow(view)?;
+        let mut purged = Vec::new();
+        for photo in changed
+            .iter()
+            .filter(|photo| !self.pictures.ids.contains(photo))
+        {
+            purged.extend((!view.contains_unpurged(photo)?).then_some(*photo));
+        }
+        if let Err(error) = state.store.keep_only(&jobs, &purged) {
+            *self = Self::default();
+            return Err(error);
+        }
+        let is_over = |(since, devices): &mut (Instant, usize)| {
+            since.elapsed() >= LONG_PAUSE || *devices != reachable(library)
+        };
+        if self.failed_since.take_if(is_over).is_some() {
+            self.failed.clear();
+        }
+        let contents = state.store.contents()?;
+        for (job, model) in models {
+            let is_open = |photo: &PhotoId| {
+                !contents.has(job, model, photo) && self.pictures.ids.contains(photo)
+            };
+            let all = || self.pictures.ids.iter().copied().filter(is_open).collect();
+            let open = self.open.entry((job, model)).or_insert_with(all);
+            open.extend(changed.iter().copied().filter(is_open));
+            while open.first().is_some_and(|photo| !is_open(photo)) {
+                open.pop_first();
+            }
+        }
+        Ok((jobs, self.open.values().any(|open| !open.is_empty())))
+    }
+
+    /// The next photos of this device, for the first job that has any.
+    fn share(
+        &mut self,
+        library: &Library,
+        view: &View,
+        jobs: &[Job],
+        plan: &Plan,
+    ) -> Result<Vec<(Job, PhotoId)>, LibraryError> {
+        let (device, has_quorum) = (library.device().0, library.node().status().quorum);
+        let contents = library.recognition().store.contents()?;
+        for &job in jobs {
+            let Some((&(_, model), open)) = self.open.iter_mut().find(|(key, _)| key.0 == job)
+            else {
+                continue;
+            };
+            let can = |offer: &Offer| !offer.is_paused && offer.models.get(&job) == Some(&model);
+            let devices: Vec<_> = plan
+                .iter()
+                .filter(|(_, offer)| can(offer))
+                .map(|(device, _)| *device)
+                .collect();
+            let (mut share, mut done) = (Vec::new(), Vec::new());
+            for photo in open
+                .iter()
+                .filter(|photo| !self.failed.contains(&(job, **photo)))
+            {
+                let turn = usize::from(u16::from_be_bytes([photo.0[30], photo.0[31]]))
+                    % devices.len().max(1);
+                // No other device knows a pending photo. With a majority it is not pending for long.
+                let is_mine = match view.is_pending_photo(photo)? {
+                    true => !has_quorum,
+                    false => devices.get(turn) == Some(&device),
+                };
+                if !is_mine {
+                    continue;
+                }
+                match contents.has(job, model, photo) || !self.pictures.ids.contains(photo) {
+                    true => done.push(*photo),
+                    false => share.push((job, *photo)),
+                }
+                if share.len() == ROUND_PHOTOS_MAX {
+                    break;
+                }
+            }
+            for photo in &done {
+                open.remove(photo);
+            }
+            if !share.is_empty() {
+                return Ok(share);
+            }
+        }
+        Ok(Vec::new())
+    }
+}

@@ -1,0 +1,71 @@
+//! Lists the photos that have changed since the last look at the catalogue.
+
+use std::collections::BTreeSet;
+
+use kinfolio_catalog::{Height, PhotoId, Revision, View};
+
+use crate::error::LibraryError;
+
+/// How far the catalogue was looked at.
+#[derive(Clone, Default)]
+pub(super) struct Seen {
+    height: Option<Height>,
+    revision: Revision,
+    /// Photos with pending edits, which may be dropped without a trace.
+    pending: Vec<PhotoId>,
+}
+
+impl Seen {
+    pub(super) fn at(view: &View) -> Self {
+        Self {
+            height: view.height(),
+            revision: view.revision(),
+            pending: view.pending_since(0).collect(),
+        }
+    }
+
+    pub(super) fn is_at(&self, view: &View) -> bool {
+        self.revision == view.revision()
+    }
+
+    pub(super) fn is_after(&self, other: &Self) -> bool {
+        self.revision > other.revision
+    }
+
+    /// The photos that may be different in `view`. The first time, and in another history, these are all.
+    pub(super) fn changed(&self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
+        let since = self.height.filter(|_| self.height <= view.height());
+        let (mut ids, _) = view.snapshot().changed_since(since, usize::MAX)?;
+        ids.extend(self.pending.iter().filter(|id| !view.is_pending(id)));
+        ids.extend(view.pending_since(self.revision));
+        if since.is_some() {
+            ids.extend(view.alike_files(&ids)?);
+        }
+        Ok(ids)
+    }
+}
+
+/// The photos that are analysed: the pictures in the timeline.
+#[derive(Default)]
+pub(super) struct Pictures {
+    pub(super) ids: BTreeSet<PhotoId>,
+    seen: Seen,
+}
+
+impl Pictures {
+    /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.
+    pub(super) fn follow(&mut self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
+        if self.seen.revision >= view.revision() {
+            return Ok(Vec::new());
+        }
+        let changed = self.seen.changed(view)?;
+        for photo in &changed {
+            match view.is_shown_picture(photo)? {
+                true => self.ids.insert(*photo),
+                false => self.ids.remove(photo),
+            };
+        }
+        self.seen = Seen::at(view);
+        Ok(changed)
+    }
+}

@@ -1,0 +1,206 @@
+//! Puts what was recognised in pictures into a query. That is not in the index, so the caller names the photos.
+
+use kinfolio_catalog::PhotoId;
+
+use super::{Node, Query, TextField, Words};
+use crate::fold;
+
+/// A text in the form in which patterns are looked for.
+#[derive(Clone, Debug, Default)]
+pub struct Searchable(Box<str>);
+
+impl Searchable {
+    /// Normalises a text.
+    pub fn new(text: &str) -> Searchable {
+        let spellings = fold::spellings(text)
+            .into_iter()
+            .filter(|tokens| !tokens.is_empty());
+        Searchable(
+            spellings
+                .map(|tokens| format!(" {} |", tokens.join(" ")))
+                .collect::<String>()
+                .into(),
+        )
+    }
+}
+
+/// Consecutive words of a query.
+#[derive(Debug)]
+pub struct Pattern<'a> {
+    words: &'a Words,
+    /// The words as they stand in a [`Searchable`].
+    needle: String,
+    /// All plain words of the query.
+    context: &'a [String],
+}
+
+impl<'a> Pattern<'a> {
+    fn new(words: &'a Words, context: &'a [String]) -> Pattern<'a> {
+        // One or two letters would be the start of a word in almost every text.
+        let is_open = words.prefix
+            && words
+                .tokens
+                .last()
+                .is_some_and(|last| last.chars().count() > 2);
+        let needle = format!(
+            " {}{}",
+            words.tokens.join(" "),
+            if is_open { "" } else { " " }
+        );
+        Pattern {
+            words,
+            needle,
+            context,
+        }
+    }
+
+    /// Whether a text has these words.
+    pub fn is_in(&self, text: &Searchable) -> bool {
+        text.0.contains(&self.needle)
+    }
+
+    /// Whether they are this name, alone or with other words of the query. `dog` does not mean a hot dog.
+    pub fn means(&self, name: &str) -> bool {
+        let own = &self.words.tokens;
+        fold::spellings(name).iter().any(|name| {
+            let is_part = own.iter().all(|word| name.contains(word));
+            is_part
+                && name
+                    .iter()
+                    .all(|word| own.contains(word) || self.context.contains(word))
+        })
+    }
+}
+
+/// What a query asks about pictures.
+#[derive(Debug)]
+pub enum Asked<'a> {
+    /// Photos with faces that resemble a person whose name has these words.
+    Person(&'a Pattern<'a>),
+    /// Photos of this thing.
+    Thing(&'a Pattern<'a>),
+    /// Photos with these words in the picture.
+    Text(&'a Pattern<'a>),
+    /// The photos that look most like this one, the best first.
+    Like(PhotoId),
+    /// The photos that fit a description, the best first.
+    About(&'a str),
+    /// The same for the whole query, which has only plain words. The answer may be empty if no model can tell.
+    AboutAll,
+}
+
+type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<PhotoId>, E>;
+
+impl Query {
+    /// Adds the photos that `find` names. Words without quotes also ask for people, things and text.
+    ///
+    /// # Errors
+    /// Those of `find`.
+    pub fn recognise<E>(&mut self, find: Find<'_, E>) -> Result<(), E> {
+        let Some(root) = &mut self.root else {
+            return Ok(());
+        };
+        let context = std::cell::RefCell::new(Vec::new());
+        root.any(&|node| {
+            if let Node::Words(words) = node {
+                context.borrow_mut().extend(words.tokens.iter().cloned());
+            }
+            false
+        });
+        let is_more = |node: &Node| {
+            !matches!(
+                node,
+                Node::And(_) | Node::Or(_) | Node::Words(Words { typos: true, .. })
+            )
+        };
+        let described = if root.any(&is_more) {
+            Vec::new()
+        } else {
+            find(Asked::AboutAll)?
+        };
+        root.recognise(&context.into_inner(), find)?;
+        root.or(described, Node::Ranked);
+        Ok(())
+    }
+}
+
+impl Node {
+    fn recognise<E>(&mut self, context: &[String], find: Find<'_, E>) -> Result<(), E> {
+        match self {
+            Node::And(nodes) | Node::Or(nodes) => nodes
+                .iter_mut()
+                .try_for_each(|node| node.recognise(context, find))?,
+            Node::Not(node) => node.recognise(context, find)?,
+            Node::Words(words) if words.typos => {
+                let pattern = Pattern::new(words, context);
+                let mut photos = find(Asked::Person(&pattern))?;
+                photos.extend(find(Asked::Thing(&pattern))?);
+                photos.extend(find(Asked::Text(&pattern))?);
+                self.or(photos, Node::Photos);
+            }
+            Node::Within(TextField::Person, words) => {
+                let photos = find(Asked::Person(&Pattern::new(words, &[])))?;
+                self.or(photos, Node::Photos);
+            }
+            Node::Thing(words) => {
+                *self = Node::Photos(find(Asked::Thing(&Pattern::new(words, &[])))?)
+            }
+            Node::Text(words) => {
+                *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?)
+            }
+            Node::Like(photo) => *self = Node::Ranked(find(Asked::Like(*photo))?),
+            Node::About(text) => *self = Node::Ranked(find(Asked::About(text))?),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn or(&mut self, photos: Vec<PhotoId>, node: fn(Vec<PhotoId>) -> Node) {
+        if !photos.is_empty() {
+            *self = Node::Or(vec![self.clone(), node(photos)]);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Asked, Query, Searchable};
+
+    /// Whether a query asks for a picture of a hot dog with the text "Bäckerei Müller".
+    fn asks(text: &str) -> bool {
+        let mut asks = false;
+        let found = Query::parse(text).unwrap().recognise::<()>(&mut |asked| {
+            asks |= match asked {
+                Asked::Thing(pattern) => pattern.means("hot dog"),
+                Asked::Text(pattern) => pattern.is_in(&Searchable::new("Bäckerei\nMüller")),
+                _ => false,
+            };
+            Ok(Vec::new())
+        });
+        found.is_ok() && asks
+    }
+
+    #[test]
+    fn plain_words_ask_for_things_and_text_and_quoted_ones_do_not() {
+        for text in [
+            "hot dog",
+            "thing:\"Hot Dog\"",
+            "mueller",
+            "bäck",
+            "text:\"backerei müller\"",
+        ] {
+            assert!(asks(text), "{text}");
+        }
+        for text in [
+            "dog",
+            "thing:dog",
+            "\"hot dog\"",
+            "\"müller\"",
+            "b",
+            "text:\"bäck\"",
+            "tag:müller",
+        ] {
+            assert!(!asks(text), "{text}");
+        }
+    }
+}
