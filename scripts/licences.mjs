@@ -19,6 +19,7 @@ Place names are from GeoNames (https://www.geonames.org), under CC BY 4.0
 Time zones are derived from data by the OpenStreetMap contributors, under the ODbL 1.0
 (https://opendatacommons.org/licenses/odbl/1-0/).
 This software is based in part on the work of the Independent JPEG Group.
+The licences of ONNX Runtime and of the models for recognition are in lib/kinfolio/models/licences.
 The source of each part below is in the registry of crates or of npm, under its name and version.
 `;
 

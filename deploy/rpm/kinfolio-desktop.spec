@@ -2,6 +2,8 @@
 %global debug_package %{nil}
 %global __os_install_post %{nil}
 %global _build_id_links none
+# ONNX Runtime is there for Kinfolio alone.
+%global __provides_exclude_from ^/usr/lib/kinfolio/
 
 Name: kinfolio-desktop
 Version: %{package_version}
@@ -24,6 +26,7 @@ cp -a "%{tree}/." %{buildroot}/usr
 
 %files
 /usr/bin/*
+/usr/lib/kinfolio
 /usr/share/applications/*
 /usr/share/bash-completion/completions/*
 /usr/share/fish/vendor_completions.d/*

@@ -1,0 +1,113 @@
+"""Converts published weights into the ONNX files that Kinfolio runs. The same input gives the same bytes."""
+
+from typing import Any
+
+import numpy as np
+import onnx
+import safetensors.numpy
+from numpy.typing import NDArray
+from onnx import TensorProto, helper, numpy_helper
+
+Array = NDArray[Any]
+Shape = list[int | str]
+
+OPSET = 17
+IR_VERSION = 8
+
+
+class Graph:
+    """An ONNX graph that is being built."""
+
+    def __init__(self) -> None:
+        self.nodes: list[onnx.NodeProto] = []
+        self.constants: list[TensorProto] = []
+
+    def add(self, operator: str, *inputs: str, name: str = "", **attributes: Any) -> str:
+        """Adds a node, and returns the name of its output."""
+        name = name or f"{operator}{len(self.nodes)}"
+        self.nodes.append(helper.make_node(operator, inputs, [name], **attributes))
+        return name
+
+    def constant(self, values: Array) -> str:
+        self.constants.append(numpy_helper.from_array(values, f"constant{len(self.constants)}"))
+        return self.constants[-1].name
+
+    def weights(self, values: Array) -> str:
+        """Stored with 16 bits, which halves the file. ONNX Runtime widens them once, when it loads the model."""
+        return self.add("Cast", self.constant(values.astype(np.float16)), to=TensorProto.FLOAT)
+
+    def model(self, source: onnx.ValueInfoProto, outputs: dict[str, Shape]) -> bytes:
+        results = [floats(name, shape) for name, shape in outputs.items()]
+        graph = helper.make_graph(self.nodes, "kinfolio", [source], results, self.constants)
+        model = helper.make_model(graph, opset_imports=[helper.make_opsetid("", OPSET)], ir_version=IR_VERSION)
+        onnx.checker.check_model(model)
+        return model.SerializeToString(deterministic=True)
+
+
+def floats(name: str, shape: Shape) -> onnx.ValueInfoProto:
+    return helper.make_tensor_value_info(name, TensorProto.FLOAT, shape)
+
+
+def dequantised(node: onnx.NodeProto, values: Array, scale: Array, zero: Array) -> Array:
+    """What a DequantizeLinear node with blocks computes."""
+    attributes = {one.name: helper.get_attribute_value(one) for one in node.attribute}
+    axis = attributes.get("axis", 1)
+    blocks = np.arange(values.shape[axis]) // attributes["block_size"]
+    return (values.astype(np.float32) - zero.take(blocks, axis)) * scale.take(blocks, axis)
+
+
+def without_quantisation(content: bytes, *, any_size: bool) -> bytes:
+    """Computes the block-quantised weights of a model from the OpenCV Zoo. ONNX Runtime cannot load them as they are."""
+    old, new = onnx.load_from_string(content).graph, Graph()
+    constants = {one.name: numpy_helper.to_array(one) for one in old.initializer}
+    for node in old.node:
+        known = [constants[name] for name in node.input if name in constants]
+        if node.op_type == "DequantizeLinear":
+            constants[node.output[0]] = dequantised(node, *known)
+        elif node.op_type == "Reshape" and len(known) == 2:
+            constants[node.output[0]] = known[0].reshape(known[1])
+        elif node.op_type == "Dropout":
+            new.add("Identity", node.input[0], name=node.output[0])
+        else:
+            new.nodes.append(node)
+    used = {name for node in new.nodes for name in node.input}
+    new.constants = [numpy_helper.from_array(values, name) for name, values in constants.items() if name in used]
+
+    def shape(value: onnx.ValueInfoProto) -> Shape:
+        return [side.dim_value for side in value.type.tensor_type.shape.dim]
+
+    if not any_size:
+        return new.model(old.input[0], {output.name: shape(output) for output in old.output})
+    outputs: dict[str, Shape] = {one.name: [1, f"cells_{one.name}", shape(one)[2]] for one in old.output}
+    return new.model(floats(old.input[0].name, [1, 3, "height", "width"]), outputs)
+
+
+def resnet(content: bytes) -> bytes:
+    """timm's ResNet-50 from its safetensors file, for pictures of any size."""
+    tensors, graph = safetensors.numpy.load(content), Graph()
+
+    def convolution(source: str, name: str, norm: str, stride: int = 1) -> str:
+        """With the batch normalisation that follows it folded in."""
+        scale = tensors[f"{norm}.weight"] / np.sqrt(tensors[f"{norm}.running_var"] + np.float32(1e-5))
+        kernel = tensors[f"{name}.weight"] * scale[:, None, None, None]
+        bias = tensors[f"{norm}.bias"] - tensors[f"{norm}.running_mean"] * scale
+        inputs = source, graph.weights(kernel), graph.constant(bias)
+        return graph.add("Conv", *inputs, strides=[stride] * 2, pads=[kernel.shape[-1] // 2] * 4)
+
+    def bottleneck(source: str, name: str, stride: int) -> str:
+        inner = graph.add("Relu", convolution(source, f"{name}.conv1", f"{name}.bn1"))
+        inner = graph.add("Relu", convolution(inner, f"{name}.conv2", f"{name}.bn2", stride))
+        inner = convolution(inner, f"{name}.conv3", f"{name}.bn3")
+        if f"{name}.downsample.0.weight" in tensors:
+            source = convolution(source, f"{name}.downsample.0", f"{name}.downsample.1", stride)
+        return graph.add("Relu", graph.add("Add", inner, source))
+
+    last = graph.add("Relu", convolution("picture", "conv1", "bn1", stride=2))
+    last = graph.add("MaxPool", last, kernel_shape=[3, 3], strides=[2, 2], pads=[1] * 4)
+    for layer, blocks in enumerate([3, 4, 6, 3], start=1):
+        for block in range(blocks):
+            last = bottleneck(last, f"layer{layer}.{block}", stride=2 if layer > 1 and block == 0 else 1)
+    features = graph.add("Flatten", graph.add("GlobalAveragePool", last), name="features")
+    classifier = graph.weights(tensors["fc.weight"]), graph.constant(tensors["fc.bias"])
+    graph.add("Gemm", features, *classifier, transB=1, name="logits")
+    return graph.model(floats("picture", [1, 3, "height", "width"]), {"logits": [1, 1000], "features": [1, 2048]})
