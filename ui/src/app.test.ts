@@ -131,7 +131,7 @@ describe('the library', () => {
     expect(screen.queryByTestId('timeline')).toBeNull();
     await fireEvent.input(box, { target: { value: 'canon people:anna' } });
     expect(await screen.findByTestId('search-error')).toBeTruthy();
-    await fireEvent.input(box, { target: { value: 'no such thing' } });
+    await fireEvent.input(box, { target: { value: 'no such photo' } });
     expect(await screen.findByTestId('search-empty')).toBeTruthy();
     expect(await faults()).toEqual([]);
     await fireEvent.keyDown(box, { key: 'Escape' });

@@ -25,6 +25,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'setzen Sie den ganzen Wert in Anführungszeichen, wie in {field}:"a b"',
   '`{given}` holds no letter or digit to search for':
     '`{given}` enthält weder Buchstaben noch Ziffern, nach denen gesucht werden kann',
+  '`like:` needs the id of a photo':
+    '`like:` braucht die ID eines Fotos; öffnen Sie eines, und wählen Sie „Mehr davon“',
   'the name of a field is missing before this `:`': 'vor diesem `:` fehlt der Name eines Feldes',
   'there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)':
     'es gibt kein Feld `{given}`; die Felder sind {fields} (Wörter mit Doppelpunkt in Anführungszeichen setzen)',
