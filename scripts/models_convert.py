@@ -1,5 +1,6 @@
 """Converts published weights into the ONNX files that Kinfolio runs. The same input gives the same bytes."""
 
+from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -57,7 +58,7 @@ def dequantised(node: onnx.NodeProto, values: Array, scale: Array, zero: Array) 
 
 
 def without_quantisation(content: bytes, *, any_size: bool) -> bytes:
-    """Computes the block-quantised weights of a model from the OpenCV Zoo. ONNX Runtime cannot load them as they are."""
+    """Computes the block-quantised weights of a model from the OpenCV Zoo, which ONNX Runtime cannot load."""
     old, new = onnx.load_from_string(content).graph, Graph()
     constants = {one.name: numpy_helper.to_array(one) for one in old.initializer}
     for node in old.node:
@@ -107,7 +108,10 @@ def resnet(content: bytes) -> bytes:
     for layer, blocks in enumerate([3, 4, 6, 3], start=1):
         for block in range(blocks):
             last = bottleneck(last, f"layer{layer}.{block}", stride=2 if layer > 1 and block == 0 else 1)
-    features = graph.add("Flatten", graph.add("GlobalAveragePool", last), name="features")
+    features = graph.add("Flatten", graph.add("GlobalAveragePool", last))
+    # Some features are high in every picture. Without their mean, unrelated pictures have a similarity near 0.
+    mean = np.loadtxt(Path(__file__).with_name("models_resnet_mean.txt")).ravel() / 1000
+    graph.add("Sub", features, graph.constant(mean.astype(np.float32)), name="features")
     classifier = graph.weights(tensors["fc.weight"]), graph.constant(tensors["fc.bias"])
     graph.add("Gemm", features, *classifier, transB=1, name="logits")
     return graph.model(floats("picture", [1, 3, "height", "width"]), {"logits": [1, 1000], "features": [1, 2048]})

@@ -56,7 +56,7 @@ def pictures() -> dict[str, bytes]:
         names = "chelsea.png", "coffee.png", "rocket.jpg", "astronaut.png"
         cat, coffee, rocket, astronaut = (Image.open(BytesIO(archive.read(f"skimage/data/{one}"))) for one in names)
     made |= {"things/cat": cat, "things/coffee": coffee, "things/rocket": rocket, "people/astronaut": astronaut}
-    made |= {"not-people/cat": cat, "not-people/blurred": made["faces/s01/01"].filter(ImageFilter.GaussianBlur(9))}
+    made |= {"not-people/cat": cat, "not-people/blurred": made["faces/s01/01"].filter(ImageFilter.GaussianBlur(6))}
     return {f"{name}.jpg": jpeg(picture) for name, picture in made.items()} | {"CREDITS.txt": CREDITS.encode()}
 
 

@@ -219,7 +219,7 @@ impl Analyser {
             }
             Analyser::Text(reader) => findings.text = reader.read(picture)?,
             Analyser::Scenes(encoder) => {
-                findings.embedding = Some(Embedding::of(&encoder.encode(picture)?))
+                findings.embedding = Some(Embedding::of(&encoder.encode(picture)?));
             }
         }
         Ok(findings)

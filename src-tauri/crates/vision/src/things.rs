@@ -1,4 +1,7 @@
 //! The things that are named, with their words. `things.tsv` lists them, with their classes of ImageNet.
+//!
+//! Some classes are left out on purpose. The classifier takes some people for apes or monkeys, and most monuments for
+//! a palace, a mosque or a triumphal arch.
 
 use std::ops::RangeInclusive;
 use std::sync::LazyLock;

@@ -98,7 +98,9 @@ fn halve(path: &Path) {
 #[track_caller]
 fn assert_unusable(models: &Models, job: Job, file: &str, reason: &str) {
     let error = models.model(job).unwrap_err();
-    let is_expected = matches!(&error, VisionError::Unusable { path, why } if path.ends_with(file) && why.contains(reason));
+    let message = error.to_string();
+    let is_expected =
+        message.contains(&format!("{file} cannot be used")) && message.contains(reason);
     assert!(is_expected, "{error}");
     assert_eq!(models.analyse(job, &picture("things/cat")), Err(error));
 }
@@ -283,7 +285,7 @@ fn files_that_come_change_and_go_are_noticed() {
             scenes.join("model.toml"),
             format!("size = 32\ntokens = 16\n{text}"),
         )
-        .unwrap()
+        .unwrap();
     };
     let first = models.describe("red").unwrap().0;
     assert_eq!(MODELS.model(Job::Scenes), Ok(first));

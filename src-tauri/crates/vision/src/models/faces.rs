@@ -27,8 +27,8 @@ const RGB: Channels = Channels {
 const SCORE_MIN: f32 = 0.8;
 /// Smaller faces do not group well. Measured as the side of a square of the same size.
 const SIDE_PX_MIN: f32 = 32.0;
-/// See [`sharpness`].
-const SHARPNESS_MIN: f32 = 0.2;
+/// See [`sharpness`]. Below it, a face hardly resembles its own sharp picture.
+const SHARPNESS_MIN: f32 = 0.45;
 /// The detector misses faces that fill the picture, so it also gets a copy of this size.
 const OVERVIEW_PX: usize = 320;
 /// Two boxes that overlap by more per cent show the same face.
@@ -240,7 +240,7 @@ impl Candidate {
             [one_eye, other_eye].map(|eye| (eye[0] - nose[0]).hypot(eye[1] - nose[1]));
         let frontal = one.min(other) / one.max(other);
         let large = (self.side / 160.0).min(1.0).sqrt();
-        let sharp = (sharpness / (3.0 * SHARPNESS_MIN)).min(1.0);
+        let sharp = sharpness.min(1.0);
         (255.0 * self.score * frontal * large * sharp) as u8
     }
 }

@@ -16,18 +16,25 @@ const IMAGENET: Channels = Channels {
     deviation: [58.395, 57.12, 57.375],
 };
 
-/// The summed probability of a thing's classes from which it is named. `docs/models.md` has the measurements.
-const THING_MIN: f32 = 0.7;
-/// The classifier gets about as many pixels as a square with this side.
-const PICTURE_PX: f32 = 256.0;
+/// A thing is named if the summed probability of its classes is high enough in two runs of the classifier.
+/// `docs/models.md` has the measurements.
+const FIRST_RUN_MIN: f32 = 0.85;
+const SECOND_RUN_MIN: f32 = 0.5;
+/// In each run, the classifier gets about as many pixels as a square with this side.
+const FIRST_RUN_PX: f32 = 256.0;
+const SECOND_RUN_PX: f32 = 320.0;
 const EMBEDDING_LENGTH: usize = 256;
 
 /// The side of the classifier's input for a face, and how many times as wide as the face it is.
 const FACE_PX: usize = 128;
 const FACE_MARGIN: f32 = 1.5;
-/// Animals, and what statues and toys are taken for: pedestal, teddy bear and totem pole.
-const NOT_PEOPLE: [RangeInclusive<usize>; 4] = [0..=397, 708..=708, 850..=850, 863..=863];
-const NOT_PERSON_MIN: f32 = 0.5;
+/// Animals, and the teddy bear. Apes (365 to 369) are not listed, because the classifier takes some people for them,
+/// and nobody must be left out for that.
+const ANIMALS: [RangeInclusive<usize>; 3] = [0..=364, 370..=397, 850..=850];
+const ANIMAL_MIN: f32 = 0.7;
+/// What statues are taken for: pedestal and totem pole.
+const STATUES: [RangeInclusive<usize>; 2] = [708..=708, 863..=863];
+const STATUE_MIN: f32 = 0.2;
 
 pub(super) struct Labeller(Network);
 
@@ -47,18 +54,15 @@ impl Labeller {
         &mut self,
         picture: &Picture,
     ) -> Result<(Vec<String>, Embedding), VisionError> {
-        let stretch = (picture.width as f32 / picture.height as f32)
-            .clamp(0.4, 2.5)
-            .sqrt();
-        let side = |side_px: f32| (side_px / 32.0).round() as usize * 32;
-        let input = picture.resized(side(PICTURE_PX * stretch), side(PICTURE_PX / stretch))?;
-        let (probabilities, features) = self.classify(&input)?;
-        let found = things::with_classes()
-            .filter(|(_, classes)| share(&probabilities, classes) >= THING_MIN);
-        Ok((
-            found.map(|(thing, _)| thing.id.to_owned()).collect(),
-            projected(&features),
-        ))
+        let (probabilities, features) = self.classify(&reduced(picture, FIRST_RUN_PX)?)?;
+        let mut found: Vec<_> = things::with_classes().collect();
+        found.retain(|(_, classes)| share(&probabilities, classes) >= FIRST_RUN_MIN);
+        if !found.is_empty() {
+            let (probabilities, _) = self.classify(&reduced(picture, SECOND_RUN_PX)?.mirrored())?;
+            found.retain(|(_, classes)| share(&probabilities, classes) >= SECOND_RUN_MIN);
+        }
+        let ids = found.iter().map(|(thing, _)| thing.id.to_owned());
+        Ok((ids.collect(), projected(&features)))
     }
 
     /// False if the face at this place is that of an animal, a statue or a toy.
@@ -71,7 +75,8 @@ impl Labeller {
         let step = [side * FACE_MARGIN / FACE_PX as f32, 0.0];
         let (probabilities, _) =
             self.classify(&picture.cut(View { centre, step }, FACE_PX, FACE_PX))?;
-        Ok(share(&probabilities, &NOT_PEOPLE) < NOT_PERSON_MIN)
+        Ok(share(&probabilities, &ANIMALS) < ANIMAL_MIN
+            && share(&probabilities, &STATUES) < STATUE_MIN)
     }
 
     /// The probability of each class, and the features.
@@ -92,6 +97,15 @@ impl Labeller {
     }
 }
 
+/// The whole picture with about `side_px` squared pixels, and sides that are multiples of 32.
+fn reduced(picture: &Picture, side_px: f32) -> Result<Picture, VisionError> {
+    let stretch = (picture.width as f32 / picture.height as f32)
+        .clamp(0.4, 2.5)
+        .sqrt();
+    let rounded = |side_px: f32| (side_px / 32.0).round() as usize * 32;
+    picture.resized(rounded(side_px * stretch), rounded(side_px / stretch))
+}
+
 fn share(probabilities: &[f32], classes: &[RangeInclusive<usize>]) -> f32 {
     classes
         .iter()
@@ -99,8 +113,8 @@ fn share(probabilities: &[f32], classes: &[RangeInclusive<usize>]) -> f32 {
         .sum()
 }
 
-/// Multiplies by a fixed matrix of random signs, which keeps angles roughly the same. Features are never negative, so
-/// their mean is subtracted first: otherwise all pictures would be similar.
+/// Multiplies by a fixed matrix of random signs, which keeps angles roughly the same. What all features have in
+/// common says nothing about the picture, and is subtracted first.
 fn projected(features: &[f32]) -> Embedding {
     let mean = features.iter().sum::<f32>() / features.len() as f32;
     let (mut sums, mut state) = ([0.0; EMBEDDING_LENGTH], 0);
@@ -125,4 +139,31 @@ fn split_mix(state: &mut u64) -> u64 {
     let mixed = (*state ^ (*state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     mixed ^ (mixed >> 31)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::PathBuf;
+    use std::{env, fs};
+
+    use super::{Labeller, Picture, Runtime};
+
+    /// The detector does not take this cat for a face, so the tests of whole jobs do not reach this check.
+    #[test]
+    fn the_face_of_a_cat_is_not_that_of_a_person() {
+        let home = || env::home_dir().unwrap().join(".cache");
+        let caches = env::var_os("XDG_CACHE_HOME").map_or_else(home, PathBuf::from);
+        let cache = env::var_os("KINFOLIO_CACHE").map_or(caches.join("kinfolio"), PathBuf::from);
+        let runtime =
+            Runtime::find(&[cache.join("test-models")]).expect("run `scripts/install test`");
+        let mut labeller = Labeller::load(&runtime, &cache.join("test-models/things")).unwrap();
+        let mut may_be_person = |name: &str, centre, side| {
+            let jpeg = fs::read(cache.join("test-pictures").join(name)).unwrap();
+            labeller
+                .may_be_person(&Picture::decode(&jpeg).unwrap(), centre, side)
+                .unwrap()
+        };
+        assert!(!may_be_person("not-people/cat.jpg", [240.0, 160.0], 240.0));
+        assert!(may_be_person("people/astronaut.jpg", [224.0, 120.0], 100.0));
+    }
 }

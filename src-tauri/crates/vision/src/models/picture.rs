@@ -93,6 +93,13 @@ impl Picture {
         })
     }
 
+    pub(super) fn mirrored(mut self) -> Picture {
+        for row in self.rgb.as_chunks_mut::<3>().0.chunks_mut(self.width) {
+            row.reverse();
+        }
+        self
+    }
+
     /// What a view shows. Outside the picture, its edge is repeated.
     pub(super) fn cut(&self, view: View, width: usize, height: usize) -> Picture {
         let [along, across] = view.step;
