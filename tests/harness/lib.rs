@@ -15,3 +15,4 @@ pub mod session;
 pub mod three;
 pub mod tools;
 pub mod videos;
+pub mod vision;

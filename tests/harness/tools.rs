@@ -19,6 +19,15 @@ pub fn project(path: &str) -> PathBuf {
 /// It is not installed.
 #[must_use]
 pub fn tool(path: &str) -> PathBuf {
+    installed(&format!("tools/{path}"))
+}
+
+/// A file in the cache.
+///
+/// # Panics
+/// It is not installed.
+#[must_use]
+pub fn installed(path: &str) -> PathBuf {
     let home = || env::home_dir().unwrap_or_default().join(".cache");
     let usual = || {
         env::var_os("XDG_CACHE_HOME")
@@ -26,7 +35,7 @@ pub fn tool(path: &str) -> PathBuf {
             .join("kinfolio")
     };
     let cache = env::var_os("KINFOLIO_CACHE").map_or_else(usual, PathBuf::from);
-    let tool = cache.join("tools").join(path);
+    let tool = cache.join(path);
     assert!(
         tool.exists(),
         "{} is missing: run scripts/install test",

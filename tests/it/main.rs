@@ -56,6 +56,7 @@ mod phones;
 mod proof;
 mod purged;
 mod put_back;
+mod recognition;
 mod redo;
 mod reindex;
 mod restore;

@@ -9,7 +9,7 @@ use std::process::Command;
 use serde_json::Value;
 
 /// The crates that each of our crates may use.
-const DEPENDENCIES: [(&str, &[&str]); 19] = [
+const DEPENDENCIES: [(&str, &[&str]); 20] = [
     ("kinfolio-common", &[]),
     ("kinfolio-consensus", &[]),
     ("kinfolio-chain", &["kinfolio-common"]),

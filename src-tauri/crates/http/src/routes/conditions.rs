@@ -8,7 +8,13 @@ use crate::dto::photo::PhotoRecord;
 use crate::problem::Problem;
 
 /// Fields of a record that change although nobody changed the photo.
-const BOOKKEEPING: [&str; 6] = [
+const BOOKKEEPING: [&str; 12] = [
+    "suggested_people",
+    "faces",
+    "ages",
+    "things",
+    "text",
+    "comparable",
     "state",
     "block",
     "added_at",

@@ -36,7 +36,8 @@ pub(super) struct Analysing {
     peers: Peers,
     backlog: Arc<Mutex<Backlog>>,
     battery: Option<(Instant, bool)>,
-    is_loaded: bool,
+    /// The job whose models are in memory.
+    loaded: Option<Job>,
 }
 
 /// The photos that the models of this device have not seen.
@@ -95,15 +96,7 @@ impl Worker for Analysing {
             self.peers.announce();
             return Ok(Next::Now);
         }
-        if std::mem::take(&mut self.is_loaded) {
-            let here = library.clone();
-            library
-                .blocking(move || {
-                    here.recognition().models.unload();
-                    Ok(())
-                })
-                .await?;
-        }
+        self.load(library, None).await?;
         Ok(match pause {
             Some(Pause::Import) => Next::Within(IMPORT_INTERVAL),
             Some(Pause::Battery) => Next::Within(BATTERY_INTERVAL),
@@ -139,6 +132,19 @@ impl Analysing {
             .map(|_| Pause::Battery))
     }
 
+    /// Frees the memory of the last job's models, unless it goes on.
+    async fn load(&mut self, library: &Library, job: Option<Job>) -> Result<(), LibraryError> {
+        if std::mem::replace(&mut self.loaded, job).is_none_or(|last| Some(last) == job) {
+            return Ok(());
+        }
+        let here = library.clone();
+        let unload = move || {
+            here.recognition().models.unload();
+            Ok(())
+        };
+        library.blocking(unload).await
+    }
+
     /// Analyses photos for the time of a round. Returns whether there were any.
     async fn work(
         &mut self,
@@ -153,7 +159,7 @@ impl Analysing {
             .value;
         let began = Instant::now();
         for &(job, photo) in share.iter().take_while(|_| began.elapsed() < ROUND) {
-            self.is_loaded = true;
+            self.load(library, Some(job)).await?;
             if !analyse(library, job, photo).await? {
                 let mut backlog = self.backlog.lock();
                 backlog.failed.insert((job, photo));

@@ -15,8 +15,8 @@ use crate::library::Library;
 
 /// Most photos that a search by similarity finds.
 const SIMILAR_MAX: usize = 100;
-/// The similarity from which a picture is like another.
-const ALIKE: f32 = 0.3;
+/// The similarity from which a picture is like another. One in a hundred pairs of unrelated pictures reaches it.
+const ALIKE: f32 = 0.4;
 
 /// The query with the photos that findings add to it. `text` is the query as it was typed.
 pub(crate) async fn with_findings(

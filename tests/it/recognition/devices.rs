@@ -1,0 +1,162 @@
+//! Several devices share the work and its results.
+
+use std::fs;
+use std::time::Instant;
+
+use harness::library::{Household, eventually};
+use harness::three::Three;
+use harness::vision::{copy_faces, install_models, job, wait_for_job};
+use serde_json::json;
+
+use super::{decide, face, groups, shows, summary};
+
+const PHOTOS: u64 = 120;
+
+/// Three devices that have begun with the pictures of twelve people.
+fn at_work() -> Three {
+    let three = Three::found();
+    for (n, home) in three.homes.iter().enumerate() {
+        install_models(home, &["faces"]);
+        assert!(job(&three.client(n), "faces")["model"].is_string());
+    }
+    let folder = three.homes[0].folder("photos");
+    (1..=12).for_each(|person| copy_faces(&folder, person, 10));
+    three.homes[0]
+        .run(["import", folder.to_str().unwrap()])
+        .succeeded();
+    eventually("the third device works", || {
+        (processed(&three, 2) >= 10).then_some(())
+    });
+    three
+}
+
+fn processed(three: &Three, n: usize) -> u64 {
+    job(&three.client(n), "faces")["processed_here"]
+        .as_u64()
+        .unwrap()
+}
+
+fn findings(home: &Household) -> u64 {
+    fs::metadata(home.root().join("recognised/findings")).map_or(0, |file| file.len())
+}
+
+#[test]
+fn a_killed_device_returns_and_no_photo_is_analysed_twice() {
+    let mut three = at_work();
+    three.kill(2);
+    three.start(2);
+    for n in 0..3 {
+        wait_for_job(&three.client(n), "faces", PHOTOS);
+    }
+    // A file also has the records that were replaced by others for the same photo.
+    let stored = |home: &Household| {
+        let bytes = fs::read(home.root().join("recognised/findings")).unwrap();
+        let (mut rest, mut records) = (&bytes[8..], Vec::new());
+        while let Some((length, _)) = rest.split_first_chunk() {
+            records.push(
+                rest.split_off(..8 + u32::from_le_bytes(*length) as usize)
+                    .unwrap()
+                    .to_vec(),
+            );
+        }
+        records
+    };
+    let all: std::collections::BTreeSet<_> = three.homes.iter().flat_map(stored).collect();
+    assert_eq!(all.len() as u64, PHOTOS);
+    assert!((0..3).all(|n| processed(&three, n) > 0));
+    eventually("equal groups", || {
+        let all = [0, 1, 2].map(|n| groups(&three.client(n)));
+        (all[0].len() >= 12 && all[0] == all[1] && all[0] == all[2]).then_some(())
+    });
+
+    let naming = json!({ "action": "name", "groups": [face(&three.client(2), "p1n1")["group"]], "name": "Anna" });
+    let began = Instant::now();
+    decide(&three.client(2), &naming);
+    for n in 0..3 {
+        eventually("the name", || {
+            summary(&three.client(n)).starts_with("Anna:").then_some(())
+        });
+    }
+    println!("the name was on all devices after {:?}", began.elapsed());
+
+    three.kill(1);
+    three.homes[0]
+        .run(["recognition", "--faces", "off"])
+        .succeeded();
+    three.start(1);
+    for (n, home) in three.homes.iter().enumerate() {
+        eventually("the embeddings are deleted", || {
+            (findings(home) == 8).then_some(())
+        });
+        assert_eq!(groups(&three.client(n)).len(), 1);
+    }
+}
+
+#[test]
+fn the_others_finish_the_share_of_a_device_that_stays_away() {
+    let mut three = at_work();
+    three.kill(2);
+    for n in 0..2 {
+        wait_for_job(&three.client(n), "faces", PHOTOS);
+    }
+    assert!(processed(&three, 0) + processed(&three, 1) <= PHOTOS);
+    three.start(2);
+    wait_for_job(&three.client(2), "faces", PHOTOS);
+    assert_eq!(processed(&three, 2), 0);
+    eventually("equal groups", || {
+        let all = [0, 1, 2].map(|n| groups(&three.client(n)));
+        (all[0].len() >= 12 && all[0] == all[1] && all[0] == all[2]).then_some(())
+    });
+}
+
+#[test]
+fn a_laptop_waits_for_power_and_a_device_without_models_shows_its_results() {
+    let home = Household::found();
+    let node = home.serve();
+    let laptop = home.joined("Laptop");
+    let (folder, battery) = (home.folder("photos"), laptop.folder("power/BAT0"));
+    fs::create_dir_all(&battery).unwrap();
+    fs::write(battery.join("type"), "Battery\n").unwrap();
+    fs::write(battery.join("status"), "Discharging\n").unwrap();
+    install_models(&laptop, &["faces"]);
+    let supplies = battery.parent().unwrap().display().to_string();
+    let mobile = laptop.serve_with([("KINFOLIO_POWER_SUPPLY".to_owned(), supplies)]);
+    copy_faces(&folder, 1, 5);
+    home.run(["import", folder.to_str().unwrap()]).succeeded();
+    eventually("it waits", || {
+        (mobile.client().get("/api/v1/recognition").json()["waiting_for"] == "battery")
+            .then_some(())
+    });
+    std::thread::sleep(std::time::Duration::from_secs(3));
+    assert_eq!(job(&mobile.client(), "faces")["done"], 0);
+
+    fs::write(battery.join("status"), "Charging\n").unwrap();
+    wait_for_job(&node.client(), "faces", 5);
+    assert_eq!(job(&node.client(), "faces")["problem"]["code"], "no_model");
+    shows(&node.client(), "-:5");
+
+    // A purged photo leaves no face behind.
+    let (before, ids) = (
+        findings(&laptop),
+        [face(&node.client(), "p1n1")["photo"].clone()],
+    );
+    let _ = node
+        .client()
+        .send(
+            "POST",
+            "/api/v1/edits",
+            &json!({ "ids": ids, "change": { "trash": true } }),
+        )
+        .is(200);
+    let _ = node
+        .client()
+        .send(
+            "POST",
+            "/api/v1/purge",
+            &json!({ "ids": ids, "last_copies": ids }),
+        )
+        .is(200);
+    eventually("fewer findings", || {
+        (findings(&laptop) < before && findings(&home) < before).then_some(())
+    });
+}
