@@ -13,6 +13,7 @@ mod keyboard;
 mod looks;
 mod many;
 mod organise;
+mod people;
 mod phone;
 mod sharing;
 mod steps;

@@ -12,6 +12,8 @@ export async function decide(app: App, decision: FaceDecision): Promise<Decided>
   const faces = decision.faces?.map(({ photo, area }) => ({ photo, area }));
   const done = await app.backend.decideFaces({ ...decision, faces });
   const count = action === 'name' ? done.photos : (faces ?? groups ?? []).length;
+  // Decisions come in quick succession, and a pile of notices would cover the faces.
+  app.notices = app.notices.filter(({ tone }) => tone !== 'done');
   app.undoable(t(`people.did.${action}`, { count, name: texts.isolated(name ?? '') }), done.state);
   return done;
 }
