@@ -99,6 +99,19 @@ fn a_face_is_named_once_and_the_name_follows_renames_and_rejections() {
     assert_eq!(summary(&client), "Anna:5 Ben:5");
     assert_eq!(groups(&client)[0]["birthday"], "1990-06-01");
 
+    let _ = client
+        .send(
+            "PUT",
+            "/api/v1/people/Ben/birthday",
+            &json!({ "birthday": "2000-02-29" }),
+        )
+        .is(200);
+    decide(
+        &client,
+        &json!({ "action": "merge", "groups": ["person:Anna", "person:Ben"] }),
+    );
+    assert_eq!(groups(&client)[0]["birthday"], "1990-06-01");
+
     for (day, status) in [("2999-01-01", 400), ("1990-02-30", 400), ("June", 400)] {
         let answer = client.send(
             "PUT",
@@ -221,6 +234,30 @@ fn every_decision_is_undone_in_one_step() {
         undo(&client);
         assert_eq!(groups(&client), before);
     }
+}
+
+#[test]
+fn a_scan_is_analysed_again_when_somebody_turns_it_upright() {
+    let home = Household::found();
+    let folder = home.folder("photos");
+    copy_faces(&folder, 1, 1);
+    imageops::rotate180(&both())
+        .save(folder.join("both.jpg"))
+        .unwrap();
+    home.run(["import", folder.to_str().unwrap()]).succeeded();
+    install_models(&home, &["faces"]);
+    let node = home.serve();
+    let client = node.client();
+    wait_for_job(&client, "faces", 2);
+    decide(
+        &client,
+        &json!({ "action": "name", "faces": [face(&client, "p1n1")], "name": "Anna" }),
+    );
+    let turn = json!({ "ids": [record(&client, "both")["id"]], "degrees": 180 });
+    let _ = client.send("POST", "/api/v1/rotate", &turn).is(200);
+    finds(&client, "person:Anna", &["both", "p1n1"]);
+    // Areas are those of the picture as it was scanned.
+    assert_eq!(record(&client, "both")["faces"][1]["suggested"], "Anna");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //! As with [albums](crate::album), a name is stored as its author wrote it, and follows the renames since when it is
 //! read.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
@@ -70,8 +71,7 @@ impl Birthday {
         let time = jiff::Timestamp::from_millisecond(at.wall_ms).ok()?;
         let day = jiff::tz::Offset::UTC.to_datetime(time).date();
         let months = i32::from(day.year() - self.0) * 12 + i32::from(day.month() - self.1);
-        let is_short =
-            at.precision != Precision::Month && day.day() < self.2.min(day.days_in_month());
+        let is_short = at.precision != Precision::Month && day.day() < self.2;
         u32::try_from(months - i32::from(is_short))
             .ok()
             .filter(|_| at.precision != Precision::Year)
@@ -145,13 +145,19 @@ impl BirthdayLog {
         }
     }
 
-    /// The birthdays by the current names.
+    /// The birthdays by the current names. If a person is merged into another, the other one keeps theirs.
     pub(crate) fn birthdays(&self, renames: &Renames) -> BTreeMap<String, Birthday> {
-        let days = self
-            .0
-            .iter()
-            .filter_map(|one| Some((one.name_now(&one.value.0, renames)?, one.value.1)));
-        let latest: BTreeMap<_, _> = days.collect();
+        let mut days = Vec::new();
+        for one in &self.0 {
+            let name_after = |count: usize| one.name_now(&one.value.0, &renames[..count]);
+            if let Some(name) = name_after(renames.len()) {
+                let since =
+                    (0..renames.len()).find(|&count| name_after(count).as_ref() == Some(&name));
+                days.push((Reverse(since.unwrap_or(renames.len())), name, one.value.1));
+            }
+        }
+        days.sort_by_key(|(since, ..)| *since);
+        let latest: BTreeMap<_, _> = days.into_iter().map(|(_, name, day)| (name, day)).collect();
         latest
             .into_iter()
             .filter_map(|(name, day)| Some((name, day?)))
@@ -205,7 +211,7 @@ mod tests {
             ("2015-06-15", "2015-06-15", Some(0)),
             ("2015-06-15", "2020-06-14", Some(59)),
             ("2015-06-15", "2020-06-15", Some(60)),
-            ("2016-02-29", "2017-02-28", Some(12)),
+            ("2016-02-29", "2017-02-28", Some(11)),
             ("2015-06-15", "2020-06", Some(60)),
             ("2015-06-15", "2020", None),
         ] {

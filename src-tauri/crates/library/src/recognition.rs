@@ -81,6 +81,11 @@ pub(crate) fn start(library: &Library) {
     background::start(library, grouping::Regrouping);
 }
 
+/// The EXIF orientation that turns a picture by these quarters.
+fn orientation(turns: u8) -> u8 {
+    [1, 6, 3, 8][usize::from(turns % 4)]
+}
+
 /// The jobs that are switched on, the most wanted first.
 fn jobs(on: Recognition) -> Vec<Job> {
     let jobs = [

@@ -10,8 +10,10 @@ mod text;
 
 use std::fmt;
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use parking_lot::Mutex;
+use rayon_core::{ThreadPool, ThreadPoolBuilder};
 
 use self::faces::FaceFinder;
 use self::files::Files;
@@ -59,6 +61,7 @@ pub struct Models {
     /// For each job, its loaded models. Locked while they run.
     analysers: [Kept<Analyser>; Job::ALL.len()],
     text_encoder: Kept<TextEncoder>,
+    thread: OnceLock<Option<ThreadPool>>,
 }
 
 impl Models {
@@ -69,6 +72,7 @@ impl Models {
             tried: Job::ALL.map(|_| Kept::empty()),
             analysers: Job::ALL.map(|_| Kept::empty()),
             text_encoder: Kept::empty(),
+            thread: OnceLock::new(),
         }
     }
 
@@ -77,7 +81,7 @@ impl Models {
         Ok(self.usable(job)?.id)
     }
 
-    /// Does a job on an upright JPEG, on the calling thread. Returns the model that did it.
+    /// Does a job on an upright JPEG. Returns the model that did it.
     pub fn analyse(&self, job: Job, jpeg: &[u8]) -> Result<(ModelId, Findings), VisionError> {
         let Usable { id, files, runtime } = self.usable(job)?;
         let picture = Picture::decode(jpeg)?;
@@ -93,8 +97,9 @@ impl Models {
             .cloned()
             .collect();
         let load = || files.read(|_| Analyser::load(&runtime, &files, things.as_ref()));
-        let findings = self.analysers[job as usize]
-            .with(sources, load, |analyser| analyser.analyse(&picture))?;
+        let findings = self.on_own_thread(|| {
+            self.analysers[job as usize].with(sources, load, |analyser| analyser.analyse(&picture))
+        })?;
         Ok((id, findings))
     }
 
@@ -120,6 +125,22 @@ impl Models {
         self.analysers.iter().for_each(Kept::clear);
     }
 
+    /// The C library keeps freed memory for each thread, so models that run on changing threads need it many times.
+    fn on_own_thread<T: Send>(&self, work: impl FnOnce() -> T + Send) -> T {
+        let builder = || {
+            ThreadPoolBuilder::new()
+                .num_threads(1)
+                .thread_name(|_| "models".to_owned())
+        };
+        match self
+            .thread
+            .get_or_init(|| builder().stack_size(8 << 20).build().ok())
+        {
+            Some(thread) => thread.install(work),
+            None => work(),
+        }
+    }
+
     fn usable(&self, job: Job) -> Result<Usable, VisionError> {
         let files = Files::find(&self.folders, job)?;
         let runtime = Runtime::find(&self.folders)?;
@@ -134,6 +155,7 @@ impl Models {
                 files.id()
             }))
         };
+        let trial = || self.on_own_thread(trial);
         let id =
             self.tried[job as usize].with(vec![files.clone()], trial, |result| result.clone())?;
         Ok(Usable { id, files, runtime })

@@ -55,7 +55,7 @@ export const people: In<typeof english> = {
   'person.gone.why':
     'Sie wurde umbenannt, zusammengeführt oder entfernt, vielleicht auf einem anderen Gerät.',
   'person.no.faces':
-    'Noch kein Gesicht trägt diesen Namen. Öffnen Sie ein Foto, und benennen Sie das Gesicht in den Details.',
+    'Noch kein Gesicht hat diesen Namen. Solange die Gesichtserkennung an ist, können Sie eines in den Details eines Fotos benennen.',
   'person.is.hidden': 'Diese Gruppe ist auf der Seite „Personen“ ausgeblendet.',
   'person.faces': 'Gesichter',
   'person.face': 'Gesicht {number}',

@@ -47,7 +47,8 @@ export const people = {
   'person.menu': 'Options for this person',
   'person.gone': 'This person is not here any more',
   'person.gone.why': 'They were renamed, merged or removed, perhaps on another device.',
-  'person.no.faces': 'No face has this name yet. Open a photo and name the face in its details.',
+  'person.no.faces':
+    'No face has this name yet. While face recognition is on, you can name one in the details of a photo.',
   'person.is.hidden': 'This group is hidden on the People page.',
   'person.faces': 'Faces',
   'person.face': 'Face {number}',

@@ -156,10 +156,14 @@ pub(crate) async fn recognition_status(
     State(app): State<Arc<App>>,
 ) -> Result<Json<RecognitionStatus>, Problem> {
     let status = recognition::status(&app.library).await?;
+    let folder = app.library.layout().models();
     Ok(Json(RecognitionStatus {
         jobs: status.jobs.into_iter().map(Into::into).collect(),
         waiting_for: status.pause.map(Into::into),
-        folder: app.library.layout().models().display().to_string(),
+        folder: std::path::absolute(&folder)
+            .unwrap_or(folder)
+            .display()
+            .to_string(),
     }))
 }
 

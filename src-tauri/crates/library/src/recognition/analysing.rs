@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use kinfolio_catalog::{PhotoId, View};
+use kinfolio_catalog::{Adjustments, PhotoId, View};
 use kinfolio_common::{now_ms, power};
-use kinfolio_photos::PreviewSize;
+use kinfolio_photos::{PreviewSize, preview};
 use kinfolio_search::Searchable;
 use kinfolio_vision::{Findings, Job, ModelId, VisionError};
 use parking_lot::Mutex;
@@ -194,6 +194,15 @@ async fn analyse(library: &Library, job: Job, photo: PhotoId) -> Result<bool, Li
     let here = library.clone();
     let work = move || {
         let state = here.recognition();
+        // Models find nothing in a scan that lies on its side.
+        let turns = here.shown().view().adjustments(&photo)?.turns;
+        let turned = Adjustments {
+            turns,
+            ..Adjustments::default()
+        };
+        let turned =
+            (turns > 0).then(|| preview::adjusted(&jpeg, turned, PreviewSize::Large.px()).ok());
+        let jpeg = turned.flatten().map_or(jpeg, Into::into);
         let result = match state.models.analyse(job, &jpeg) {
             Err(VisionError::Picture(_)) => state
                 .models
@@ -203,14 +212,24 @@ async fn analyse(library: &Library, job: Job, photo: PhotoId) -> Result<bool, Li
         };
         let failed =
             |error: &VisionError| tracing::debug!(%photo, %error, "a photo was not analysed");
-        let Ok((model, findings)) = result.inspect_err(failed) else {
+        let Ok((model, mut findings)) = result.inspect_err(failed) else {
             return Ok(false);
         };
+        for face in &mut findings.faces {
+            face.area = face.area.stored(super::orientation(turns));
+        }
+        let attempt = state
+            .store
+            .contents()?
+            .get(job, model, &photo)
+            .map_or(0, |before| before.attempt + 1);
         let (made, text) = ((now_ms(), here.device().0), Searchable::new(&findings.text));
         state.store.add(vec![Record {
             photo,
             job,
             model,
+            turns,
+            attempt,
             made,
             findings,
             text,
@@ -237,7 +256,7 @@ impl Backlog {
         let mut purged = Vec::new();
         for photo in changed
             .iter()
-            .filter(|photo| !self.pictures.ids.contains(photo))
+            .filter(|photo| !self.pictures.turns.contains_key(photo))
         {
             purged.extend((!view.contains_unpurged(photo)?).then_some(*photo));
         }
@@ -254,9 +273,17 @@ impl Backlog {
         let contents = state.store.contents()?;
         for (job, model) in models {
             let is_open = |photo: &PhotoId| {
-                !contents.has(job, model, photo) && self.pictures.ids.contains(photo)
+                self.pictures
+                    .is_open(photo, contents.get(job, model, photo))
             };
-            let all = || self.pictures.ids.iter().copied().filter(is_open).collect();
+            let all = || {
+                self.pictures
+                    .turns
+                    .keys()
+                    .copied()
+                    .filter(is_open)
+                    .collect()
+            };
             let open = self.open.entry((job, model)).or_insert_with(all);
             open.extend(changed.iter().copied().filter(is_open));
             while open.first().is_some_and(|photo| !is_open(photo)) {
@@ -302,9 +329,12 @@ impl Backlog {
                 if !is_mine {
                     continue;
                 }
-                match contents.has(job, model, photo) || !self.pictures.ids.contains(photo) {
-                    true => done.push(*photo),
-                    false => share.push((job, *photo)),
+                match self
+                    .pictures
+                    .is_open(photo, contents.get(job, model, photo))
+                {
+                    true => share.push((job, *photo)),
+                    false => done.push(*photo),
                 }
                 if share.len() == ROUND_PHOTOS_MAX {
                     break;

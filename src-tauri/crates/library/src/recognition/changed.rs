@@ -1,9 +1,10 @@
 //! Lists the photos that have changed since the last look at the catalogue.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use kinfolio_catalog::{Height, PhotoId, Revision, View};
 
+use super::store::Record;
 use crate::error::LibraryError;
 
 /// How far the catalogue was looked at.
@@ -48,11 +49,19 @@ impl Seen {
 /// The photos that are analysed: the pictures in the timeline.
 #[derive(Default)]
 pub(super) struct Pictures {
-    pub(super) ids: BTreeSet<PhotoId>,
+    /// Each with the quarter turns that people have given it.
+    pub(super) turns: BTreeMap<PhotoId, u8>,
     seen: Seen,
 }
 
 impl Pictures {
+    /// Whether a photo is one of them, and has no record yet for the way that it is turned.
+    pub(super) fn is_open(&self, photo: &PhotoId, record: Option<&Record>) -> bool {
+        self.turns
+            .get(photo)
+            .is_some_and(|turns| record.is_none_or(|record| record.turns != *turns))
+    }
+
     /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.
     pub(super) fn follow(&mut self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
         if self.seen.revision >= view.revision() {
@@ -60,9 +69,9 @@ impl Pictures {
         }
         let changed = self.seen.changed(view)?;
         for photo in &changed {
-            match view.is_shown_picture(photo)? {
-                true => self.ids.insert(*photo),
-                false => self.ids.remove(photo),
+            match view.turns_of_shown_picture(photo)? {
+                Some(turns) => self.turns.insert(*photo, turns),
+                None => self.turns.remove(photo),
             };
         }
         self.seen = Seen::at(view);

@@ -241,7 +241,7 @@ impl Shown {
 
 /// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
 fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>, LibraryError> {
-    if !view.is_shown_picture(photo)? {
+    if view.turns_of_shown_picture(photo)?.is_none() {
         return Ok(None);
     }
     let mut people = view.people_in(photo)?;

@@ -179,8 +179,14 @@ pub async fn in_photo(library: &Library, photo: &Photo) -> Result<Recognised, Li
 /// # Errors
 /// The photo is unknown, or has no preview.
 pub async fn picture(library: &Library, id: PhotoId, area: Area) -> Result<Bytes, LibraryError> {
-    let file = browse::photo(library, id).await?.value.what.metadata;
-    let (width, height) = (file.width.max(1) as f32, file.height.max(1) as f32);
+    let photo = browse::photo(library, id).await?.value.what;
+    let turned = Adjustments {
+        turns: photo.adjustments.turns,
+        ..Adjustments::default()
+    };
+    let (width, height) = turned.size((photo.metadata.width, photo.metadata.height));
+    let area = area.upright(super::orientation(turned.turns));
+    let (width, height) = (width.max(1) as f32, height.max(1) as f32);
     let [left, top, right, bottom] = area.shares();
     let edge = (((right - left) * width).max((bottom - top) * height) * FACE_MARGIN)
         .max(width.max(height) / 100.0);
@@ -203,7 +209,7 @@ pub async fn picture(library: &Library, id: PhotoId, area: Area) -> Result<Bytes
             right,
             bottom,
         },
-        ..Adjustments::default()
+        ..turned
     };
     let stored = browse::preview(library, id, PreviewSize::Large).await?;
     let draw = move || {

@@ -106,14 +106,14 @@ fn read(library: &Library, view: &View) -> Result<Status, LibraryError> {
             Ok(model) => contents.of(job, model),
             Err(_) => contents.current(job).map(|(_, results)| results),
         };
-        let done = results
-            .into_iter()
-            .flat_map(|results| results.by_photo.keys());
+        let done = results.into_iter().flat_map(|results| &results.by_photo);
         all.push(JobStatus {
             job,
             is_on: on.contains(&job),
-            done: done.filter(|photo| pictures.ids.contains(photo)).count() as u64,
-            total: pictures.ids.len() as u64,
+            done: done
+                .filter(|(photo, record)| pictures.turns.get(photo) == Some(&record.turns))
+                .count() as u64,
+            total: pictures.turns.len() as u64,
             processed: processed.get(&job).copied().unwrap_or(0),
             model,
             other_models,

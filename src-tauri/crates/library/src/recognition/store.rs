@@ -29,7 +29,11 @@ pub(super) struct Record {
     pub(super) photo: PhotoId,
     pub(super) job: Job,
     pub(super) model: ModelId,
-    /// When and where it was computed. Of two records for the same work, the one with the lesser value stays.
+    /// The quarter turns with which the picture was analysed.
+    pub(super) turns: u8,
+    /// How many records for other turns came before it. Of two records for the same work, the higher one stays.
+    pub(super) attempt: u32,
+    /// When and where it was computed. Of two records of one attempt, the lesser one stays.
     pub(super) made: (i64, [u8; 16]),
     pub(super) findings: Findings,
     #[serde(skip)]
@@ -66,9 +70,8 @@ impl Contents {
         self.results.get(&(job, model))
     }
 
-    pub(super) fn has(&self, job: Job, model: ModelId, photo: &PhotoId) -> bool {
-        self.of(job, model)
-            .is_some_and(|results| results.by_photo.contains_key(photo))
+    pub(super) fn get(&self, job: Job, model: ModelId, photo: &PhotoId) -> Option<&Record> {
+        self.of(job, model)?.by_photo.get(photo).map(Arc::as_ref)
     }
 
     /// The results that count: those of the newest model that has done nine tenths of what the best one has.
@@ -96,10 +99,8 @@ impl Contents {
     }
 
     fn wants(&self, record: &Record) -> bool {
-        let known = self
-            .of(record.job, record.model)
-            .and_then(|results| results.by_photo.get(&record.photo));
-        known.is_none_or(|known| record.made < known.made)
+        let known = self.get(record.job, record.model, &record.photo);
+        known.is_none_or(|known| (known.attempt, record.made) < (record.attempt, known.made))
             && self
                 .jobs
                 .as_ref()
@@ -163,6 +164,7 @@ impl Store {
         };
         let mut contents = Contents::default();
         let Some((&generation, frames)) = bytes.split_first_chunk() else {
+            self.remove("cursors")?;
             return Ok(contents);
         };
         let (records, used) = decode(frames);
@@ -335,6 +337,8 @@ mod tests {
             photo: PhotoId([photo; 32]),
             job: Job::Text,
             model: ModelId([model; 8]),
+            turns: 0,
+            attempt: 0,
             made: (ms, [0; 16]),
             findings: Findings {
                 text: format!("secret {photo} {ms}"),

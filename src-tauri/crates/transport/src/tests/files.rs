@@ -55,7 +55,10 @@ impl Files for Shelf {
                         .chain(stream::iter([torn]))
                         .boxed()
                 }
-                FileKind::Preview1080 | FileKind::Video | FileKind::Secrets => {
+                FileKind::Preview1080
+                | FileKind::Video
+                | FileKind::Secrets
+                | FileKind::Findings => {
                     return Err(FileRefused::Unreadable("a scratch".to_owned()));
                 }
             };

@@ -33,9 +33,15 @@ impl View {
         Ok(log.birthdays(&renames))
     }
 
-    /// Whether a file is a picture that the timeline shows.
-    pub fn is_shown_picture(&self, id: &PhotoId) -> Result<bool, CatalogError> {
-        Ok(self.row(id)?.is_some_and(|row| row.is_shown_picture()) && !self.is_part(id)?)
+    /// By how many quarters people have turned a picture of the timeline clockwise; `None` for other files.
+    pub fn turns_of_shown_picture(&self, id: &PhotoId) -> Result<Option<u8>, CatalogError> {
+        let row = self.row(id)?.filter(|row| row.is_shown_picture());
+        let turns = row.map(|row| row.annotations.adjustments().turns);
+        Ok(if turns.is_some() && self.is_part(id)? {
+            None
+        } else {
+            turns
+        })
     }
 
     /// The people in a photo, and the decisions about its faces; empty if it is unknown.
