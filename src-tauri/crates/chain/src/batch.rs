@@ -1,9 +1,9 @@
 //! Batches: edits of one author that were signed together and cannot be separated.
 
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
-use sha2::{Digest, Sha256};
 
 use crate::edit::{Edit, EditId, Payload, decode_owner, encode_owner, leaf};
+use crate::hash::sha256;
 use crate::id::{EpochId, Height, HouseholdId, Owner};
 use crate::merkle;
 use crate::wire::{Reader, WireError, Writer};
@@ -169,9 +169,6 @@ impl Batch {
         writer.u64(self.base);
         writer.len(self.payloads.len());
         writer.raw(root);
-        let hash = Sha256::new()
-            .chain_update("kinfolio batch v1\0")
-            .chain_update(writer.finish());
-        hash.finalize().into()
+        sha256(&[b"kinfolio batch v1\0", &writer.finish()])
     }
 }

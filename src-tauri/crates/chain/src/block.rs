@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use sha2::{Digest, Sha256};
 
 use crate::batch::Batch;
 use crate::edit::{Edit, Epoch, Membership, Payload, decode_owner, encode_owner};
+use crate::hash::sha256;
 use crate::id::{
     BlockHash, ConfigHash, DeviceId, EditsRoot, Height, HistoryRoot, Owner, StateRoot,
 };
@@ -56,10 +56,7 @@ pub struct Header {
 impl Header {
     /// SHA-256 of the canonical header.
     pub fn hash(&self) -> BlockHash {
-        let hash = Sha256::new()
-            .chain_update("kinfolio block v1\0")
-            .chain_update(self.canonical());
-        BlockHash(hash.finalize().into())
+        BlockHash(sha256(&[b"kinfolio block v1\0", &self.canonical()]))
     }
 
     /// The canonical form, as it is hashed.

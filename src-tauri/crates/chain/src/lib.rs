@@ -10,6 +10,7 @@ pub mod block;
 pub mod config;
 pub mod edit;
 pub mod excerpt;
+mod hash;
 pub mod history;
 pub mod id;
 pub mod merkle;

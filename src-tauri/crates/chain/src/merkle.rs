@@ -6,25 +6,16 @@
 use std::convert::Infallible;
 use std::ops::Range;
 
-use sha2::{Digest, Sha256};
+use crate::hash::sha256;
 
 /// Hash of a leaf: `SHA-256(0x00 ‖ data)`.
 pub fn leaf(data: &[u8]) -> [u8; 32] {
-    Sha256::new()
-        .chain_update([0])
-        .chain_update(data)
-        .finalize()
-        .into()
+    sha256(&[&[0], data])
 }
 
 /// Hash of an inner node: `SHA-256(0x01 ‖ left ‖ right)`.
 pub fn node(left: &[u8; 32], right: &[u8; 32]) -> [u8; 32] {
-    Sha256::new()
-        .chain_update([1])
-        .chain_update(left)
-        .chain_update(right)
-        .finalize()
-        .into()
+    sha256(&[&[1], left, right])
 }
 
 /// Root over leaf hashes in order. The root of no leaves is SHA-256 of nothing.
@@ -33,7 +24,7 @@ pub fn node(left: &[u8; 32], right: &[u8; 32]) -> [u8; 32] {
 /// tree as the RFC's split at the largest power of two.
 pub fn root(leaves: &[[u8; 32]]) -> [u8; 32] {
     if leaves.is_empty() {
-        return Sha256::digest([]).into();
+        return sha256(&[]);
     }
     let mut level = leaves.to_vec();
     while level.len() > 1 {
@@ -144,6 +135,7 @@ fn split(tree: &Range<u64>) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use sha2::{Digest, Sha256};
 
     /// Inputs and roots of the reference tests of Certificate Transparency (merkle_tree_test).
     #[test]
