@@ -173,6 +173,7 @@ pub async fn deliver(library: Library) {
     let saved = tokio::fs::read(&path).await.unwrap_or_default();
     let mut saved: BTreeMap<String, u64> = serde_json::from_slice(&saved).unwrap_or_default();
     let device = library.device().to_string();
+    let mut secrets = secrets::watch(&library);
     let work = async {
         loop {
             let mut own = all(&library);
@@ -191,7 +192,11 @@ pub async fn deliver(library: Library) {
                 .collect();
             *STATES.lock() = states;
             if heights == saved {
-                tokio::time::sleep(INTERVAL).await;
+                // The library, and with it the sender, lives as long as this.
+                let _ = match own.is_empty() {
+                    true => Ok(secrets.changed().await),
+                    false => tokio::time::timeout(INTERVAL, secrets.changed()).await,
+                };
                 continue;
             }
             saved = heights;

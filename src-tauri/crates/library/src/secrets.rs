@@ -16,6 +16,7 @@ use kinfolio_common::{now_ms, random};
 use kinfolio_node::{DeviceId, FileKind, FileRef, Role};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;
@@ -60,6 +61,7 @@ pub(crate) struct Secrets {
     entries: Mutex<Entries>,
     /// Locked while the file is written.
     writing: Mutex<()>,
+    changes: watch::Sender<()>,
 }
 
 impl Secrets {
@@ -77,6 +79,7 @@ impl Secrets {
             path,
             entries: Mutex::new(entries),
             writing: Mutex::new(()),
+            changes: watch::Sender::new(()),
         })
     }
 
@@ -93,6 +96,7 @@ impl Secrets {
         if entries != *self.entries.lock() {
             write_durably(&self.path, &encode(&entries))?;
             *self.entries.lock() = entries;
+            self.changes.send_replace(());
         }
         Ok(())
     }
@@ -108,6 +112,11 @@ fn merge(entries: &mut Entries, others: Entries) {
             entries.insert(name, other);
         }
     }
+}
+
+/// Tells when the secrets on this device change.
+pub fn watch(library: &Library) -> watch::Receiver<()> {
+    library.secrets().changes.subscribe()
 }
 
 /// The secret with this name.

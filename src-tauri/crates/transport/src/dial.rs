@@ -26,6 +26,11 @@ const RETRY_MIN: Duration = Duration::from_millis(20);
 /// waiting.
 const RETRY_MAX: Duration = Duration::from_millis(200);
 
+/// The same maximum once the device has not been reached for [`AWAY`]. It is probably switched off, and dials by
+/// itself when it starts.
+const AWAY_RETRY_MAX: Duration = Duration::from_secs(2);
+const AWAY: Duration = Duration::from_secs(15);
+
 /// The same maximum if the device is there and refuses the connection. It may be about to learn
 /// that it knows this device, or may never do so.
 const REFUSED_RETRY_MAX: Duration = Duration::from_secs(5);
@@ -168,6 +173,7 @@ impl Target {
         let mut delay = RETRY_MIN;
         let mut said = String::new();
         let mut addrs = self.addrs.clone();
+        let mut reached = Instant::now();
         while !self.events.is_closed() {
             let began = Instant::now();
             let order = often_the_first(&addrs);
@@ -176,6 +182,7 @@ impl Target {
                 tried = self.dial(&order) => tried,
             };
             let mut retry_max = match addrs.iter().any(Address::is_name) {
+                _ if reached.elapsed() >= AWAY => AWAY_RETRY_MAX,
                 true => NAMED_RETRY_MAX,
                 false => RETRY_MAX,
             };
@@ -186,6 +193,7 @@ impl Target {
                     addrs.sort_by_key(|addr| *addr != address);
                     self.run(opened, stop).await;
                     said.clear();
+                    reached = Instant::now();
                     rested = Duration::ZERO;
                     if began.elapsed() >= SETTLED {
                         delay = RETRY_MIN;

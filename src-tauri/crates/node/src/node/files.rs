@@ -1,8 +1,9 @@
 //! Originals and previews of other devices. They use their own connections, which are made when a
-//! file is first requested, and kept while they work.
+//! file is first requested, and closed when they are no longer used: an open one is checked every second.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
+use std::time::{Duration, Instant};
 
 use ed25519_dalek::SigningKey;
 use futures_util::stream::BoxStream;
@@ -13,11 +14,15 @@ use parking_lot::Mutex;
 use super::Node;
 use crate::error::NodeError;
 
+/// A connection is closed this long after its last request. Transfers that have begun go on.
+const UNUSED_MAX: Duration = Duration::from_secs(10);
+
 /// The connections for files.
 #[derive(Debug)]
 pub(crate) struct FileLinks {
     identity: Identity,
-    up: Mutex<BTreeMap<DeviceId, FileClient>>,
+    /// Each with the time of its last request.
+    up: Mutex<BTreeMap<DeviceId, (FileClient, Instant)>>,
 }
 
 impl FileLinks {
@@ -26,6 +31,21 @@ impl FileLinks {
             identity: Identity::new(key)?,
             up: Mutex::default(),
         }))
+    }
+}
+
+async fn close_when_unused(links: Weak<FileLinks>, device: DeviceId) {
+    let time_left = || {
+        let links = links.upgrade()?;
+        let mut up = links.up.lock();
+        let left = UNUSED_MAX.checked_sub(up.get(&device)?.1.elapsed());
+        if left.is_none() {
+            up.remove(&device);
+        }
+        left
+    };
+    while let Some(left) = time_left() {
+        tokio::time::sleep(left).await;
     }
 }
 
@@ -79,7 +99,10 @@ impl Node {
             return Err(FetchError::Unreachable(Vec::new()));
         };
         // A connection that broke since its last use is made again once.
-        let kept = links.up.lock().get(&from).cloned();
+        let kept = links.up.lock().get_mut(&from).map(|(client, used)| {
+            *used = Instant::now();
+            client.clone()
+        });
         if let Some(client) = kept {
             match call(client).await {
                 Err(FetchError::Broken(_)) => drop(links.up.lock().remove(&from)),
@@ -90,7 +113,11 @@ impl Node {
         let contact = contacts.into_iter().find(|one| one.device == from);
         let addresses = contact.map(|one| one.addresses).unwrap_or_default();
         let client = FileClient::connect(&links.identity, from, &addresses).await?;
-        links.up.lock().insert(from, client.clone());
+        links
+            .up
+            .lock()
+            .insert(from, (client.clone(), Instant::now()));
+        tokio::spawn(close_when_unused(Arc::downgrade(links), from));
         call(client).await
     }
 }
