@@ -22,7 +22,7 @@ const BLOCKS_PER_STEP: usize = 64;
 const RETRY_PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(1));
 
 /// Applies all blocks that `catalog` does not have yet, and passes each step to `took`. Returns
-/// what changed.
+/// the photos that changed, up to one more than an event names.
 pub(crate) fn catch_up(
     node: &Node,
     catalog: &Catalog,
@@ -38,11 +38,12 @@ pub(crate) fn catch_up(
             return Ok(changed);
         }
         changed.extend(catalog.apply(&blocks)?.changed);
+        changed.truncate(PHOTOS_NAMED_MAX + 1);
         took(&blocks)?;
     }
 }
 
-/// Shows all blocks that the chain has so far. Returns the photos that changed.
+/// Shows all blocks that the chain has so far. Returns the photos that changed, as [`catch_up`] does.
 pub(crate) async fn show_blocks(library: &Library) -> Result<Vec<PhotoId>, LibraryError> {
     let here = library.clone();
     let caught_up = library.blocking(move || {

@@ -115,8 +115,8 @@ pub(super) trait WriteItems: ReadItems {
             if before == now {
                 continue;
             }
-            touched.insert(*id);
             if let Some(before) = before {
+                touched.insert(*id);
                 self.touch(before.clues, &mut touched)?;
                 for keys in before.clues.keys() {
                     self.put_key(keys.own, id, false)?;
@@ -126,11 +126,21 @@ pub(super) trait WriteItems: ReadItems {
                 for keys in now.clues.keys() {
                     self.put_key(keys.own, id, true)?;
                 }
-                self.touch(now.clues, &mut touched)?;
+                let mut alike = BTreeSet::new();
+                self.touch(now.clues, &mut alike)?;
+                // Most new files have nothing in common with others, so nothing has to be compared.
+                if now.clues.role == Role::Notes || alike.iter().any(|other| other != id) {
+                    touched.insert(*id);
+                    touched.extend(alike);
+                }
             }
         }
         let mut counts = Counts::default();
-        let all: BTreeSet<_> = touched.iter().chain(changed.keys()).copied().collect();
+        let known = changed
+            .iter()
+            .filter(|(_, photo)| photo.before.is_some())
+            .map(|(id, _)| id);
+        let all: BTreeSet<_> = touched.iter().chain(known).copied().collect();
         for id in all {
             let before = self.head(&id)?;
             let now = match touched.contains(&id) {

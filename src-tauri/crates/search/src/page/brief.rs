@@ -202,8 +202,11 @@ pub(super) struct Members {
 impl Members {
     pub(super) fn of(all: usize, documents: &[DocId]) -> Members {
         let mut bits = vec![0; all.div_ceil(64)];
-        for &document in documents {
-            bits[document as usize / 64] |= 1 << (document % 64);
+        // Neighbours share a word. It is written once, so that no document waits for the write of the one before.
+        for some in documents.chunk_by(|one, other| one / 64 == other / 64) {
+            bits[some[0] as usize / 64] |= some
+                .iter()
+                .fold(0, |word, document| word | 1 << (document % 64));
         }
         Members { bits, all }
     }

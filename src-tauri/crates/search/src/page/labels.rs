@@ -244,8 +244,11 @@ fn most_frequent(tallies: &[Tally], column: usize) -> Vec<(String, u64)> {
         }
     }
     let mut counts: Vec<_> = counts.into_iter().collect();
+    if counts.len() > FACET_NAMES_MAX {
+        counts.select_nth_unstable_by_key(FACET_NAMES_MAX, |&(name, count)| (Reverse(count), name));
+        counts.truncate(FACET_NAMES_MAX);
+    }
     counts.sort_unstable_by_key(|&(name, count)| (Reverse(count), name));
-    counts.truncate(FACET_NAMES_MAX);
     counts
         .into_iter()
         .map(|(name, count)| (name.to_owned(), count))
