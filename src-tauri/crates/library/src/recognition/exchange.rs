@@ -278,7 +278,10 @@ impl Peers {
 
     /// How long to wait at most before working by this plan; zero if all have agreed.
     pub(super) fn wait_for(&mut self, plan: &Plan) -> Duration {
-        let disagrees = |(device, peer): (&DeviceId, &Peer)| matches!(peer, Peer::Answered(other, _) if plan.contains_key(&device.0) && other != plan);
+        let disagrees = |(device, peer): (&DeviceId, &Peer)| match peer {
+            Peer::Answered(other, _) => plan.contains_key(&device.0) && other != plan,
+            Peer::Away(_) => false,
+        };
         let since = self.disagree_since.unwrap_or_else(Instant::now);
         self.disagree_since = self.peers.iter().any(disagrees).then_some(since);
         let away = self.peers.values().filter_map(|peer| match peer {

@@ -143,10 +143,10 @@ impl Node {
                 self.or(photos, Node::Photos);
             }
             Node::Thing(words) => {
-                *self = Node::Photos(find(Asked::Thing(&Pattern::new(words, &[])))?)
+                *self = Node::Photos(find(Asked::Thing(&Pattern::new(words, &[])))?);
             }
             Node::Text(words) => {
-                *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?)
+                *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?);
             }
             Node::Like(photo) => *self = Node::Ranked(find(Asked::Like(*photo))?),
             Node::About(text) => *self = Node::Ranked(find(Asked::About(text))?),

@@ -178,7 +178,7 @@ fn wrong_queries_say_where_and_why() {
     check(
         "foo:bar",
         0,
-        "there is no field `foo`; the fields are tag, album, person, place, camera",
+        "there is no field `foo`; the fields are tag, album, person, thing, text",
     );
     check("a 12:30", 2, "there is no field `12`");
     check("http://example.org", 0, "no field `http`");
