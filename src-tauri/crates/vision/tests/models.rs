@@ -194,6 +194,8 @@ fn of_300_faces_the_largest_are_kept_and_other_jobs_do_not_wait() {
     let face = scaled("faces/s01/01", 84, 84);
     let crowd = drawn(20 * 54, 15 * 64, |x, y| face(x % 54 + 15, y % 64 + 10));
     let models = Models::new(vec![cached("test-models"), cached("test-scenes")]);
+    // Only the trial run of a new model waits.
+    models.model(Job::Scenes).unwrap();
     let began = Instant::now();
     let faces = thread::scope(|scope| {
         let analysis = scope.spawn(|| models.analyse(Job::Faces, &crowd).unwrap().1.faces);
