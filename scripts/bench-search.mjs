@@ -9,8 +9,7 @@ import { parseArgs } from "node:util";
 
 const SEED = 2024;
 // What the p95 of a question is to stay below, in milliseconds.
-const GOALS_MS = { "tag + place + date": 20, "near, 10 km": 20 };
-const GOAL_MS = 50;
+const GOAL_MS = 20;
 const GOAL_RECORDS_PER_S = 20_000;
 const GOAL_OPENED_MS = 1_000;
 const GOAL_RSS_BYTES = 600e6;
@@ -41,7 +40,7 @@ const peer = ran("python3", told.peer, join(folder, "records.jsonl"), join(folde
 const kinds = Object.entries(asked.kinds).map(([kind, ours]) => {
   const theirs = peer.kinds[kind] ?? null;
   const ratio = theirs && ours.p95_ms / theirs.p95_ms;
-  return { kind, kinfolio: ours, sqlite: theirs, ratio, goal_p95_ms: GOALS_MS[kind] ?? GOAL_MS };
+  return { kind, kinfolio: ours, sqlite: theirs, ratio, goal_p95_ms: GOAL_MS };
 });
 const report = {
   records: made.records,

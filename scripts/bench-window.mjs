@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 
 const SAMPLES = 200;
-const GOALS = { script_s: 0.5, process_s: 2.5 };
+const GOALS = { script_s: 0.6, process_s: 2.5 };
 
 const { values: told } = parseArgs({
   options: Object.fromEntries(

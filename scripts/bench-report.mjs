@@ -1,0 +1,72 @@
+// Joins the parts that were measured into one report. It begins with the goals, each compared with its figure in the
+// table "Goals" of the documentation.
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+
+/** Runs on one machine differ by up to this share. */
+const NOISE = 0.2;
+
+const [folder, documentation, ...names] = process.argv.slice(2);
+const parts = names.filter((name) => existsSync(`${folder}/${name}.json`));
+const report = Object.fromEntries(parts.map((name) => [name, JSON.parse(readFileSync(`${folder}/${name}.json`, "utf8"))]));
+
+const shown = (number) => String(Number(number.toPrecision(3)));
+
+function ledger(clients) {
+  const row = report.ledger?.beside.find((one) => one.clients === clients);
+  return row && [row.ratio, `${shown(row.kinfolio.ops_per_s)} against ${shown(row.etcd.ops_per_s)} writes/s`];
+}
+
+function imported(peer) {
+  const rate = report.import?.photos_per_s;
+  return rate && [report.import.ratio[peer], `${shown(rate.kinfolio)} against ${shown(rate[peer])} photos/s`];
+}
+
+const slowest = (engine) => Math.max(...report.search.kinds.map((kind) => kind[engine]?.p95_ms ?? 0));
+const idle = (name) => report.idle && [report.idle.connected[name], `etcd ${shown(report.idle.etcd[name])}`];
+
+function reindex() {
+  const [small, large] = [report.reindex?.sizes[0], report.reindex?.sizes.at(-1)];
+  return small && [large.own_mb / small.own_mb, `${shown(large.own_mb)} against ${shown(small.own_mb)} MB`];
+}
+
+/** By the first column in the documentation: the figure, and what stands beside it. */
+const FIGURES = {
+  "ledger with 256 clients, × etcd": ledger(256),
+  "ledger with 1 client, × etcd": ledger(1),
+  "import, × sharp": imported("sharp"),
+  "import, × vipsthumbnail": imported("vipsthumbnail"),
+  "replay of a million edits, records/s": report.search && [report.search.made.records_per_s, `SQLite ${shown(report.search.sqlite.records_per_s)}`],
+  "slowest kind of search in a million photos, p95 ms": report.search && [slowest("kinfolio"), `SQLite ${shown(slowest("sqlite"))}`],
+  "memory of `reindex`, 100,000 ÷ 10,000 photos": reindex(),
+  "window with 100,000 photos until the first thumbnail, s": report.window && [report.window.script_s, ""],
+  "one of three idle devices, % of a core": idle("cpu_percent"),
+  "one of three idle devices, wake-ups a second": idle("wakeups_per_s"),
+};
+
+const documented = readFileSync(documentation, "utf8").split("\n").map((line) => line.split("|").map((cell) => cell.trim()));
+const number = (cell) => Number(/[\d,.]+/.exec(cell)?.[0].replaceAll(",", ""));
+
+function row([work, figure]) {
+  const [, , goal, before] = documented.find((cells) => cells[1] === work) ?? [];
+  if (!goal) throw new Error(`${documentation} has no goal for "${work}"`);
+  if (!figure) return `| ${work} | not run | | ${goal} | ${before} | |`;
+  const [now, beside] = figure;
+  // Above 1 if the figure is better than the other one.
+  const gain = (other) => (goal.startsWith("≥") ? now / other : other / now);
+  const change = gain(number(before));
+  const verdict = change < 1 - NOISE ? "**WORSE**" : change > 1 + NOISE ? "better" : Number.isNaN(change) ? "" : "same";
+  const met = Number.isNaN(number(goal)) ? "" : gain(number(goal)) >= 1 ? ": met" : ": missed";
+  return `| ${work} | ${shown(now)} | ${beside} | ${goal}${met} | ${before} | ${verdict} |`;
+}
+
+const goals = `# Goals
+
+"same" is within ${NOISE * 100} % of the documented figure. That holds only for its machine and for the default sizes.
+
+| work | now | beside | goal | documented | |
+|---|---|---|---|---|---|
+${Object.entries(FIGURES).map(row).join("\n")}
+`;
+writeFileSync(`${folder}/report.md`, [goals, ...parts.map((name) => readFileSync(`${folder}/${name}.md`, "utf8"))].join("\n"));
+writeFileSync(`${folder}/report.json`, `${JSON.stringify(report, null, 2)}\n`);
+console.log(goals);
