@@ -105,6 +105,14 @@ fn change() -> impl Strategy<Value = Change> {
             (favorite, taken_at, position, trash),
             (add_albums, remove_albums, add_people, remove_people, own),
         )| {
+            let area = [0, 0, 100, 100].try_into().unwrap();
+            let named = add_people.iter().cloned().map(crate::Verdict::Is);
+            let verdicts = named.chain(remove_people.iter().cloned().map(crate::Verdict::IsNot));
+            // Most changes stay at the first feature level.
+            let verdicts = verdicts.filter(|_| adjustments.is_some());
+            let faces = verdicts
+                .map(|verdict| crate::FaceMark { area, verdict })
+                .collect();
             Change {
                 add_tags,
                 remove_tags,
@@ -125,7 +133,7 @@ fn change() -> impl Strategy<Value = Change> {
                 adjustments,
                 sidecar: None,
                 separate: None,
-                faces: Vec::new(),
+                faces,
             }
         },
     )
