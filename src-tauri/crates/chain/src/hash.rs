@@ -4,7 +4,6 @@
 //! because it has assembly for older processors.
 
 use ring::digest::{Context, SHA256};
-use sha2::{Digest, Sha256};
 
 /// The hash of these parts, one after the other.
 pub(crate) fn sha256(parts: &[&[u8]]) -> [u8; 32] {
@@ -15,8 +14,10 @@ pub(crate) fn sha256(parts: &[&[u8]]) -> [u8; 32] {
     by_ring(parts)
 }
 
-#[cfg_attr(not(target_arch = "x86_64"), allow(dead_code))]
+#[cfg(any(test, target_arch = "x86_64"))]
 fn by_sha2(parts: &[&[u8]]) -> [u8; 32] {
+    use sha2::{Digest, Sha256};
+
     parts
         .iter()
         .fold(Sha256::new(), Digest::chain_update)
