@@ -4,7 +4,9 @@ use harness::desktop::{Failure, Page};
 use harness::session::{Kind, Preferences, UiSession};
 
 use crate::in_window_and_browser;
-use crate::steps::{click, library_of, named, said, until_attribute, until_drawn, until_found};
+use crate::steps::{
+    click, library_of, named, until_attribute, until_drawn, until_found, until_said,
+};
 
 in_window_and_browser!(a_date_in_words_finds_the_days_and_the_text);
 
@@ -60,7 +62,7 @@ fn a_date_in_words_finds_the_days_and_the_text(kind: Kind) -> Result<(), Failure
 
     click(page, "search-clear")?;
     search(page, "31 february")?;
-    page.wait(&named("search-no-day"))?;
-    assert!(said(page, &named("search-no-day"))?.contains("“31 february”"));
+    // What is typed so far is searched too, and "31 feb" is no day either.
+    until_said(page, "search-no-day", "“31 february”")?;
     session.picture("no-such-day")
 }
