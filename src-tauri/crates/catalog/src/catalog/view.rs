@@ -6,6 +6,7 @@
 //! depend on where pending edits come from.
 
 mod items;
+mod month;
 mod people;
 mod undoing;
 
@@ -21,9 +22,7 @@ use crate::album::Album;
 use crate::label::{LabelKind, LabelRename};
 use crate::merge::PENDING;
 use crate::payload::{ActionName, DecodedEdit, LibraryEdit, PhotoAdded};
-use crate::photo::{
-    Action, ActionKind, HistoryEntry, LabelCount, MonthCount, Photo, TimelineRow, Undone,
-};
+use crate::photo::{Action, ActionKind, HistoryEntry, LabelCount, MonthCount, Photo, Undone};
 use crate::photo_id::{ImportId, PhotoId};
 use crate::settings::{NamedToken, TokenHash};
 use kinfolio_metadata::{Adjustments, YearMonth};
@@ -183,33 +182,6 @@ impl View {
             count,
         };
         Ok(newest_first.map(row).collect())
-    }
-
-    /// Up to `limit` photos of a month, newest first, after skipping `from`. Photos with the same time are in
-    /// descending order of their ids.
-    pub fn month(
-        &self,
-        month: YearMonth,
-        from: usize,
-        limit: usize,
-    ) -> Result<Vec<TimelineRow>, CatalogError> {
-        if self.layer.photos.is_empty() {
-            return self.snapshot.month(month, from, limit);
-        }
-        let mut rows = self.snapshot.month(month, 0, usize::MAX)?;
-        rows.retain(|row| !self.layer.hides(&row.id));
-        let span = month.wall_ms_range();
-        let lowest = PhotoId([0; 32]);
-        let listed = (span.start, lowest)..(span.end, lowest);
-        for &(wall_ms, id) in self.layer.listed.range(listed) {
-            if let Some(layered) = self.layer.photos.get(&id) {
-                let mut row = layered.now.timeline().row(wall_ms, id);
-                row.pending = true;
-                rows.push(row);
-            }
-        }
-        rows.sort_by_key(|row| std::cmp::Reverse((row.taken_at.wall_ms, row.id)));
-        Ok(rows.into_iter().skip(from).take(limit).collect())
     }
 
     /// All labels of a list by name, including those without photos.

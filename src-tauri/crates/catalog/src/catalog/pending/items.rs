@@ -14,7 +14,7 @@ use crate::photo_id::PhotoId;
 #[derive(Clone, Default)]
 pub(in crate::catalog) struct PendingItems {
     clues: BTreeSet<(u64, PhotoId)>,
-    heads: BTreeMap<PhotoId, Option<PhotoId>>,
+    pub(in crate::catalog) heads: BTreeMap<PhotoId, Option<PhotoId>>,
     parts: BTreeSet<(PhotoId, PhotoId)>,
     /// Differences of the counts of files that are not shown on their own.
     pub(in crate::catalog) counts: Counts,

@@ -7,14 +7,13 @@ use redb::ReadableTable;
 use super::{View, moved};
 use crate::catalog::items::ReadItems;
 use crate::catalog::pending::Layered;
-use crate::catalog::row::{self, PhotoRow, TimelineValue};
+use crate::catalog::row::PhotoRow;
 use crate::catalog::snapshot::Snapshot;
 use crate::catalog::writing::{found, parts};
 use crate::catalog::{CatalogError, tables};
 use crate::label::LabelKind;
-use crate::photo::{LabelCount, MonthCount, Part, TimelineRow};
+use crate::photo::{LabelCount, MonthCount, Part};
 use crate::photo_id::PhotoId;
-use kinfolio_metadata::YearMonth;
 
 /// Methods fail only if the file cannot be read.
 impl View {
@@ -34,32 +33,6 @@ impl View {
         }
         months.retain(|month| month.count > 0);
         Ok(months)
-    }
-
-    /// As [`View::month`], but each item is one row, with its other files.
-    pub fn item_month(
-        &self,
-        month: YearMonth,
-        from: usize,
-        limit: usize,
-    ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let mut rows = match self.layer.photos.is_empty() {
-            true => self.snapshot.item_month(month, from, limit)?,
-            false => {
-                let layered = self.layered();
-                let mut rows = Vec::new();
-                for row in self.month(month, 0, usize::MAX)? {
-                    if layered.head(&row.id)?.is_none() {
-                        rows.push(row);
-                    }
-                }
-                rows.into_iter().skip(from).take(limit).collect()
-            }
-        };
-        for row in &mut rows {
-            row.parts = self.parts(&row.id)?;
-        }
-        Ok(rows)
     }
 
     /// As [`View::labels`], but with the numbers of items.
@@ -115,42 +88,6 @@ impl View {
             below: &self.snapshot,
             layer: &self.layer,
         }
-    }
-}
-
-impl Snapshot {
-    /// As [`Snapshot::month`], without files that belong to others.
-    fn item_month(
-        &self,
-        month: YearMonth,
-        from: usize,
-        limit: usize,
-    ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let by_time = self.transaction.open_table(tables::BY_TIME)?;
-        let heads = self.transaction.open_table(tables::HEADS)?;
-        let range = month.wall_ms_range();
-        let mut rows = Vec::new();
-        let mut passed = 0;
-        for row in by_time
-            .range((range.start, &[0; 32])..(range.end, &[0; 32]))?
-            .rev()
-        {
-            if rows.len() >= limit {
-                break;
-            }
-            let (key, value) = row?;
-            let (wall_ms, id) = key.value();
-            if heads.get(id)?.is_some() {
-                continue;
-            }
-            if passed < from {
-                passed += 1;
-                continue;
-            }
-            let value: TimelineValue = row::decode(value.value(), "by_time")?;
-            rows.push(value.row(wall_ms, PhotoId(*id)));
-        }
-        Ok(rows)
     }
 }
 
