@@ -8,6 +8,7 @@
 mod checkpoint;
 mod copies;
 mod hash;
+mod history;
 mod household;
 mod items;
 mod labels;
@@ -41,8 +42,8 @@ pub use view::{Revision, View};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";
-/// Size of the page cache.
-const CACHE_BYTES: usize = 64 << 20;
+/// Size of the page cache. The system caches the file too, so a larger one gains little.
+const CACHE_BYTES: usize = 24 << 20;
 /// Maximum number of edits or calls that a crash can undo, and that must be replayed afterwards.
 const EDITS_UNSYNCED_MAX: u64 = 10_000;
 const CALLS_UNSYNCED_MAX: u64 = 64;

@@ -25,6 +25,9 @@ const VIDEO_TOLERANCE_MS: i64 = 5_000;
 /// different time zones differ by no more.
 const PERIOD_MS: i64 = 26 * 3_600_000;
 
+/// Keys start with so many bits of the folder or the period, so that those of one import are near each other.
+const PREFIX_BITS: u32 = 16;
+
 /// What a file is within an item. Each file can only belong to one with an earlier role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Role {
@@ -57,7 +60,7 @@ pub(crate) struct Clues {
     pub(crate) role: Role,
     /// A hash of the name, without what cameras add to it for the different files of an item.
     stem: u64,
-    /// A hash of the import, the folder and `stem`.
+    /// A hash of the import and the folder, followed by one of them and `stem`.
     place: u64,
     /// A hash of manufacturer and model; 0 if they are unknown.
     camera: u64,
@@ -78,10 +81,12 @@ pub(crate) struct Keys {
 impl Clues {
     pub(crate) fn of(photo: &PhotoAdded) -> Clues {
         let (role, stem) = role_and_stem(&photo.name, photo.metadata.kind);
+        let import = photo.import.to_string();
+        let folder = hash(&["folder", &import, &photo.folder]);
         let mut clues = Clues {
             role,
             stem: hash(&["stem", &stem]),
-            place: hash(&["place", &photo.import.to_string(), &photo.folder, &stem]),
+            place: prefixed(folder, hash(&["place", &import, &photo.folder, &stem])),
             camera: 0,
             content: 0,
             taken: None,
@@ -116,11 +121,11 @@ impl Clues {
         let content = (self.content != 0).then(|| alone(self.content));
         let place = (self.role != Role::File).then(|| alone(self.place));
         let time = self.taken.map(|(wall_ms, _)| {
-            let own = self.stem.wrapping_add_signed(wall_ms.div_euclid(PERIOD_MS));
-            let near = [own.wrapping_sub(1), own.wrapping_add(1)];
+            let period = wall_ms.div_euclid(PERIOD_MS);
+            let key = |by: i64| prefixed((period + by).cast_unsigned(), self.stem);
             Keys {
-                own,
-                near: near.map(Some),
+                own: key(0),
+                near: [Some(key(-1)), Some(key(1))],
             }
         });
         [content, time, place].into_iter().flatten()
@@ -181,6 +186,11 @@ pub(crate) fn head_of<'a>(
 ) -> Option<PhotoId> {
     let heads = others.filter_map(|(id, other)| Some((file.belongs_to(other)?, other.role, id)));
     heads.min().map(|(_, _, id)| id)
+}
+
+/// The lowest bits of `prefix`, followed by the highest of `hash`.
+fn prefixed(prefix: u64, hash: u64) -> u64 {
+    prefix << (u64::BITS - PREFIX_BITS) | hash >> PREFIX_BITS
 }
 
 /// The capture time, unless it comes from the file's name or time, or from notes that several files share.

@@ -9,7 +9,7 @@ use super::CatalogError;
 use super::listing::{Counts, Listing};
 use super::replay::Working;
 use super::row::PhotoRow;
-use crate::item::{self, ALIKE_MAX, Clues, Role};
+use crate::item::{self, ALIKE_MAX, Clues, Keys, Role};
 use crate::photo::Part;
 use crate::photo_id::PhotoId;
 
@@ -109,6 +109,7 @@ pub(super) trait WriteItems: ReadItems {
         changed: &BTreeMap<PhotoId, Working>,
     ) -> Result<Counts, CatalogError> {
         let mut touched = BTreeSet::new();
+        let mut new_keys = Vec::new();
         for (id, Working { before, now }) in changed {
             let before = before.as_ref().and_then(PhotoRow::standing);
             let now = now.standing();
@@ -117,22 +118,25 @@ pub(super) trait WriteItems: ReadItems {
             }
             if let Some(before) = before {
                 touched.insert(*id);
-                self.touch(before.clues, &mut touched)?;
                 for keys in before.clues.keys() {
+                    touched.extend(self.affected(&keys)?);
                     self.put_key(keys.own, id, false)?;
                 }
             }
             if let Some(now) = now {
-                for keys in now.clues.keys() {
-                    self.put_key(keys.own, id, true)?;
-                }
-                let mut alike = BTreeSet::new();
-                self.touch(now.clues, &mut alike)?;
-                // Most new files have nothing in common with others, so nothing has to be compared.
-                if now.clues.role == Role::Notes || alike.iter().any(|other| other != id) {
-                    touched.insert(*id);
-                    touched.extend(alike);
-                }
+                new_keys.extend(now.clues.keys().map(|keys| (keys, id)));
+                touched.extend((now.clues.role == Role::Notes).then_some(id));
+            }
+        }
+        // In the order of the keys, each page of the table is read and written once.
+        new_keys.sort_by_key(|(keys, _)| keys.own);
+        for (keys, id) in new_keys {
+            self.put_key(keys.own, id, true)?;
+            let affected = self.affected(&keys)?;
+            // Most new files have nothing in common with others, so nothing has to be compared.
+            if affected.iter().any(|other| other != id) {
+                touched.insert(*id);
+                touched.extend(affected);
             }
         }
         let mut counts = Counts::default();
@@ -173,19 +177,17 @@ pub(super) trait WriteItems: ReadItems {
         Ok(counts)
     }
 
-    /// Adds the files that may belong elsewhere now that one with these clues came or went.
-    fn touch(&self, clues: &Clues, touched: &mut BTreeSet<PhotoId>) -> Result<(), CatalogError> {
-        for keys in clues.keys() {
-            // With one more than can be compared, this file is what makes the difference for the others.
-            let found = self.found(keys.own, ALIKE_MAX + 2)?;
-            if found.len() <= ALIKE_MAX + 1 {
-                touched.extend(found);
-                for near in keys.near.into_iter().flatten() {
-                    self.add_comparable(near, touched)?;
-                }
-            }
+    /// The files that may belong elsewhere when one with this key comes or goes.
+    fn affected(&self, keys: &Keys) -> Result<BTreeSet<PhotoId>, CatalogError> {
+        // With one more than can be compared, this file is what makes the difference for the others.
+        let mut affected = self.found(keys.own, ALIKE_MAX + 2)?;
+        if affected.len() > ALIKE_MAX + 1 {
+            return Ok(BTreeSet::new());
         }
-        Ok(())
+        for near in keys.near.into_iter().flatten() {
+            self.add_comparable(near, &mut affected)?;
+        }
+        Ok(affected)
     }
 
     /// The file to which this one belongs now.

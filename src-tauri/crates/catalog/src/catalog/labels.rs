@@ -23,7 +23,7 @@ type Label = &'static str;
 pub(super) struct Labels<'t> {
     counts: Table<'t, (u8, Label), u64>,
     made: Table<'t, (u8, Label), ()>,
-    labelled: Table<'t, (u8, Label, Id), ()>,
+    labelled: Table<'t, (u8, Label, u64, Id), ()>,
     relabels: Table<'t, (u64, u32), &'static [u8]>,
     relabelled: Table<'t, (u64, u32, Id), ()>,
 }
@@ -56,13 +56,16 @@ impl<'t> Labels<'t> {
         before: Option<&PhotoRow>,
         now: &PhotoRow,
     ) -> Result<(), CatalogError> {
+        let first_height = now.first_height;
         let before: BTreeSet<_> = before.into_iter().flat_map(PhotoRow::labels).collect();
         let now: BTreeSet<_> = now.labels().collect();
         for (list, label) in before.difference(&now) {
-            self.labelled.remove((list.number(), *label, &id.0))?;
+            self.labelled
+                .remove((list.number(), *label, first_height, &id.0))?;
         }
         for (list, label) in now.difference(&before) {
-            self.labelled.insert((list.number(), *label, &id.0), ())?;
+            self.labelled
+                .insert((list.number(), *label, first_height, &id.0), ())?;
         }
         Ok(())
     }
@@ -178,21 +181,21 @@ impl Snapshot {
 }
 
 fn labelled(
-    table: &impl ReadableTable<(u8, Label, Id), ()>,
+    table: &impl ReadableTable<(u8, Label, u64, Id), ()>,
     moved: &LabelRename,
 ) -> Result<BTreeSet<PhotoId>, CatalogError> {
     let number = moved.list.number();
     let from = moved.from.as_str();
     let mut photos = BTreeSet::new();
-    for row in table.range((number, from, &[0; 32])..=(number, from, &[255; 32]))? {
-        photos.insert(PhotoId(*row?.0.value().2));
+    for row in table.range((number, from, 0, &[0; 32])..=(number, from, u64::MAX, &[255; 32]))? {
+        photos.insert(PhotoId(*row?.0.value().3));
     }
     if moved.list == LabelKind::Tags {
         // All nested tags start with the tag and a slash. The next character after the slash is `0`.
         let (below, end) = (format!("{from}/"), format!("{from}0"));
-        let all = (number, below.as_str(), &[0; 32])..(number, end.as_str(), &[0; 32]);
+        let all = (number, below.as_str(), 0, &[0; 32])..(number, end.as_str(), 0, &[0; 32]);
         for row in table.range(all)? {
-            photos.insert(PhotoId(*row?.0.value().2));
+            photos.insert(PhotoId(*row?.0.value().3));
         }
     }
     Ok(photos)

@@ -17,6 +17,8 @@ use kinfolio_metadata::{Adjustments, Kind, Metadata, Precision, READING_REVISION
 /// A photo without the facts from its file. It is small, because every change rewrites it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct PhotoRow {
+    /// The height at which it was added first. Unlike `added`, it stays the same after a purge, so keys can have it.
+    pub(super) first_height: u64,
     pub(super) added: Stamp,
     /// Position of the edit that contains its facts.
     pub(super) facts: EditPosition,
@@ -84,6 +86,7 @@ impl PhotoRow {
         added_ms: Option<i64>,
     ) -> PhotoRow {
         PhotoRow {
+            first_height: added.height,
             added,
             facts,
             reread: None,

@@ -80,26 +80,6 @@ impl Snapshot {
         Ok(edits.get(at)?.map(|raw| raw.value().to_vec()))
     }
 
-    /// The effect of an edit on a photo.
-    pub(super) fn history_at(
-        &self,
-        id: &PhotoId,
-        at: EditPosition,
-    ) -> Result<Option<HistoryRow>, CatalogError> {
-        let history = self.transaction.open_table(tables::HISTORY)?;
-        let row = history.get((&id.0, at.0, at.1))?;
-        row.map(|row| row::decode(row.value(), "history"))
-            .transpose()
-    }
-
-    /// The edits in a photo's history, in chain order.
-    pub(super) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
-        let history = self.transaction.open_table(tables::HISTORY)?;
-        let rows = history.range((&id.0, 0, 0)..=(&id.0, u64::MAX, u32::MAX))?;
-        let rows = rows.map(|row| row::decode::<HistoryRow>(row?.1.value(), "history"));
-        rows.map(|row| Ok(row?.by.edit())).collect()
-    }
-
     /// The edits of an action in chain order, if it was not undone.
     pub(super) fn steps(&self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
         let steps = self.transaction.open_table(tables::STEPS)?;
@@ -256,19 +236,6 @@ impl Snapshot {
     pub fn is_outdated(&self, id: &PhotoId) -> Result<bool, CatalogError> {
         let outdated = self.transaction.open_table(tables::OUTDATED)?;
         Ok(outdated.get(&id.0)?.is_some())
-    }
-
-    /// Every edit of a photo in chain order; empty if the photo is unknown.
-    pub fn history(&self, id: &PhotoId) -> Result<Vec<HistoryEntry>, CatalogError> {
-        let history = self.transaction.open_table(tables::HISTORY)?;
-        let mut entries = Vec::new();
-        for row in history.range((&id.0, 0, 0)..=(&id.0, u64::MAX, u32::MAX))? {
-            let (key, value) = row?;
-            let (_, height, index) = key.value();
-            let row: HistoryRow = row::decode(value.value(), "history")?;
-            entries.push(entry(row, || self.payload((height, index)))?);
-        }
-        Ok(entries)
     }
 
     /// Photos whose last change is above a height (`None`: all photos), each once and ordered by height. Also returns

@@ -1,4 +1,7 @@
 //! The tables with their keys and values. This module only creates and clears them.
+//!
+//! A new row changes a whole page. So the rows of photos that arrive together should be neighbours, which they are not
+//! if a key starts with a hash. Only [`PHOTOS`] needs such a key.
 
 use kinfolio_chain::{BlockHash, EditId, Height};
 use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
@@ -8,7 +11,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 21;
+pub(super) const FORMAT: u64 = 22;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -24,8 +27,8 @@ pub(super) const MONTHS: TableDefinition<'_, i32, u64> = TableDefinition::new("m
 pub(super) const LABELS: TableDefinition<'_, (u8, &str), u64> = TableDefinition::new("labels");
 /// (List, label): labels that were created explicitly, with or without photos.
 pub(super) const MADE: TableDefinition<'_, (u8, &str), ()> = TableDefinition::new("made");
-/// (List, label, photo), including the trash.
-pub(super) const LABELLED: TableDefinition<'_, (u8, &str, Id), ()> =
+/// (List, label, photo's first height, photo), including the trash.
+pub(super) const LABELLED: TableDefinition<'_, (u8, &str, u64, Id), ()> =
     TableDefinition::new("labelled");
 /// (Height, position of the edit in its block) → [`super::row::RelabelRow`], without undone edits.
 pub(super) const RELABELS: TableDefinition<'_, (u64, u32), &[u8]> =
@@ -33,8 +36,8 @@ pub(super) const RELABELS: TableDefinition<'_, (u64, u32), &[u8]> =
 /// (Height, position in the block, photo): the photos whose labels the edit changed.
 pub(super) const RELABELLED: TableDefinition<'_, (u64, u32, Id), ()> =
     TableDefinition::new("relabelled");
-/// (Photo, height, position of the edit in its block) → [`super::row::HistoryRow`].
-pub(super) const HISTORY: TableDefinition<'_, (Id, u64, u32), &[u8]> =
+/// (Photo's first height, photo, height, position of the edit in its block) → [`super::row::HistoryRow`].
+pub(super) const HISTORY: TableDefinition<'_, (u64, Id, u64, u32), &[u8]> =
     TableDefinition::new("history");
 /// (Height, position in the block) → payload of an edit that added a photo, changed photos, or renamed a label. Each
 /// payload is stored once, however many photos it affects. Keys are in chain order, so that new rows are appended.

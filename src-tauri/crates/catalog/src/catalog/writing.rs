@@ -5,7 +5,7 @@ mod household;
 mod items;
 mod photos;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::{Batch, Block, DeviceId, EditId, Height, Payload};
 use redb::{ReadableTable, Table, WriteTransaction};
@@ -44,7 +44,9 @@ pub(super) struct Tables<'t> {
     by_time: Table<'t, (i64, Id), &'static [u8]>,
     months: Table<'t, i32, u64>,
     labels: Labels<'t>,
-    history: Table<'t, (Id, u64, u32), &'static [u8]>,
+    history: Table<'t, (u64, Id, u64, u32), &'static [u8]>,
+    /// New rows of `history`. They are written at the end, in the order of their keys.
+    new_history: BTreeMap<(PhotoId, EditPosition), Vec<u8>>,
     edits: Table<'t, (u64, u32), &'static [u8]>,
     steps: Table<'t, (Device, Action, u64, u32), &'static [u8]>,
     actions: Table<'t, (Device, u64, u32), Action>,
@@ -86,6 +88,7 @@ impl<'t> Writing<'t> {
             months: transaction.open_table(tables::MONTHS)?,
             labels: Labels::open(transaction)?,
             history: transaction.open_table(tables::HISTORY)?,
+            new_history: BTreeMap::new(),
             edits: transaction.open_table(tables::EDITS)?,
             steps: transaction.open_table(tables::STEPS)?,
             actions: transaction.open_table(tables::ACTIONS)?,
@@ -181,6 +184,7 @@ impl<'t> Writing<'t> {
         for (id, photo) in &working {
             to.put_photo(id, photo, &mut counts)?;
         }
+        to.write_history(&working)?;
         for (month, by) in counts.months {
             tables::adjust(&mut to.months, &month, by)?;
         }
@@ -249,7 +253,13 @@ impl ReplayState for Tables<'_> {
     }
 
     fn history(&self, id: &PhotoId, at: EditPosition) -> Result<Option<HistoryRow>, CatalogError> {
-        let row = self.history.get((&id.0, at.0, at.1))?;
+        if let Some(row) = self.new_history.get(&(*id, at)) {
+            return row::decode(row, "history").map(Some);
+        }
+        let Some(photo) = self.photo(id)? else {
+            return Ok(None);
+        };
+        let row = self.history.get((photo.first_height, &id.0, at.0, at.1))?;
         row.map(|row| row::decode(row.value(), "history"))
             .transpose()
     }
@@ -261,7 +271,7 @@ impl ReplayState for Tables<'_> {
         row: HistoryRow,
     ) -> Result<(), CatalogError> {
         let row = row::encode(&row, "history")?;
-        self.history.insert((&id.0, at.0, at.1), row.as_slice())?;
+        self.new_history.insert((*id, at), row);
         Ok(())
     }
 

@@ -1,13 +1,40 @@
 //! Writes a changed photo to the tables that list it.
 
+use std::collections::BTreeMap;
+
 use super::Tables;
 use crate::PhotoId;
 use crate::catalog::CatalogError;
 use crate::catalog::listing::{Counts, Listing};
 use crate::catalog::replay::Working;
 use crate::catalog::row::{self, PhotoRow};
+use crate::catalog::state::ReplayState;
 
 impl Tables<'_> {
+    pub(super) fn write_history(
+        &mut self,
+        changed: &BTreeMap<PhotoId, Working>,
+    ) -> Result<(), CatalogError> {
+        let mut rows = Vec::new();
+        for ((id, at), row) in std::mem::take(&mut self.new_history) {
+            let first_height = match changed.get(&id) {
+                Some(photo) => photo.now.first_height,
+                None => {
+                    self.photo(&id)?
+                        .ok_or(CatalogError::Row("photos"))?
+                        .first_height
+                }
+            };
+            rows.push((first_height, id, at, row));
+        }
+        rows.sort_unstable();
+        for (first_height, id, (height, index), row) in rows {
+            self.history
+                .insert((first_height, &id.0, height, index), row.as_slice())?;
+        }
+        Ok(())
+    }
+
     pub(super) fn put_photo(
         &mut self,
         id: &PhotoId,

@@ -1,0 +1,57 @@
+//! Reads the edits of one photo.
+
+use kinfolio_chain::EditId;
+
+use super::row::{self, HistoryRow};
+use super::snapshot::{Snapshot, entry};
+use super::state::EditPosition;
+use super::{CatalogError, tables};
+use crate::photo::HistoryEntry;
+use crate::photo_id::PhotoId;
+
+const FIRST: EditPosition = (0, 0);
+const LAST: EditPosition = (u64::MAX, u32::MAX);
+
+impl Snapshot {
+    /// Every edit of a photo in chain order; empty if the photo is unknown.
+    pub fn history(&self, id: &PhotoId) -> Result<Vec<HistoryEntry>, CatalogError> {
+        let rows = self.history_rows(id, FIRST, LAST)?.into_iter();
+        rows.map(|(at, row)| entry(row, || self.payload(at)))
+            .collect()
+    }
+
+    /// The effect of an edit on a photo.
+    pub(super) fn history_at(
+        &self,
+        id: &PhotoId,
+        at: EditPosition,
+    ) -> Result<Option<HistoryRow>, CatalogError> {
+        Ok(self.history_rows(id, at, at)?.pop().map(|(_, row)| row))
+    }
+
+    /// The edits in a photo's history, in chain order.
+    pub(super) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
+        let rows = self.history_rows(id, FIRST, LAST)?;
+        Ok(rows.iter().map(|(_, row)| row.by.edit()).collect())
+    }
+
+    fn history_rows(
+        &self,
+        id: &PhotoId,
+        first: EditPosition,
+        last: EditPosition,
+    ) -> Result<Vec<(EditPosition, HistoryRow)>, CatalogError> {
+        let Some(photo) = self.row(id)? else {
+            return Ok(Vec::new());
+        };
+        let key = |(height, index)| (photo.first_height, &id.0, height, index);
+        let history = self.transaction.open_table(tables::HISTORY)?;
+        let mut rows = Vec::new();
+        for row in history.range(key(first)..=key(last))? {
+            let (key, value) = row?;
+            let (_, _, height, index) = key.value();
+            rows.push(((height, index), row::decode(value.value(), "history")?));
+        }
+        Ok(rows)
+    }
+}
