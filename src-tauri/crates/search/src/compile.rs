@@ -1,4 +1,4 @@
-//! Compiles a query tree to tantivy queries.
+//! Compiles a query tree to a [`Filter`].
 //!
 //! Scores are fixed numbers for how well a word matches. They depend only on the photo and the query, so the pages of
 //! a search stay in order while photos are added or removed.
@@ -6,26 +6,22 @@
 use std::ops::Bound;
 
 use kinfolio_catalog::DeviceId;
-use tantivy::query::doc_predicate_query::{DocPredicateQuery, FunctionPredicate};
-use tantivy::query::{
-    AllQuery, BooleanQuery, ConstScoreQuery, DisjunctionMaxQuery, EmptyQuery, FuzzyTermQuery,
-    Occur, PhraseQuery, Query as Search, RangeQuery, TermQuery, TermSetQuery,
-};
-use tantivy::schema::{Field, IndexRecordOption};
-use tantivy::{DocId, Score, SegmentReader, Term};
+use tantivy::query::{EnableScoring, FuzzyTermQuery, PhraseQuery, RangeQuery, TermSetQuery};
+use tantivy::schema::Field;
+use tantivy::{Score, Term, i64_to_u64};
 
 use crate::alike::Alike;
+use crate::filter::Filter;
 use crate::fold;
 use crate::geo::{self, Rectangle};
 use crate::label_parts::{self, LabelNames};
-use crate::listed::Listed;
 use crate::own;
-use crate::page::Wanted;
 use crate::parts::{self, ENDING_CHARS_MIN};
 use crate::query::{
     FieldCondition, Flag, Label, Node, NumberField, Numbers, Own, Query, TextField, Words,
 };
-use crate::schema::{BEGINNING_CHARS_MAX, Fields, LAT, LON, PART};
+use crate::schema::{Fields, PART};
+use crate::words::BEGINNING_CHARS_MAX;
 
 const SCORE_EXACT: Score = 4.0;
 const SCORE_PREFIX: Score = 2.0;
@@ -33,8 +29,6 @@ const SCORE_PART: Score = 1.5;
 const SCORE_TYPO: Score = 1.0;
 /// Typos are allowed only in words with at least this length, because shorter ones easily match other words.
 const TYPO_CHARS_MIN: usize = 4;
-
-type Boxed = Box<dyn Search>;
 
 /// The context for compiling a query.
 pub(crate) struct Compiler<'a> {
@@ -48,49 +42,21 @@ pub(crate) struct Compiler<'a> {
 }
 
 impl Compiler<'_> {
-    /// Compiles a query. Excludes the trash, unless the query mentions it.
-    pub(crate) fn query(&self, query: &Query) -> Boxed {
-        let root = query.root.as_ref().map(|root| self.node(root));
-        self.kept(query, root)
-    }
-
-    /// Compiles a query for sorting by relevance. If it has words in only one place, each kind of match becomes a
-    /// separate search. This is faster than computing a score for every photo.
-    pub(crate) fn ranked(&self, query: &Query) -> Wanted {
-        let Some((words, others)) = query.root.as_ref().and_then(Node::only_words) else {
-            return Wanted::Scored(self.query(query));
-        };
-        let ways = self.ways(self.fields.text, words).into_iter();
-        let tiers = ways.map(|(score, way)| {
-            let others = others.iter().map(|node| self.clause(node));
-            let clauses = others.chain([(Occur::Must, way)]).collect();
-            let all: Boxed = Box::new(BooleanQuery::new(clauses));
-            (score, self.kept(query, Some(all)))
-        });
-        Wanted::Tiers(tiers.collect())
-    }
-
     /// Excludes the trash, unless the query mentions it, and files that belong to others, if it is about items.
-    fn kept(&self, query: &Query, root: Option<Boxed>) -> Boxed {
+    pub(crate) fn query(&self, query: &Query) -> Filter {
         let trashed = (!query.mentions_trash()).then_some(Flag::Trashed.token());
-        let part = query.of_items.then_some(PART);
-        let excluded: Vec<_> = trashed.into_iter().chain(part).collect();
-        if excluded.is_empty() {
-            return root.unwrap_or_else(|| Box::new(AllQuery));
-        }
-        let wanted = root.unwrap_or_else(|| fixed(AllQuery, 0.0));
-        let excluded = excluded.into_iter();
-        let excluded = excluded.map(|flag| (Occur::MustNot, self.token(self.fields.flag, flag)));
-        let clauses = std::iter::once((Occur::Must, wanted)).chain(excluded);
-        Box::new(BooleanQuery::new(clauses.collect()))
+        let excluded = trashed.into_iter().chain(query.of_items.then_some(PART));
+        let excluded = excluded.map(|flag| Filter::Not(Box::new(token(self.fields.flag, flag))));
+        let root = query.root.as_ref();
+        Filter::all(excluded.chain([root.map_or(Filter::EVERYTHING, |root| self.node(root))]))
     }
 
-    fn node(&self, node: &Node) -> Boxed {
+    fn node(&self, node: &Node) -> Filter {
         match node {
-            Node::And(nodes) => self.all(nodes),
-            Node::Or(nodes) => any(nodes.iter().map(|node| self.node(node)).collect()),
-            Node::Not(node) => self.all(&[Node::Not(node.clone())]),
-            Node::Words(words) => self.words(self.fields.text, words),
+            Node::And(nodes) => Filter::all(nodes.iter().map(|node| self.node(node))),
+            Node::Or(nodes) => Filter::Any(nodes.iter().map(|node| self.node(node)).collect()),
+            Node::Not(node) => Filter::Not(Box::new(self.node(node))),
+            Node::Words(words) => Filter::Tiers(self.ways(self.fields.text, words)),
             Node::Within(field, words) => {
                 let field = match field {
                     TextField::Camera => self.fields.camera,
@@ -99,7 +65,7 @@ impl Compiler<'_> {
                     TextField::Place => self.fields.place,
                     TextField::Person => self.fields.person,
                 };
-                fixed_box(self.words(field, words), 0.0)
+                self.unscored_words(field, words)
             }
             Node::Tag(tag) => self.label(self.fields.tag, tag, &self.labels.tags),
             Node::Album(album) => self.label(self.fields.album, album, &self.labels.albums),
@@ -116,161 +82,113 @@ impl Compiler<'_> {
                 range(field, *numbers)
             }
             Node::Days(first, last) if first > last => {
-                any(vec![self.days(*first, u64::MAX), self.days(0, *last)])
+                Filter::Any(vec![self.days(*first, u64::MAX), self.days(0, *last)])
             }
             Node::Days(first, last) => self.days(*first, *last),
             Node::Taken(period) => {
-                // One bound for each field would be enough, but then each would match half of the library.
-                let within = [self.fields.taken, self.fields.taken_last].map(|field| {
-                    let [start, end] =
-                        [period.start, period.end].map(|ms| Term::from_field_i64(field, ms));
-                    let range = RangeQuery::new(Bound::Included(start), Bound::Excluded(end));
-                    (Occur::Must, Box::new(range) as Boxed)
-                });
-                fixed(BooleanQuery::new(within.into()), 0.0)
+                let [start, end] = [period.start, period.end].map(i64_to_u64);
+                let period = (Bound::Included(start), Bound::Excluded(end));
+                Filter::all(
+                    [self.fields.taken, self.fields.taken_last].map(|field| range(field, period)),
+                )
             }
             Node::Near(circle) => {
-                let circle = *circle;
-                self.place(&circle.bounds(), move |lat, lon| circle.holds(lat, lon))
+                let (circle, bounds) = (*circle, circle.bounds());
+                self.place(&bounds, move |lat, lon| {
+                    bounds.holds(lat, lon) && circle.holds(lat, lon)
+                })
             }
             Node::In(rectangle) => {
                 let rectangle = *rectangle;
                 self.place(&rectangle, move |lat, lon| rectangle.holds(lat, lon))
             }
-            Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) => Box::new(EmptyQuery),
-            Node::Photos(photos) => {
-                let terms = photos
-                    .iter()
-                    .map(|id| Term::from_field_bytes(self.fields.id, &id.0));
-                fixed(TermSetQuery::new(terms), 0.0)
-            }
+            Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) => Filter::NOTHING,
+            Node::Photos(photos) => self.any_term(photos.iter().map(|id| self.fields.id_term(id))),
             Node::Ranked(photos) => {
-                let ranked = (2_u16..).zip(photos).map(|(rank, id)| {
-                    let term = Term::from_field_bytes(self.fields.id, &id.0);
-                    fixed(
-                        TermQuery::new(term, IndexRecordOption::Basic),
+                let tier = |(rank, id): (u16, _)| {
+                    (
                         SCORE_TYPO / f32::from(rank),
+                        Filter::Term(self.fields.id_term(id)),
                     )
-                });
-                any(ranked.collect())
+                };
+                Filter::Tiers((2..).zip(photos).map(tier).collect())
             }
             Node::Flag(Flag::Duplicate) => {
-                let photos = self.alike.photos();
-                let terms = photos.map(|id| Term::from_field_bytes(self.fields.id, &id.0));
-                fixed(TermSetQuery::new(terms), 0.0)
+                self.any_term(self.alike.photos().map(|id| self.fields.id_term(id)))
             }
-            Node::Flag(flag) => self.token(self.fields.flag, flag.token()),
-            Node::Type(kind) if self.of_items => fixed_box(
-                any(vec![
-                    self.token(self.fields.kind, kind),
-                    self.token(self.fields.kind_of_parts, kind),
-                ]),
-                0.0,
-            ),
-            Node::Type(kind) => self.token(self.fields.kind, kind),
+            Node::Flag(flag) => token(self.fields.flag, flag.token()),
+            Node::Type(kind) if self.of_items => Filter::Any(vec![
+                token(self.fields.kind, kind),
+                token(self.fields.kind_of_parts, kind),
+            ]),
+            Node::Type(kind) => token(self.fields.kind, kind),
             Node::Device(device) => self.device(device),
         }
     }
 
-    fn all(&self, nodes: &[Node]) -> Boxed {
-        let mut clauses: Vec<_> = nodes.iter().map(|node| self.clause(node)).collect();
-        if clauses.iter().all(|(occur, _)| *occur == Occur::MustNot) {
-            clauses.push((Occur::Must, fixed(AllQuery, 0.0)));
-        }
-        Box::new(BooleanQuery::new(clauses))
-    }
-
-    fn clause(&self, node: &Node) -> (Occur, Boxed) {
-        match node {
-            Node::Not(node) => (Occur::MustNot, self.excluded(node)),
-            node => (Occur::Must, self.node(node)),
-        }
-    }
-
-    fn excluded(&self, node: &Node) -> Boxed {
-        match node {
-            Node::Flag(Flag::Duplicate) => Box::new(Listed(self.node(node))),
-            Node::Tag(_) | Node::Album(_) | Node::Flag(_) | Node::Type(_) => self.node(node),
-            node => Box::new(Listed(self.node(node))),
-        }
-    }
-
-    fn label(&self, field: Field, label: &Label, names: &[String]) -> Boxed {
+    fn label(&self, field: Field, label: &Label, names: &[String]) -> Filter {
         match &label_parts::meant(label, names)[..] {
-            [name] => self.token(field, name),
-            names => fixed(
-                TermSetQuery::new(names.iter().map(|name| Term::from_field_text(field, name))),
-                0.0,
-            ),
+            [name] => token(field, name),
+            names => self.any_term(names.iter().map(|name| Term::from_field_text(field, name))),
         }
     }
 
     /// Photos that were surely taken on these days of some year.
-    fn days(&self, first: u64, last: u64) -> Boxed {
-        let days = (Bound::Included(first), Bound::Included(last));
-        let within =
-            [self.fields.day, self.fields.day_last].map(|field| (Occur::Must, range(field, days)));
-        fixed(BooleanQuery::new(within.into()), 0.0)
+    fn days(&self, first: u64, last: u64) -> Filter {
+        Filter::all(
+            [self.fields.day, self.fields.day_last].map(|field| Filter::Range(field, first..=last)),
+        )
     }
 
-    fn own(&self, own: &Own) -> Boxed {
+    fn own(&self, own: &Own) -> Filter {
         let values = self.fields.own_values;
         match &own.holds {
-            FieldCondition::Anything => self.token(values, &own::any(&own.name)),
+            FieldCondition::Anything => token(values, &own::any(&own.name)),
             FieldCondition::Words(words, number) => {
                 let tokens = words.tokens.iter();
                 let words = Words {
                     tokens: tokens.map(|token| own::word(&own.name, token)).collect(),
                     ..*words
                 };
-                let mut ways = vec![self.words(self.fields.own, &words)];
-                let number = number.map(|number| own::number(&own.name, number));
-                ways.extend(number.map(|number| self.token(values, &number)));
-                fixed_box(any(ways), 0.0)
+                let mut ways = vec![self.unscored_words(self.fields.own, &words)];
+                ways.extend(number.map(|number| token(values, &own::number(&own.name, number))));
+                Filter::Any(ways)
             }
             FieldCondition::Between(between) => {
                 let term = |text: &String| Term::from_field_text(values, text);
                 let range = |(from, to): &(Bound<String>, Bound<String>)| {
-                    let (from, to) = (from.as_ref().map(term), to.as_ref().map(term));
-                    fixed(RangeQuery::new(from, to), 0.0)
+                    self.by_tantivy(&RangeQuery::new(
+                        from.as_ref().map(term),
+                        to.as_ref().map(term),
+                    ))
                 };
-                any(between.ranges(&own.name).iter().map(range).collect())
+                Filter::Any(between.ranges(&own.name).iter().map(range).collect())
             }
         }
     }
 
-    fn token(&self, field: Field, token: &str) -> Boxed {
-        let term = Term::from_field_text(field, token);
-        fixed(TermQuery::new(term, IndexRecordOption::Basic), 0.0)
-    }
-
-    /// Consecutive words with any kind of match.
-    fn words(&self, field: Field, words: &Words) -> Boxed {
-        let ways = self.ways(field, words).into_iter();
-        let ways: Vec<_> = ways.map(|(score, way)| fixed_box(way, score)).collect();
-        if ways.is_empty() {
-            return Box::new(EmptyQuery);
-        }
-        best(ways)
+    fn unscored_words(&self, field: Field, words: &Words) -> Filter {
+        Filter::Any(
+            self.ways(field, words)
+                .into_iter()
+                .map(|(_, way)| way)
+                .collect(),
+        )
     }
 
     /// The kinds of match for consecutive words, best first. If the last word may be incomplete, it need not directly
     /// follow the others.
-    fn ways(&self, field: Field, words: &Words) -> Vec<(Score, Boxed)> {
+    fn ways(&self, field: Field, words: &Words) -> Vec<(Score, Filter)> {
         let Some((last, others)) = words.tokens.split_last() else {
             return Vec::new();
         };
-        let term = |token: &String| Term::from_field_text(field, token);
         let mut ways = vec![(SCORE_EXACT, self.whole(field, &words.tokens))];
         if words.prefix {
-            let beginning = self.beginning(field, last);
-            let cut_short = if others.is_empty() {
-                beginning
-            } else {
-                let both = vec![(Occur::Must, row(field, others)), (Occur::Must, beginning)];
-                Box::new(BooleanQuery::new(both))
-            };
-            ways.push((SCORE_PREFIX, cut_short));
+            let before = (!others.is_empty()).then(|| self.row(field, others));
+            ways.push((
+                SCORE_PREFIX,
+                Filter::all(before.into_iter().chain([self.beginning(field, last)])),
+            ));
         }
         let letters = last.chars().all(char::is_alphabetic);
         if words.typos || words.prefix {
@@ -281,64 +199,49 @@ impl Compiler<'_> {
                 && last.chars().count() >= ENDING_CHARS_MIN;
             let part = match &runs[..] {
                 [run] if is_open => self.beginning(field, run),
-                runs => row(field, runs),
+                runs => self.row(field, runs),
             };
             ways.push((SCORE_PART, part));
         }
         if words.typos && others.is_empty() && letters && last.chars().count() >= TYPO_CHARS_MIN {
-            let mistyped: Boxed = Box::new(FuzzyTermQuery::new(term(last), 1, true));
-            ways.push((SCORE_TYPO, mistyped));
+            let mistyped = FuzzyTermQuery::new(Term::from_field_text(field, last), 1, true);
+            ways.push((SCORE_TYPO, self.by_tantivy(&mistyped)));
         }
         ways
     }
 
     /// Photos with these words, or taken in a place that is also called so.
-    fn whole(&self, field: Field, tokens: &[String]) -> Boxed {
-        let mut ways = vec![row(field, tokens)];
+    fn whole(&self, field: Field, tokens: &[String]) -> Filter {
+        let mut ways = vec![self.row(field, tokens)];
         if field == self.fields.text || field == self.fields.place {
             let names = kinfolio_places::usual_names(&tokens.join(" ")).flat_map(fold::spellings);
-            ways.extend(names.map(|name| row(self.fields.place, &name)));
+            ways.extend(names.map(|name| self.row(self.fields.place, &name)));
         }
-        best(ways)
+        Filter::Any(ways)
     }
 
     /// Photos with a word that starts with this.
-    fn beginning(&self, field: Field, beginning: &str) -> Boxed {
+    fn beginning(&self, field: Field, beginning: &str) -> Filter {
         if field == self.fields.text && beginning.chars().count() <= BEGINNING_CHARS_MAX {
-            let term = Term::from_field_text(self.fields.beginning, beginning);
-            return Box::new(TermQuery::new(term, IndexRecordOption::Basic));
+            return token(self.fields.beginning, beginning);
         }
         let term = Term::from_field_text(field, beginning);
-        Box::new(FuzzyTermQuery::new_prefix(term, 0, true))
+        self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
     }
 
     /// Photos with a position in an area. Candidates come from the area's cells and are then checked exactly.
     fn place(
         &self,
         bounds: &Rectangle,
-        holds: impl Fn(f64, f64) -> bool + Copy + Send + Sync + 'static,
-    ) -> Boxed {
-        let term = |cell| Term::from_field_u64(self.fields.cell, cell);
-        let around: Boxed = Box::new(TermSetQuery::new(
-            geo::cells_over(bounds).into_iter().map(term),
-        ));
-        let exact = FunctionPredicate::from(move |segment: &SegmentReader| {
-            let columns = segment.fast_fields();
-            let lat = columns.column_opt::<f64>(LAT)?;
-            let lon = columns.column_opt::<f64>(LON)?;
-            Ok(move |document: DocId| {
-                let lat = lat.as_ref().and_then(|lat| lat.first(document));
-                let lon = lon.as_ref().and_then(|lon| lon.first(document));
-                lat.zip(lon).is_some_and(|(lat, lon)| holds(lat, lon))
-            })
-        });
-        let exact: Boxed = Box::new(DocPredicateQuery::from(exact));
-        let both = vec![(Occur::Must, around), (Occur::Must, exact)];
-        fixed(BooleanQuery::new(both), 0.0)
+        holds: impl Fn(f64, f64) -> bool + Send + Sync + 'static,
+    ) -> Filter {
+        let cells = geo::cells_over(bounds).into_iter();
+        let around = self.any_term(cells.map(|cell| Term::from_field_u64(self.fields.cell, cell)));
+        Filter::all([around, Filter::Position(Box::new(holds))])
     }
 
     /// Photos added by devices whose id starts with the text, or whose name contains its words.
-    fn device(&self, wanted: &str) -> Boxed {
+    fn device(&self, wanted: &str) -> Filter {
         let words = fold::tokens(wanted);
         let named = |name: &str| {
             let name = fold::tokens(name);
@@ -347,49 +250,52 @@ impl Compiler<'_> {
         let is_wanted =
             |(id, name): &&(DeviceId, String)| id.to_string().starts_with(wanted) || named(name);
         let wanted = self.devices.iter().filter(is_wanted);
-        let ids = wanted.map(|(id, _)| Term::from_field_text(self.fields.device, &id.to_string()));
-        fixed(TermSetQuery::new(ids), 0.0)
+        Filter::Any(
+            wanted
+                .map(|(id, _)| token(self.fields.device, &id.to_string()))
+                .collect(),
+        )
+    }
+
+    /// Consecutive tokens.
+    fn row(&self, field: Field, tokens: &[String]) -> Filter {
+        match tokens {
+            [] => Filter::NOTHING,
+            [only] => token(field, only),
+            _ => {
+                let terms = tokens
+                    .iter()
+                    .map(|token| Term::from_field_text(field, token));
+                self.by_tantivy(&PhraseQuery::new(terms.collect()))
+            }
+        }
+    }
+
+    fn any_term(&self, terms: impl Iterator<Item = Term>) -> Filter {
+        self.by_tantivy(&TermSetQuery::new(terms))
+    }
+
+    fn by_tantivy(&self, query: &dyn tantivy::query::Query) -> Filter {
+        Filter::Query(query.weight(EnableScoring::disabled_from_schema(&self.fields.schema)))
     }
 }
 
-/// Consecutive tokens.
-fn row(field: Field, tokens: &[String]) -> Boxed {
-    let mut terms: Vec<_> = tokens
-        .iter()
-        .map(|token| Term::from_field_text(field, token))
-        .collect();
-    if terms.len() == 1 {
-        Box::new(TermQuery::new(terms.remove(0), IndexRecordOption::Basic))
-    } else {
-        Box::new(PhraseQuery::new(terms))
-    }
+fn token(field: Field, token: &str) -> Filter {
+    Filter::Term(Term::from_field_text(field, token))
 }
 
-fn range(field: Field, (from, to): Numbers) -> Boxed {
-    let term = |n| Term::from_field_u64(field, n);
-    fixed(RangeQuery::new(from.map(term), to.map(term)), 0.0)
-}
-
-/// Matches any of these; the scores are added.
-fn any(ways: Vec<Boxed>) -> Boxed {
-    Box::new(BooleanQuery::new(
-        ways.into_iter().map(|way| (Occur::Should, way)).collect(),
-    ))
-}
-
-/// Matches any of these; the best score counts.
-fn best(mut ways: Vec<Boxed>) -> Boxed {
-    if ways.len() == 1 {
-        ways.remove(0)
-    } else {
-        Box::new(DisjunctionMaxQuery::new(ways))
-    }
-}
-
-fn fixed(query: impl Search, score: Score) -> Boxed {
-    fixed_box(Box::new(query), score)
-}
-
-fn fixed_box(query: Boxed, score: Score) -> Boxed {
-    Box::new(ConstScoreQuery::new(query, score))
+fn range(field: Field, (from, to): Numbers) -> Filter {
+    let first = match from {
+        Bound::Included(number) => Some(number),
+        Bound::Excluded(number) => number.checked_add(1),
+        Bound::Unbounded => Some(0),
+    };
+    let last = match to {
+        Bound::Included(number) => Some(number),
+        Bound::Excluded(number) => number.checked_sub(1),
+        Bound::Unbounded => Some(u64::MAX),
+    };
+    first.zip(last).map_or(Filter::NOTHING, |(first, last)| {
+        Filter::Range(field, first..=last)
+    })
 }

@@ -27,17 +27,20 @@ use tantivy::{IndexReader, ReloadPolicy, Searcher, TantivyError};
 use self::follow::Writer;
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
+use crate::filter::Filter;
 use crate::label_parts::LabelNames;
 use crate::map::{Cluster, ClusterCollector};
 use crate::names::{Named, NamesCollector};
 use crate::own;
-use crate::page::{self, CursorError, Page, SegmentRows, Wanted};
+use crate::page::{self, CursorError, Page, SegmentRows};
 use crate::query::{Query, Sort};
 use crate::rows::{self, Rows};
 use crate::schema::{FORMAT, Fields};
 
 /// Memory for documents that are not written to a segment yet.
-const WRITER_BYTES: usize = 48 << 20;
+const WRITER_BYTES: usize = 24 << 20;
+/// Segments with more photos are not merged further. Each is searched by one thread, and merging takes time and memory.
+const MERGED_PHOTOS_MAX: usize = 50_000;
 /// Prefix of the payload in every commit.
 const PAYLOAD: &str = "kinfolio-search";
 
@@ -54,6 +57,8 @@ struct Inner {
     writer: Mutex<Writer>,
     /// The height plus one, so that 0 means an empty index.
     next: AtomicU64,
+    /// The same, including what is not committed yet.
+    taken: AtomicU64,
     /// For files, and for items.
     alike: Mutex<[KnownAlike; 2]>,
 }
@@ -152,6 +157,7 @@ impl Index {
         let briefs = SegmentRows::default();
         let pending = follow::marked(&fields, &reader, &briefs)?;
         let mut merging = LogMergePolicy::default();
+        merging.set_max_docs_before_merge(MERGED_PHOTOS_MAX);
         merging.set_del_docs_ratio_before_merge(0.3);
         writer.set_merge_policy(Box::new(merging));
         Ok(Index {
@@ -161,6 +167,7 @@ impl Index {
                 briefs,
                 writer: Mutex::new(Writer::new(writer, pending)),
                 next: AtomicU64::new(next),
+                taken: AtomicU64::new(next),
                 alike: Mutex::default(),
             }),
         })
@@ -186,12 +193,9 @@ impl Index {
     ) -> Result<Page, IndexError> {
         let after = cursor.map(|text| page::cursor(text, sort)).transpose()?;
         let searcher = self.inner.reader.searcher();
-        let wanted = self.compiled(&searcher, view, query, |compiler| match sort {
-            Sort::Relevance => compiler.ranked(query),
-            Sort::Newest | Sort::Oldest => Wanted::Alike(compiler.query(query)),
-        })?;
+        let filter = self.compiled(&searcher, view, query)?;
         let briefs = &self.inner.briefs;
-        Ok(page::find(&searcher, briefs, &wanted, sort, after, limit)?)
+        Ok(page::find(&searcher, briefs, &filter, sort, after, limit)?)
     }
 }
 
@@ -257,21 +261,20 @@ impl Index {
         }
         let mut all = Query::all();
         all.of_items = of_items;
-        let search = self.compiled(searcher, view, &all, |compiler| compiler.query(&all))?;
-        let pictures = searcher.search(search.as_ref(), &LikenessCollector)?;
+        let filter = self.compiled(searcher, view, &all)?;
+        let pictures = filter.collect(searcher, &LikenessCollector)?;
         let alike = Arc::new(Alike::of(pictures));
         *known = Some((generation, alike.clone()));
         Ok(alike)
     }
 
     /// Compiles a query with the required context.
-    fn compiled<T>(
+    fn compiled(
         &self,
         searcher: &Searcher,
         view: &View,
         query: &Query,
-        compile: impl FnOnce(&Compiler<'_>) -> T,
-    ) -> Result<T, IndexError> {
+    ) -> Result<Filter, IndexError> {
         let alike = match query.asks_for_duplicates() {
             true => self.alike_in(searcher, view, query.of_items)?,
             false => Arc::default(),
@@ -283,7 +286,7 @@ impl Index {
             alike: &alike,
             labels: &LabelNames::needed_for(query, view)?,
         };
-        Ok(compile(&compiler))
+        Ok(compiler.query(query))
     }
 
     fn collect<C: Collector>(
@@ -293,8 +296,8 @@ impl Index {
         collector: &C,
     ) -> Result<C::Fruit, IndexError> {
         let searcher = self.inner.reader.searcher();
-        let search = self.compiled(&searcher, view, query, |compiler| compiler.query(query))?;
-        Ok(searcher.search(search.as_ref(), collector)?)
+        let filter = self.compiled(&searcher, view, query)?;
+        Ok(filter.collect(&searcher, collector)?)
     }
 }
 

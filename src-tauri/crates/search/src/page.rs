@@ -8,10 +8,10 @@ mod labels;
 use kinfolio_catalog::PhotoId;
 use tantivy::Searcher;
 
+use crate::filter::Filter;
 use crate::query::Sort;
 pub(crate) use brief::SegmentRows;
 use collect::Pass;
-pub(crate) use collect::Wanted;
 use cursor::Cursor;
 pub use cursor::CursorError;
 
@@ -52,7 +52,7 @@ pub struct Facets {
 pub(crate) fn find(
     searcher: &Searcher,
     briefs: &SegmentRows,
-    wanted: &Wanted,
+    filter: &Filter,
     sort: Sort,
     after: Option<Cursor>,
     limit: usize,
@@ -65,7 +65,7 @@ pub(crate) fn find(
         after: after.map(|cursor| cursor.key),
         limit,
     };
-    let found = pass.of(wanted)?;
+    let found = pass.of(filter)?;
     let next = found.keys.last().filter(|_| found.more);
     Ok(Page {
         total: found.total,

@@ -310,23 +310,6 @@ impl Query {
 }
 
 impl Node {
-    /// The query's words and its other conditions, if it has words in only one place and requires them.
-    pub(crate) fn only_words(&self) -> Option<(&Words, Vec<&Node>)> {
-        let nodes = match self {
-            Node::And(nodes) => nodes.as_slice(),
-            node => std::slice::from_ref(node),
-        };
-        let is_words = |node: &Node| matches!(node, Node::Words(_));
-        let (words, others): (Vec<_>, Vec<_>) = nodes.iter().partition(|node| is_words(node));
-        let is_scored = |node: &Node| matches!(node, Node::Words(_) | Node::Ranked(_));
-        match words[..] {
-            [Node::Words(words)] if !others.iter().any(|node| node.any(&is_scored)) => {
-                Some((words, others))
-            }
-            _ => None,
-        }
-    }
-
     fn any(&self, wanted: &dyn Fn(&Node) -> bool) -> bool {
         wanted(self)
             || match self {

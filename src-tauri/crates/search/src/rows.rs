@@ -9,7 +9,7 @@ use tantivy::tokenizer::{Token, TokenStream, Tokenizer};
 pub(crate) const TOKENIZER: &str = "rows";
 
 /// Characters after a word and after a row; they do not occur in words.
-const WORD_END: char = '\t';
+pub(crate) const WORD_END: char = '\t';
 const ROW_END: char = '\n';
 
 /// Additional distance between the words of two rows.
@@ -61,10 +61,12 @@ impl TokenStream for RowsStream<'_> {
             self.rest = rest;
             self.position += ROW_GAP;
         }
-        let Some((word, rest)) = self.rest.split_once(WORD_END) else {
+        // Words are short, so this is faster than `split_once`.
+        let Some(end) = self.rest.bytes().position(|byte| byte == WORD_END as u8) else {
             return false;
         };
-        self.rest = rest;
+        let word = &self.rest[..end];
+        self.rest = &self.rest[end + 1..];
         self.token.text.clear();
         self.token.text.push_str(word);
         self.token.position = self.position;

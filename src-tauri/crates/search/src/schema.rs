@@ -1,21 +1,23 @@
 //! The index schema: the words, tags and numbers of a photo, but not its record.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{Kind, Photo};
-use tantivy::TantivyDocument;
+use kinfolio_catalog::{Kind, Photo, PhotoId};
 use tantivy::schema::{
     BytesOptions, FAST, Field, INDEXED, IndexRecordOption, STRING, Schema, TextFieldIndexing,
     TextOptions,
 };
+use tantivy::{TantivyDocument, Term};
 
 use crate::query::Flag;
 use crate::rows::{self, rows};
-use crate::{calendar, cameras, fold, geo, own, parts};
+use crate::words::{self, WordCache, Words};
+use crate::{calendar, cameras, fold, geo, own};
 
 /// Version of the schema and of [`fold`]. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 10;
+pub(crate) const FORMAT: u64 = 11;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -37,8 +39,8 @@ pub(crate) const PART: &str = "part";
 #[derive(Clone)]
 pub(crate) struct Fields {
     pub(crate) schema: Schema,
-    /// The photo's id (32 bytes), used to replace its document.
-    pub(crate) id: Field,
+    /// The photo's [`short_id`], used to replace its document.
+    id: Field,
     id_parts: [Field; 4],
     /// All words in the name, caption, tags, albums, people, place, camera, lens and custom fields.
     pub(crate) text: Field,
@@ -97,15 +99,16 @@ impl Fields {
         let mut schema = Schema::builder();
         let words = TextFieldIndexing::default()
             .set_tokenizer(rows::TOKENIZER)
-            .set_fieldnorms(false)
-            .set_index_option(IndexRecordOption::WithFreqsAndPositions);
+            .set_fieldnorms(false);
+        let beginnings = TextOptions::default().set_indexing_options(words.clone());
+        let words = words.set_index_option(IndexRecordOption::WithFreqsAndPositions);
         let words = TextOptions::default().set_indexing_options(words);
         let column = TextOptions::default().set_fast("raw");
         Fields {
             id: schema.add_bytes_field("id", BytesOptions::default().set_indexed()),
             id_parts: ID_PARTS.map(|name| schema.add_u64_field(name, FAST)),
             text: schema.add_text_field("text", words.clone()),
-            beginning: schema.add_text_field("beginning", STRING),
+            beginning: schema.add_text_field("beginning", beginnings),
             camera: schema.add_text_field("camera", words.clone()),
             lens: schema.add_text_field("lens", words.clone()),
             folder: schema.add_text_field("folder", words.clone()),
@@ -143,14 +146,20 @@ impl Fields {
         }
     }
 
+    /// The term that only this photo's document has.
+    pub(crate) fn id_term(&self, id: &PhotoId) -> Term {
+        Term::from_field_bytes(self.id, short_id(id))
+    }
+
     /// The document of a file within its item.
     pub(crate) fn document_in_item(
         &self,
         photo: &Photo,
         is_part: bool,
         parts: &[Photo],
+        cache: &mut WordCache,
     ) -> TantivyDocument {
-        let mut document = self.document(photo);
+        let mut document = self.document(photo, cache);
         if is_part {
             document.add_text(self.flag, PART);
         }
@@ -163,16 +172,16 @@ impl Fields {
         document
     }
 
-    fn document(&self, photo: &Photo) -> TantivyDocument {
+    fn document(&self, photo: &Photo, cache: &mut WordCache) -> TantivyDocument {
         let mut document = TantivyDocument::default();
-        document.add_bytes(self.id, &photo.id.0);
+        document.add_bytes(self.id, short_id(&photo.id));
         for (field, part) in self.id_parts.into_iter().zip(photo.id.0.chunks_exact(8)) {
             document.add_u64(
                 field,
                 part.iter().fold(0, |n, &byte| n << 8 | u64::from(byte)),
             );
         }
-        self.add_words(&mut document, photo);
+        self.add_words(&mut document, photo, cache);
         for tag in &photo.tags {
             document.add_text(self.tag_name, tag);
         }
@@ -235,30 +244,24 @@ impl Fields {
         document
     }
 
-    fn add_words(&self, document: &mut TantivyDocument, photo: &Photo) {
-        let make = photo.metadata.camera_make.as_str();
-        let tags = photo.tags.iter().map(String::as_str);
-        let camera = photo.metadata.camera_name();
+    fn add_words(&self, document: &mut TantivyDocument, photo: &Photo, cache: &mut WordCache) {
+        let metadata = &photo.metadata;
+        let camera = metadata.camera_name();
         let common_name =
-            cameras::common_name(make, &photo.metadata.camera_model).unwrap_or_default();
-        let cameras = [camera.as_str(), make, &common_name];
-        let texts = [photo.name.as_str(), &photo.caption, &photo.metadata.lens];
-        let place = photo
+            cameras::common_name(&metadata.camera_make, &metadata.camera_model).unwrap_or_default();
+        let cameras = [&*camera, &metadata.camera_make, &common_name].map(|text| cache.words(text));
+        let lens = [cache.words(&metadata.lens)];
+        let mut places = Vec::new();
+        if let Some(place) = photo
             .position
-            .and_then(|at| kinfolio_places::name(at.lat, at.lon));
-        let mut names = Vec::new();
-        if let Some(place) = place {
+            .and_then(|at| kinfolio_places::name(at.lat, at.lon))
+        {
             let shown = place.to_string();
-            document.add_text(self.place_name, &shown);
-            names.push(shown);
-            names.extend(place.aliases());
+            places.push(cache.words(&shown));
+            places.extend(place.aliases().iter().map(|name| cache.words(name)));
+            document.add_text(self.place_name, shown);
         }
-        let names = names.iter().map(String::as_str);
-        document.add_text(self.place, words(names.clone()));
-        let people = photo.people.iter().map(String::as_str);
-        let albums = photo.albums.iter().map(String::as_str);
-        let values = photo.fields.iter().map(|(_, value)| value.as_str());
-        document.add_text(self.person, words(people.clone()));
+        let people: Vec<_> = photo.people.iter().map(|name| cache.words(name)).collect();
         for (name, value) in &photo.fields {
             let named =
                 |tokens: Vec<String>| tokens.iter().map(|token| own::word(name, token)).collect();
@@ -267,25 +270,29 @@ impl Fields {
                 rows(fold::spellings(value).into_iter().map(named)),
             );
         }
-        let texts = texts
+        let values = photo.fields.iter().map(|(_, value)| value);
+        let texts = [&photo.name, &photo.caption]
             .into_iter()
-            .chain(cameras)
-            .chain(tags)
-            .chain(albums)
+            .chain(&photo.tags)
+            .chain(&photo.albums)
             .chain(values);
-        let mut texts: Vec<_> = texts.flat_map(fold::spellings).collect();
+        let mut texts: Vec<_> = texts.map(|text| cache.words(text)).collect();
+        texts.extend(cameras.iter().chain(&lens).cloned());
         // Names of people and places have no parts: Johanna is not Anna.
-        let parts: Vec<_> = texts.iter().flat_map(|text| parts::rows(text)).collect();
-        texts.extend(names.chain(people).flat_map(fold::spellings));
-        let beginnings = texts.iter().flatten().flat_map(|word| beginnings(word));
-        let beginnings: BTreeSet<_> = beginnings.collect();
-        for beginning in beginnings {
-            document.add_text(self.beginning, beginning);
-        }
-        document.add_text(self.text, rows(texts.into_iter().chain(parts)));
-        document.add_text(self.camera, words_and_parts(cameras));
-        document.add_text(self.lens, words_and_parts([photo.metadata.lens.as_str()]));
-        document.add_text(self.folder, words_and_parts([photo.folder.as_str()]));
+        let (places_text, people_text) = (whole(&places), whole(&people));
+        document.add_text(
+            self.text,
+            whole_and_parts(&texts) + &places_text + &people_text,
+        );
+        document.add_text(
+            self.beginning,
+            words::beginnings(texts.iter().chain(&places).chain(&people)),
+        );
+        document.add_text(self.place, places_text);
+        document.add_text(self.person, people_text);
+        document.add_text(self.camera, whole_and_parts(&cameras));
+        document.add_text(self.lens, whole_and_parts(&lens));
+        document.add_text(self.folder, whole_and_parts(&[cache.words(&photo.folder)]));
         if !camera.is_empty() {
             document.add_text(self.camera_name, camera);
         }
@@ -315,12 +322,9 @@ impl Flag {
     }
 }
 
-/// Maximum length of the indexed prefixes in characters.
-pub(crate) const BEGINNING_CHARS_MAX: usize = 3;
-
-fn beginnings(word: &str) -> impl Iterator<Item = &str> {
-    let ends = word.char_indices().map(|(at, c)| at + c.len_utf8());
-    ends.take(BEGINNING_CHARS_MAX).map(|end| &word[..end])
+/// Ids are hashes, so half their length is unique. Each further byte makes the dictionary larger and slower to build.
+fn short_id(id: &PhotoId) -> &[u8] {
+    &id.0[..16]
 }
 
 /// The first and the last day on which it may have been taken.
@@ -388,12 +392,13 @@ fn kinds(photo: &Photo) -> Vec<String> {
     kinds
 }
 
-/// The normalised words of some texts, with a gap between the texts.
-fn words<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
-    rows(texts.into_iter().flat_map(fold::spellings))
+fn whole(texts: &[Rc<Words>]) -> String {
+    texts.iter().map(|words| words.whole.as_str()).collect()
 }
 
-fn words_and_parts<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
-    let texts = texts.into_iter().flat_map(fold::spellings);
-    rows(texts.flat_map(|text| parts::rows(&text).into_iter().chain([text])))
+fn whole_and_parts(texts: &[Rc<Words>]) -> String {
+    texts
+        .iter()
+        .flat_map(|words| [words.whole.as_str(), &words.parts])
+        .collect()
 }

@@ -6,7 +6,7 @@ use std::error::Error;
 use std::fs::{self, File};
 use std::io::{BufWriter, Write};
 use std::path::Path;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use kinfolio_library::Library;
 use kinfolio_library::query::{self, Found, Wanted};
@@ -15,6 +15,11 @@ use serde_json::{Map, Value, json};
 use crate::question::{Asker, KINDS, Kind, Question};
 
 const PAGE: usize = 100;
+/// Background work starts a few seconds after a library is opened, so a shorter pause does not show that it is done.
+const IDLE_TIME: Duration = Duration::from_secs(8);
+/// Most clock ticks that an idle process uses in that time.
+const IDLE_TICKS: u64 = 40;
+const IDLE_CHECKS_MAX: usize = 30;
 /// Photos skipped between two pages when a user scrolls far down.
 const PASSED_OVER: usize = 2_000;
 
@@ -29,6 +34,9 @@ pub(crate) async fn ask(
     search(&library, "", None, PAGE).await?;
     let opened_ms = ms(began);
     let memory_opened = memory()?;
+    let settling = Instant::now();
+    until_idle().await?;
+    let background_s = settling.elapsed().as_secs_f64();
     let mut out = BufWriter::new(File::create(folder.join("questions.jsonl"))?);
     let mut kinds = Map::new();
     for &kind in KINDS {
@@ -51,11 +59,33 @@ pub(crate) async fn ask(
     library.close().await;
     Ok(json!({
         "opened_ms": opened_ms,
+        "background_s": background_s,
         "memory_opened_bytes": memory_opened,
         "memory_bytes": memory_after,
         "rounds": rounds,
         "kinds": kinds,
     }))
+}
+
+/// Waits until the library has counted its originals and looked for the missing ones, which here are all.
+async fn until_idle() -> std::io::Result<()> {
+    let ticks = || {
+        let stat = fs::read_to_string("/proc/self/stat")?;
+        let user_and_system = stat.split(' ').skip(13).take(2);
+        std::io::Result::Ok(
+            user_and_system
+                .filter_map(|field| field.parse::<u64>().ok())
+                .sum::<u64>(),
+        )
+    };
+    for _ in 0..IDLE_CHECKS_MAX {
+        let before = ticks()?;
+        tokio::time::sleep(IDLE_TIME).await;
+        if ticks()? - before <= IDLE_TICKS {
+            break;
+        }
+    }
+    Ok(())
 }
 
 /// Requests pages of all photos, with growing distances.

@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::catalog::{
-    Exposure, ImportId, Kind, Metadata, PhotoAdded, PhotoId, Position, Taken, TakenSource, WallTime,
+    Exposure, ImportId, Kind, Metadata, PhotoAdded, PhotoId, Position, READING_REVISION, Taken,
+    TakenSource, WallTime,
 };
 
 use crate::prng::Prng;
@@ -304,6 +305,8 @@ impl World {
                     .collect(),
                 thumbhash: vec![7; 25],
                 likeness: Some(prng.roll(u64::MAX)),
+                // Otherwise the library would try to read every file again while it is measured.
+                revision: READING_REVISION,
                 ..Metadata::default()
             },
         }

@@ -6,19 +6,19 @@ use std::sync::atomic::Ordering;
 
 use kinfolio_catalog::{Height, PhotoId, Revision, View};
 use parking_lot::MutexGuard;
-use tantivy::query::TermQuery;
-use tantivy::schema::IndexRecordOption;
 use tantivy::{IndexReader, IndexWriter, TantivyError, Term};
 
 use super::{Index, IndexError, PAYLOAD, next_of};
-use crate::page::{self, SegmentRows, Wanted};
+use crate::filter::Filter;
+use crate::page::{self, SegmentRows};
 use crate::query::{Flag, Sort};
 use crate::schema::{FORMAT, Fields};
+use crate::words::WordCache;
 
 /// Number of photos read from the catalogue at a time.
 const FOLLOW_PHOTOS: usize = 2_000;
-/// Number of photos in a commit, so that a long rebuild can resume after a crash.
-const COMMIT_PHOTOS: usize = 100_000;
+/// Number of photos in a commit. A long rebuild can resume there after a crash, and no more documents wait in memory.
+const COMMIT_PHOTOS: usize = 10_000;
 
 /// The index writer, with the state of its last update.
 pub(super) struct Writer {
@@ -46,14 +46,13 @@ pub(super) fn marked(
     briefs: &SegmentRows,
 ) -> Result<BTreeSet<PhotoId>, TantivyError> {
     let term = Term::from_field_text(fields.flag, Flag::Pending.token());
-    let query = TermQuery::new(term, IndexRecordOption::Basic);
-    let wanted = Wanted::Alike(Box::new(query));
+    let filter = Filter::Term(term);
     let searcher = reader.searcher();
     let mut found = BTreeSet::new();
     let mut after = None;
     loop {
         let limit = page::PAGE_LIMIT_MAX;
-        let page = page::find(&searcher, briefs, &wanted, Sort::Newest, after, limit)?;
+        let page = page::find(&searcher, briefs, &filter, Sort::Newest, after, limit)?;
         found.extend(page.ids);
         let Some(next) = page.next else {
             return Ok(found);
@@ -77,6 +76,16 @@ impl Index {
             let _ = writer.index.garbage_collect_files().wait();
         }
         followed
+    }
+
+    /// The height that the index has reached, if it is far behind the view. Searches see it only after a commit.
+    ///
+    /// # Errors
+    /// If the catalogue cannot be read.
+    pub fn behind_at(&self, view: &View) -> Result<Option<Height>, IndexError> {
+        let reached = self.inner.taken.load(Ordering::Acquire).checked_sub(1);
+        let (_, upto) = view.snapshot().changed_since(reached, FOLLOW_PHOTOS)?;
+        Ok((upto < view.height()).then(|| reached.unwrap_or(0)))
     }
 
     /// Deletes all documents, so that the index is rebuilt. Needed if the catalogue has switched to another history.
@@ -117,6 +126,7 @@ impl Index {
             self.put(&writer.index, view, &ids, replace)?;
             uncommitted += ids.len();
             height = upto;
+            self.inner.taken.store(next_of(height), Ordering::Release);
             if uncommitted >= COMMIT_PHOTOS {
                 self.commit(&mut writer.index, height)?;
                 uncommitted = 0;
@@ -150,10 +160,11 @@ impl Index {
         let fields = &self.inner.fields;
         if replace {
             for id in ids {
-                index.delete_term(Term::from_field_bytes(fields.id, &id.0));
+                index.delete_term(fields.id_term(id));
             }
         }
         let photos = view.photos(ids)?;
+        let mut cache = WordCache::default();
         for photo in photos.into_iter().filter(|photo| !photo.purged) {
             let parts: Vec<_> = view.parts(&photo.id)?.iter().map(|part| part.id).collect();
             let parts = match parts.as_slice() {
@@ -161,7 +172,7 @@ impl Index {
                 parts => view.photos(parts)?,
             };
             let is_part = view.is_part(&photo.id)?;
-            index.add_document(fields.document_in_item(&photo, is_part, &parts))?;
+            index.add_document(fields.document_in_item(&photo, is_part, &parts, &mut cache))?;
         }
         Ok(())
     }
@@ -172,6 +183,7 @@ impl Index {
         commit.commit()?;
         self.inner.reader.reload()?;
         self.inner.briefs.follow(&self.inner.reader.searcher())?;
+        self.inner.taken.store(next_of(height), Ordering::Release);
         self.inner.next.store(next_of(height), Ordering::Release);
         Ok(())
     }

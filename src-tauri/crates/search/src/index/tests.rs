@@ -1,6 +1,7 @@
 //! Tests of searches in small libraries, and of the index after crashes, damage and version changes.
 
 mod items;
+mod large;
 mod library;
 mod pending;
 mod random;

@@ -13,7 +13,8 @@ use tantivy::index::SegmentId;
 use tantivy::{DocId, Searcher, SegmentReader};
 
 use super::cursor::Key;
-use super::labels::Labels;
+use super::labels::{Labels, Numbering};
+use crate::doc_set::DocSet;
 use crate::query::Sort;
 use crate::schema::{ID_PARTS, TAKEN};
 
@@ -21,13 +22,8 @@ use crate::schema::{ID_PARTS, TAKEN};
 #[derive(Clone, Default)]
 pub(crate) struct SegmentRows {
     by_segment: Arc<Mutex<HashMap<SegmentId, Arc<SegmentRow>>>>,
-    /// Unused document lists, kept for reuse. Searches run on any free thread; if each allocated and freed megabytes,
-    /// memory would become fragmented.
-    spare: Arc<Mutex<Vec<Vec<DocId>>>>,
+    numbering: Arc<Numbering>,
 }
-
-/// Maximum number of unused lists.
-const SPARE_MAX: usize = 8;
 
 impl SegmentRows {
     /// Reads the data of new segments in advance for the next search, and removes that of deleted ones.
@@ -41,19 +37,8 @@ impl SegmentRows {
         Ok(())
     }
 
-    /// An empty list, with the capacity from an earlier search if possible.
-    pub(super) fn list(&self) -> Vec<DocId> {
-        let mut spare = self.spare.lock();
-        spare.pop().unwrap_or_default()
-    }
-
-    /// Returns a list for reuse.
-    pub(super) fn give_back(&self, mut list: Vec<DocId>) {
-        let mut spare = self.spare.lock();
-        if spare.len() < SPARE_MAX {
-            list.clear();
-            spare.push(list);
-        }
+    pub(super) fn numbering(&self) -> &Numbering {
+        &self.numbering
     }
 
     pub(super) fn of(&self, segment: &SegmentReader) -> tantivy::Result<Arc<SegmentRow>> {
@@ -64,7 +49,7 @@ impl SegmentRows {
         }
         // Read without holding the lock, so that searches in other segments continue. Two simultaneous searches may
         // both read the data.
-        let brief = Arc::new(SegmentRow::read(segment)?);
+        let brief = Arc::new(SegmentRow::read(segment, &self.numbering)?);
         by_segment().insert(id, Arc::clone(&brief));
         Ok(brief)
     }
@@ -81,13 +66,13 @@ pub(super) struct SegmentRow {
 }
 
 impl SegmentRow {
-    fn read(segment: &SegmentReader) -> tantivy::Result<SegmentRow> {
+    fn read(segment: &SegmentReader, numbering: &Numbering) -> tantivy::Result<SegmentRow> {
         let columns = segment.fast_fields();
         let id = |part: usize| columns.column_first_or_default::<u64>(ID_PARTS[part]);
         let mut brief = SegmentRow {
             order: Vec::new(),
             place: Vec::new(),
-            labels: Labels::read(segment)?,
+            labels: Labels::read(segment, numbering)?,
             taken: columns.column_first_or_default(TAKEN)?,
             id: [id(0)?, id(1)?, id(2)?, id(3)?],
         };
@@ -144,26 +129,24 @@ impl SegmentRow {
     pub(super) fn first(
         &self,
         sort: Sort,
-        documents: &[DocId],
+        documents: &DocSet,
         from: usize,
         wanted: usize,
     ) -> Vec<DocId> {
         if wanted == 0 {
             return Vec::new();
         }
-        let all = self.order.len();
-        if all / documents.len().max(1) * wanted < documents.len() {
-            let met = Members::of(all, documents);
+        let (all, given) = (self.order.len(), documents.len());
+        if all / given.max(1) * wanted < given {
             let in_order = (from..all).map(|nth| self.nth(sort, nth));
             return in_order
-                .filter(|&document| met.has(document))
+                .filter(|&document| documents.contains(document))
                 .take(wanted)
                 .collect();
         }
-        let nths = documents
-            .iter()
-            .map(|&document| self.nth_of(sort, document));
-        let mut nths: Vec<usize> = nths.filter(|&nth| nth >= from).collect();
+        let mut nths = Vec::with_capacity(given);
+        documents.for_each(|document| nths.push(self.nth_of(sort, document)));
+        nths.retain(|&nth| nth >= from);
         if wanted < nths.len() {
             nths.select_nth_unstable(wanted);
             nths.truncate(wanted);
@@ -187,50 +170,5 @@ impl SegmentRow {
         } else {
             place
         }
-    }
-}
-
-/// Number of documents in one batch.
-const OTHERS_TOGETHER: usize = 4_096;
-
-/// A set of documents in a segment.
-pub(super) struct Members {
-    bits: Vec<u64>,
-    all: usize,
-}
-
-impl Members {
-    pub(super) fn of(all: usize, documents: &[DocId]) -> Members {
-        let mut bits = vec![0; all.div_ceil(64)];
-        // Neighbours share a word. It is written once, so that no document waits for the write of the one before.
-        for some in documents.chunk_by(|one, other| one / 64 == other / 64) {
-            bits[some[0] as usize / 64] |= some
-                .iter()
-                .fold(0, |word, document| word | 1 << (document % 64));
-        }
-        Members { bits, all }
-    }
-
-    pub(super) fn has(&self, document: DocId) -> bool {
-        self.bits[document as usize / 64] >> (document % 64) & 1 == 1
-    }
-
-    /// Passes all documents outside the set to `take`, in ascending order and in batches.
-    pub(super) fn others(&self, mut take: impl FnMut(&[DocId])) {
-        let mut others = Vec::with_capacity(OTHERS_TOGETHER + 64);
-        for (first, &bits) in (0..).step_by(64).zip(&self.bits) {
-            let behind = (first as usize + 64).saturating_sub(self.all);
-            // The last word has bits beyond the last document.
-            let mut missing = !bits << behind >> behind;
-            while missing != 0 {
-                others.push(first + missing.trailing_zeros());
-                missing &= missing - 1;
-            }
-            if others.len() >= OTHERS_TOGETHER {
-                take(&others);
-                others.clear();
-            }
-        }
-        take(&others);
     }
 }

@@ -4,12 +4,12 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
-use std::sync::Arc;
 
-use tantivy::{DocId, SegmentReader};
+use parking_lot::RwLock;
+use tantivy::SegmentReader;
 
 use super::Facets;
-use super::brief::{Members, SegmentRow};
+use crate::doc_set::DocSet;
 use crate::schema::{ALBUM_NAME, CAMERA_NAME, PERSON_NAME, PLACE_NAME, TAG_NAME, YEAR};
 
 /// Maximum number of names of each kind in the facets.
@@ -20,230 +20,170 @@ const FACET_YEARS_MAX: usize = 100;
 /// The columns whose names are counted.
 const NAMED: [&str; 5] = [TAG_NAME, ALBUM_NAME, PERSON_NAME, CAMERA_NAME, PLACE_NAME];
 
-/// The number that stands for no label.
-const NONE: u32 = u32::MAX;
+/// Most documents have no more labels than this.
+const LABELS_USUAL: usize = 8;
+/// Number of labels that are gathered before they are counted.
+const GATHERED_MAX: usize = 2_048;
 
-/// The labels of all documents in a segment.
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum Label {
+    /// A name, with the position of its column in [`NAMED`].
+    Name(usize, Box<str>),
+    Year(i16),
+}
+
+/// Gives each label one number for all segments, so that adding up their counts needs no look at the names.
+#[derive(Default)]
+pub(super) struct Numbering(RwLock<HashMap<Label, u32>>);
+
+/// The labels of all documents in a segment, which has its own numbers for them.
 pub(super) struct Labels {
-    documents: usize,
-    names: [Column<Arc<str>>; NAMED.len()],
-    years: Column<i16>,
-}
-
-/// One kind of label.
-struct Column<T> {
-    /// The labels by number.
-    labels: Vec<T>,
-    each: Each,
+    /// The number that each label has in the [`Numbering`].
+    shared: Vec<u32>,
+    /// Where the labels of each document start in `numbers`, and where those of the last one end.
+    starts: Vec<u32>,
+    /// Followed by [`LABELS_USUAL`] zeros.
+    numbers: Vec<u32>,
     /// Number of documents with each label.
-    all: Vec<u32>,
+    totals: Vec<u32>,
 }
 
-/// The label numbers of each document.
-enum Each {
-    /// At most one label per document, otherwise [`NONE`].
-    One(Vec<u32>),
-    /// Any number of labels. Those of a document start where those of the previous one end.
-    Many { ends: Vec<u32>, numbers: Vec<u32> },
-}
-
-/// Number of matching documents in a segment for each label.
-pub(super) struct Tally {
-    of: Arc<SegmentRow>,
-    names: [Vec<u32>; NAMED.len()],
-    years: Vec<u32>,
-}
+/// The labels of a segment's matches, by their number in the [`Numbering`], with their counts.
+pub(super) struct Tally(Vec<(u32, u32)>);
 
 impl Labels {
-    pub(super) fn read(segment: &SegmentReader) -> tantivy::Result<Labels> {
-        let documents = segment.max_doc();
-        let mut names = NAMED.map(|_| Column::none(documents));
-        for (column, name) in names.iter_mut().zip(NAMED) {
-            *column = named(segment, name)?;
+    pub(super) fn read(segment: &SegmentReader, numbering: &Numbering) -> tantivy::Result<Labels> {
+        let mut labels = Vec::new();
+        let mut columns = Vec::new();
+        for (kind, name) in NAMED.into_iter().enumerate() {
+            let Some(column) = segment.fast_fields().str(name)? else {
+                continue;
+            };
+            let first = labels.len() as u32;
+            let mut names = column.dictionary().stream()?;
+            while names.advance() {
+                labels.push(Label::Name(
+                    kind,
+                    String::from_utf8_lossy(names.key()).into(),
+                ));
+            }
+            drop(names);
+            columns.push((first, column));
         }
         let year = segment.fast_fields().column_first_or_default::<i64>(YEAR)?;
-        let mut numbers = BTreeMap::new();
-        let years: Vec<i16> = (0..documents)
-            .map(|document| i16::try_from(year.get_val(document)).unwrap_or_default())
-            .collect();
-        for &year in &years {
-            numbers.insert(year, 0);
+        let mut years = BTreeMap::new();
+        let mut starts = Vec::with_capacity(segment.max_doc() as usize + 1);
+        let mut numbers = Vec::new();
+        for document in 0..segment.max_doc() {
+            starts.push(numbers.len() as u32);
+            for (first, column) in &columns {
+                numbers.extend(column.term_ords(document).map(|nth| first + nth as u32));
+            }
+            let year = i16::try_from(year.get_val(document)).unwrap_or_default();
+            numbers.push(*years.entry(year).or_insert_with(|| {
+                labels.push(Label::Year(year));
+                labels.len() as u32 - 1
+            }));
         }
-        for (number, of_year) in (0..).zip(numbers.values_mut()) {
-            *of_year = number;
-        }
-        let each = years.iter().map(|year| numbers[year]).collect();
-        let years = Column::new(numbers.keys().copied().collect(), Each::One(each));
+        starts.push(numbers.len() as u32);
+        let mut totals = vec![0; labels.len()];
+        count(&numbers, &mut totals);
+        numbers.extend([0; LABELS_USUAL]);
+        numbers.shrink_to_fit();
         Ok(Labels {
-            documents: documents as usize,
-            names,
-            years,
+            shared: numbering.numbers(labels),
+            starts,
+            numbers,
+            totals,
         })
     }
 
     /// Counts the labels of some documents.
-    fn tally(&self, documents: &[DocId]) -> ([Vec<u32>; NAMED.len()], Vec<u32>) {
-        let mut names = self
-            .names
-            .each_ref()
-            .map(|column| vec![0; column.labels.len()]);
-        let mut years = vec![0; self.years.labels.len()];
-        let mut count = |documents: &[DocId]| {
-            for (column, counts) in self.names.iter().zip(&mut names) {
-                column.count(documents, counts);
-            }
-            self.years.count(documents, &mut years);
-        };
-        if documents.len() * 2 <= self.documents {
-            count(documents);
+    pub(super) fn tally(&self, segment: &SegmentReader, documents: &DocSet) -> Tally {
+        let counts = if documents.len() * 2 <= segment.max_doc() as usize {
+            self.counts(documents)
         } else {
-            Members::of(self.documents, documents).others(count);
-            for (column, counts) in self.names.iter().zip(&mut names) {
-                column.take_off_all(counts);
+            let others = self.counts(&DocSet::full(segment).without(documents));
+            self.totals
+                .iter()
+                .zip(others)
+                .map(|(total, others)| total - others)
+                .collect()
+        };
+        let counts = self.shared.iter().copied().zip(counts);
+        Tally(counts.filter(|&(_, count)| count > 0).collect())
+    }
+
+    /// A loop over each document's labels would end at a point that the processor cannot predict. So a fixed number of
+    /// labels is copied, the next document overwrites those that were too many, and one long loop counts them.
+    fn counts(&self, documents: &DocSet) -> Vec<u32> {
+        let mut counts = vec![0; self.totals.len()];
+        let mut gathered = [0; GATHERED_MAX + LABELS_USUAL];
+        let mut length = 0;
+        documents.for_each(|document| {
+            let [start, end] = [document, document + 1].map(|at| self.starts[at as usize] as usize);
+            if end - start > LABELS_USUAL {
+                return count(&self.numbers[start..end], &mut counts);
             }
-            self.years.take_off_all(&mut years);
-        }
-        (names, years)
-    }
-}
-
-fn named(segment: &SegmentReader, name: &str) -> tantivy::Result<Column<Arc<str>>> {
-    let Some(column) = segment.fast_fields().str(name)? else {
-        return Ok(Column::none(segment.max_doc()));
-    };
-    let mut names = Vec::with_capacity(column.num_terms());
-    let mut stream = column.dictionary().stream()?;
-    while stream.advance() {
-        names.push(Arc::from(String::from_utf8_lossy(stream.key())));
-    }
-    let mut ends = Vec::new();
-    let mut numbers = Vec::new();
-    let mut most = 0;
-    for document in 0..segment.max_doc() {
-        let before = numbers.len();
-        numbers.extend(column.term_ords(document).map(|number| number as u32));
-        most = most.max(numbers.len() - before);
-        ends.push(numbers.len() as u32);
-    }
-    let each = if most > 1 {
-        numbers.shrink_to_fit();
-        Each::Many { ends, numbers }
-    } else {
-        let mut before = 0;
-        let one = |&end: &u32| {
-            let has = std::mem::replace(&mut before, end) < end;
-            if has { numbers[end as usize - 1] } else { NONE }
-        };
-        Each::One(ends.iter().map(one).collect())
-    };
-    Ok(Column::new(names, each))
-}
-
-impl<T> Column<T> {
-    fn new(labels: Vec<T>, each: Each) -> Column<T> {
-        let mut column = Column {
-            labels,
-            each,
-            all: Vec::new(),
-        };
-        column.all = match &column.each {
-            Each::One(numbers) => column.counted(|add| numbers.iter().copied().for_each(add)),
-            Each::Many { numbers, .. } => {
-                column.counted(|add| numbers.iter().copied().for_each(add))
-            }
-        };
-        column
-    }
-
-    fn none(documents: DocId) -> Column<T> {
-        Column::new(Vec::new(), Each::One(vec![NONE; documents as usize]))
-    }
-
-    fn counted(&self, count: impl FnOnce(&mut dyn FnMut(u32))) -> Vec<u32> {
-        let mut counts = vec![0; self.labels.len()];
-        count(&mut |number| {
-            // Documents without a label have a number above all labels.
-            if let Some(count) = counts.get_mut(number as usize) {
-                *count += 1;
+            gathered[length..][..LABELS_USUAL]
+                .copy_from_slice(&self.numbers[start..][..LABELS_USUAL]);
+            length += end - start;
+            if length >= GATHERED_MAX {
+                count(&gathered[..std::mem::take(&mut length)], &mut counts);
             }
         });
+        count(&gathered[..length], &mut counts);
         counts
-    }
-
-    /// Adds the labels of some documents to the counts.
-    fn count(&self, documents: &[DocId], counts: &mut [u32]) {
-        let mut add = |number: u32| {
-            if let Some(count) = counts.get_mut(number as usize) {
-                *count += 1;
-            }
-        };
-        match &self.each {
-            Each::One(numbers) => {
-                for &document in documents {
-                    add(numbers[document as usize]);
-                }
-            }
-            Each::Many { ends, numbers } => {
-                for &document in documents {
-                    let document = document as usize;
-                    let from = document.checked_sub(1).map_or(0, |before| ends[before]);
-                    let some = &numbers[from as usize..ends[document] as usize];
-                    some.iter().copied().for_each(&mut add);
-                }
-            }
-        }
-    }
-
-    /// Replaces counts for some documents with the counts for all others.
-    fn take_off_all(&self, counts: &mut [u32]) {
-        for (count, all) in counts.iter_mut().zip(&self.all) {
-            *count = all - *count;
-        }
     }
 }
 
-impl Tally {
-    pub(super) fn of(brief: Arc<SegmentRow>, documents: &[DocId]) -> Tally {
-        let (names, years) = brief.labels.tally(documents);
-        Tally {
-            of: brief,
-            names,
+fn count(numbers: &[u32], counts: &mut [u32]) {
+    for &number in numbers {
+        counts[number as usize] += 1;
+    }
+}
+
+impl Numbering {
+    fn numbers(&self, labels: Vec<Label>) -> Vec<u32> {
+        let mut known = self.0.write();
+        let number = |label| {
+            let next = known.len() as u32;
+            *known.entry(label).or_insert(next)
+        };
+        labels.into_iter().map(number).collect()
+    }
+
+    /// Combines the counts of all segments into facets.
+    pub(super) fn facets(&self, tallies: &[Tally]) -> Facets {
+        let known = self.0.read();
+        let mut counts = vec![0; known.len()];
+        for &(number, count) in tallies.iter().flat_map(|tally| &tally.0) {
+            counts[number as usize] += u64::from(count);
+        }
+        let mut names = NAMED.map(|_| Vec::new());
+        let mut years = Vec::new();
+        for (label, &number) in known.iter() {
+            match (label, counts[number as usize]) {
+                (_, 0) => {}
+                (Label::Name(kind, name), count) => names[*kind].push((&**name, count)),
+                (Label::Year(year), count) => years.push((*year, count)),
+            }
+        }
+        years.sort_unstable_by_key(|&(year, _)| Reverse(year));
+        years.truncate(FACET_YEARS_MAX);
+        let [tags, albums, people, cameras, places] = names.map(most_frequent);
+        Facets {
+            tags,
+            albums,
+            people,
+            cameras,
+            places,
             years,
         }
     }
 }
 
-/// Combines the counts of all segments into facets.
-pub(super) fn facets(tallies: &[Tally]) -> Facets {
-    let mut years = BTreeMap::<i16, u64>::new();
-    for tally in tallies {
-        let counted = tally.of.labels.years.labels.iter().zip(&tally.years);
-        for (&year, &count) in counted.filter(|(_, count)| **count > 0) {
-            *years.entry(year).or_default() += u64::from(count);
-        }
-    }
-    Facets {
-        tags: most_frequent(tallies, 0),
-        albums: most_frequent(tallies, 1),
-        people: most_frequent(tallies, 2),
-        cameras: most_frequent(tallies, 3),
-        places: most_frequent(tallies, 4),
-        years: years.into_iter().rev().take(FACET_YEARS_MAX).collect(),
-    }
-}
-
-fn most_frequent(tallies: &[Tally], column: usize) -> Vec<(String, u64)> {
-    let mut counts = HashMap::<&str, u64>::new();
-    for tally in tallies {
-        let counted = tally.of.labels.names[column]
-            .labels
-            .iter()
-            .zip(&tally.names[column]);
-        for (name, &count) in counted.filter(|(_, count)| **count > 0) {
-            *counts.entry(name).or_default() += u64::from(count);
-        }
-    }
-    let mut counts: Vec<_> = counts.into_iter().collect();
+fn most_frequent(mut counts: Vec<(&str, u64)>) -> Vec<(String, u64)> {
     if counts.len() > FACET_NAMES_MAX {
         counts.select_nth_unstable_by_key(FACET_NAMES_MAX, |&(name, count)| (Reverse(count), name));
         counts.truncate(FACET_NAMES_MAX);

@@ -6,10 +6,11 @@ use std::collections::BTreeMap;
 use kinfolio_catalog::{Change, Exposure, Kind, LibraryEdit, Metadata, Photo, PhotoAdded, PhotoId};
 use proptest::prelude::{BoxedStrategy, Just, Strategy, any, prop, prop_oneof};
 use proptest::{option, prop_assert_eq, proptest, sample};
+use tantivy::SegmentReader;
 
 use super::library::{Library, at, photo};
-use crate::compile::Compiler;
-use crate::page::{self, Wanted};
+use crate::doc_set::DocSet;
+use crate::filter::Filter;
 use crate::query::{Query, Sort};
 
 const WORDS: [&str; 10] = [
@@ -536,28 +537,37 @@ fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, Vec<PhotoId>
     )
 }
 
-/// The order by relevance, with a score for each photo.
-fn scored(library: &Library, text: &str) -> Vec<PhotoId> {
-    let inner = &library.index.inner;
-    let view = library.catalog.view().unwrap();
-    let compiler = Compiler {
-        fields: &inner.fields,
-        devices: &view.devices().unwrap(),
-        of_items: false,
-        alike: &library.index.alike(&view, false).unwrap(),
-        labels: &Default::default(),
-    };
-    let wanted = Wanted::Scored(compiler.query(&Query::parse(text).unwrap()));
-    let searcher = inner.reader.searcher();
-    let page = page::find(
-        &searcher,
-        &inner.briefs,
-        &wanted,
-        Sort::Relevance,
-        None,
-        1000,
-    );
-    page.unwrap().ids
+/// The score of the only candidate, if it matches.
+fn score(filter: &Filter, segment: &SegmentReader, only: &DocSet) -> Option<f32> {
+    let of = |filter| score(filter, segment, only);
+    match filter {
+        Filter::All(filters) => filters.iter().map(of).sum(),
+        Filter::Any(filters) => filters.iter().filter_map(of).reduce(|sum, one| sum + one),
+        Filter::Tiers(tiers) => tiers
+            .iter()
+            .filter_map(|(score, filter)| of(filter).and(Some(*score)))
+            .reduce(f32::max),
+        _ => (!filter.matches(segment, only.clone()).unwrap().is_empty()).then_some(0.0),
+    }
+}
+
+/// The order by relevance, with a score computed for each photo by itself.
+fn scored(library: &Library, text: &str, newest_first: &[PhotoId]) -> Vec<PhotoId> {
+    let (index, view) = (&library.index, library.catalog.view().unwrap());
+    let searcher = index.inner.reader.searcher();
+    let filter = index
+        .compiled(&searcher, &view, &Query::parse(text).unwrap())
+        .unwrap();
+    let mut ids = newest_first.to_vec();
+    ids.sort_by_cached_key(|id| {
+        let photo = Filter::Term(index.inner.fields.id_term(id));
+        let score = searcher.segment_readers().iter().find_map(|segment| {
+            let only = photo.matches(segment, DocSet::alive(segment)).unwrap();
+            score(&filter, segment, &only).filter(|_| !only.is_empty())
+        });
+        std::cmp::Reverse((score.unwrap() * 2.0) as u32)
+    });
+    ids
 }
 
 /// The number of occurrences of each name, most frequent first.
@@ -608,7 +618,7 @@ proptest! {
                 }
             }
             prop_assert_eq!(&paged, &whole, "{}", text);
-            let one_by_one = scored(&library, &text);
+            let one_by_one = scored(&library, &text, &expect);
             let best = library.page(&text, Sort::Relevance, None, 1000).ids;
             prop_assert_eq!(&best, &one_by_one, "{}", text);
             let facets = library.page(&text, Sort::Newest, None, 1).facets.unwrap();

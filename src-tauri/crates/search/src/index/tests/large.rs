@@ -1,0 +1,76 @@
+//! Searches in segments that are large enough for every way to count and to compare numbers.
+
+use std::collections::BTreeMap;
+
+use kinfolio_catalog::{Change, LibraryEdit, PhotoAdded};
+
+use super::library::{Library, photo};
+use crate::query::Sort;
+
+/// More than one scan of a column takes, and no multiple of 64.
+const PHOTOS: u32 = 8_300;
+
+fn numbered(n: u32) -> PhotoAdded {
+    let mut added = photo(
+        &format!("p{n}"),
+        &format!("{}-05-06T12:00:00", 1960 + n % 50),
+    );
+    // From none to more than a document usually has.
+    added.tags = (0..n % 13).map(|tag| format!("t{tag}")).collect();
+    added.rating = (n % 6) as u8;
+    added.metadata.exposure.iso = (!n.is_multiple_of(7)).then_some(100 + n);
+    added
+}
+
+fn added(numbers: impl Iterator<Item = u32>) -> impl Iterator<Item = LibraryEdit> {
+    numbers.map(|n| LibraryEdit::PhotoAdded(Box::new(numbered(n))))
+}
+
+#[test]
+fn totals_and_facets_are_exact_for_few_matches_and_for_many() {
+    let mut library = Library::founded();
+    for first in (0..PHOTOS).step_by(100) {
+        library.append(added(first..first + 100));
+    }
+    let view = library.catalog.view().unwrap();
+    assert_eq!(library.index.behind_at(&view).unwrap(), Some(0));
+    library.index.follow(&view).unwrap();
+    assert_eq!(library.index.behind_at(&view).unwrap(), None);
+    // These are deleted in the first segment, and come again in a second one.
+    let changed: Vec<_> = (0..PHOTOS).step_by(97).map(|n| numbered(n).id).collect();
+    library.change(
+        &changed,
+        Change {
+            favorite: Some(true),
+            ..Change::default()
+        },
+    );
+
+    let check = |query: &str, holds: fn(u32) -> bool| {
+        let expected: Vec<_> = (0..PHOTOS).filter(|&n| holds(n)).map(numbered).collect();
+        let mut tags = BTreeMap::new();
+        for tag in expected.iter().flat_map(|photo| photo.tags.clone()) {
+            *tags.entry(tag).or_insert(0) += 1;
+        }
+        let page = library.page(query, Sort::Newest, None, 10);
+        let facets = page.facets.unwrap();
+        assert_eq!(page.total, expected.len() as u64, "{query}");
+        assert_eq!(BTreeMap::from_iter(facets.tags), tags, "{query}");
+        assert_eq!(
+            facets.years.iter().map(|(_, count)| count).sum::<u64>(),
+            page.total,
+            "{query}"
+        );
+    };
+    check("", |_| true);
+    check("rating:>=1", |n| n % 6 >= 1);
+    check("rating:>3", |n| n % 6 > 3);
+    check("-rating:2..4", |n| !(2..=4).contains(&(n % 6)));
+    check("iso:<50", |_| false);
+    check("iso:>8000", |n| n % 7 != 0 && n > 7_900);
+    check("tag:t11 iso:<=5000", |n| {
+        n % 13 == 12 && n % 7 != 0 && n <= 4_900
+    });
+    check("taken:1965..1972", |n| (5..=12).contains(&(n % 50)));
+    check("is:favorite OR tag:t11", |n| n % 97 == 0 || n % 13 == 12);
+}

@@ -1,0 +1,70 @@
+//! The words of texts, as the index takes them. Photos that follow each other share most of their texts, such as
+//! camera, place and tags, so each text is normalised only once.
+
+use std::collections::HashMap;
+use std::rc::Rc;
+
+use crate::rows::{self, rows};
+use crate::{fold, parts};
+
+/// Maximum length of the indexed prefixes in characters.
+pub(crate) const BEGINNING_CHARS_MAX: usize = 3;
+
+/// A prefix of a word, filled up with zeros.
+type Beginning = [char; BEGINNING_CHARS_MAX];
+
+/// The words of one text.
+pub(crate) struct Words {
+    /// The whole words, as [`rows`] joins them.
+    pub(crate) whole: String,
+    /// The same for their [`parts`].
+    pub(crate) parts: String,
+    beginnings: Vec<Beginning>,
+}
+
+/// The texts that were seen so far. It only grows, so it is kept for one batch of photos.
+#[derive(Default)]
+pub(crate) struct WordCache(HashMap<String, Rc<Words>>);
+
+impl WordCache {
+    pub(crate) fn words(&mut self, text: &str) -> Rc<Words> {
+        if let Some(words) = self.0.get(text) {
+            return Rc::clone(words);
+        }
+        let spellings = fold::spellings(text);
+        let words = Rc::new(Words {
+            parts: rows(spellings.iter().flat_map(|words| parts::rows(words))),
+            beginnings: spellings
+                .iter()
+                .flatten()
+                .flat_map(|word| prefixes(word))
+                .collect(),
+            whole: rows(spellings),
+        });
+        self.0.insert(text.to_owned(), Rc::clone(&words));
+        words
+    }
+}
+
+fn prefixes(word: &str) -> impl Iterator<Item = Beginning> {
+    let mut prefix = Beginning::default();
+    (0..BEGINNING_CHARS_MAX)
+        .zip(word.chars())
+        .map(move |(at, letter)| {
+            prefix[at] = letter;
+            prefix
+        })
+}
+
+/// The prefixes of all words, each once, as one row.
+pub(crate) fn beginnings<'a>(texts: impl Iterator<Item = &'a Rc<Words>>) -> String {
+    let mut all: Vec<_> = texts.flat_map(|words| &words.beginnings).copied().collect();
+    all.sort_unstable();
+    all.dedup();
+    let mut row = String::new();
+    for beginning in all {
+        row.extend(beginning.into_iter().take_while(|&letter| letter != '\0'));
+        row.push(rows::WORD_END);
+    }
+    row
+}
