@@ -36,10 +36,10 @@ pub(crate) const HANDSHAKE_TIME_MAX: Duration = Duration::from_secs(5);
 const HEAD_START: Duration = Duration::from_millis(250);
 
 /// A silent connection gets a ping after this time…
-const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(1);
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// …and is closed if there is no answer within this time. So a disconnected cable is noticed after
-/// three seconds.
+/// four seconds. Pings are nearly all that an idle device does.
 const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// How long the other machine may take to answer a connection request. The system repeats the

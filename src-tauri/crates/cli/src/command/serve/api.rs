@@ -179,8 +179,10 @@ pub(super) async fn until_told(
     Ok(())
 }
 
-/// How often to check for problems.
+/// How often to check for problems while something happens.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// How much longer to wait if nothing does.
+const IDLE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Problems of the bucket and the devices, this device first. Each is printed to stderr once while it lasts.
 #[derive(Default)]
@@ -207,8 +209,13 @@ impl Warnings {
     /// Runs until the process ends.
     async fn keep_telling(&mut self, library: &Library) {
         loop {
-            tokio::time::sleep(POLL_INTERVAL).await;
+            let mut events = library.events();
             self.tell(library);
+            // The bucket's problems cause no events.
+            if bucket::status(library).is_none() {
+                let _ = tokio::time::timeout(IDLE_INTERVAL, events.recv()).await;
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 }
