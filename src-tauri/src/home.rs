@@ -5,6 +5,7 @@
 
 use std::fs;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use axum::Router;
 use kinfolio_common::platform::socket;
@@ -13,20 +14,27 @@ use kinfolio_http::{Access, serve};
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::{Invitation, Joined, RecoveryKey};
+use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
 use kinfolio_library::restore::{self, Restored};
 use kinfolio_library::{Founding, Library, LibraryError, bucket, household, import};
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::spawn_blocking;
+use tokio::time::{Instant, timeout_at};
+
+/// How long the window may stay empty while the library opens.
+const OPENING_UNSHOWN_MAX: Duration = Duration::from_secs(2);
 
 /// The library in one folder, for the whole run of the app.
 pub struct LibraryHost {
     data: PathBuf,
+    started: Instant,
     stage: watch::Sender<Stage>,
     /// Locked while the state changes, so that two requests never overlap. Holds the guard of the library's log
     /// between changes.
     moving: Mutex<Option<Logging>>,
     /// Number of ledger blocks restored so far; `None` if no restore is running.
     restoring: watch::Sender<Option<u64>>,
+    rebuilding: Reporter,
     /// The check words that the user has to compare before the current join continues.
     to_compare: watch::Sender<Option<String>>,
     /// Cancels the current restore or join.
@@ -64,9 +72,11 @@ impl LibraryHost {
     pub fn new(data: PathBuf) -> Self {
         Self {
             data,
+            started: Instant::now(),
             stage: watch::Sender::new(Stage::Opening),
             moving: Mutex::new(None),
             restoring: watch::Sender::new(None),
+            rebuilding: Reporter::default(),
             to_compare: watch::Sender::new(None),
             stop: Notify::new(),
         }
@@ -81,7 +91,7 @@ impl LibraryHost {
             .token()
             .exists()
             .then(|| log::to(&layout.logs(), &log::Also::default()));
-        match household::open(&self.data).await {
+        match household::open(&self.data, &self.rebuilding).await {
             Ok(library) => {
                 *log = opened.flatten();
                 self.enter(library);
@@ -203,7 +213,7 @@ impl LibraryHost {
     }
 
     async fn open_made(&self, log: &mut Option<Logging>) -> Result<(), LibraryError> {
-        let library = household::open(&self.data).await?;
+        let library = household::open(&self.data, &self.rebuilding).await?;
         *log = log::to(&library.layout().logs(), &log::Also::default());
         self.enter(library);
         Ok(())
@@ -233,6 +243,20 @@ impl LibraryHost {
             Ok(Stage::NoLibrary) => Answering::FirstStart,
             Ok(Stage::Open(open)) => Answering::Library(open.router.clone()),
             Ok(Stage::Opening | Stage::Closing | Stage::Closed) | Err(_) => Answering::Nobody,
+        }
+    }
+
+    /// Waits until the library is open, or turns out to be slow to open.
+    pub async fn is_slow_to_open(&self) -> bool {
+        let answering = timeout_at(self.started + OPENING_UNSHOWN_MAX, self.answering());
+        answering.await.is_err()
+    }
+
+    /// How far the catalogue is, if opening the library has to build it.
+    pub fn rebuilding(&self) -> Option<Progress> {
+        match *self.rebuilding.borrow() {
+            Some(Rebuilding::Catalog(progress)) => Some(progress),
+            _ => None,
         }
     }
 

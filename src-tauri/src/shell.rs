@@ -8,7 +8,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use axum::Router;
+use axum::extract::State;
+use axum::routing::get;
+use axum::{Json, Router};
 use kinfolio_common::platform::StopSignals;
 use kinfolio_library::LibraryError;
 use tauri::async_runtime::spawn;
@@ -93,6 +95,7 @@ fn build(
         shell: desktop_integration::router(Arc::clone(desktop_integration))
             .merge(drag_out::router(Arc::clone(&drag)))
             .merge(first_start::starting_over(Arc::clone(&home)))
+            .merge(opening_progress(Arc::clone(&home)))
             .merge(media::router(Arc::clone(&playing))),
         playing,
     };
@@ -135,6 +138,17 @@ fn build(
     Ok((app, home))
 }
 
+/// The route that tells which share of the catalogue is built. It answers null if opening need not build it.
+fn opening_progress(home: Arc<LibraryHost>) -> Router {
+    let share = async |State(home): State<Arc<LibraryHost>>| {
+        let progress = home.rebuilding();
+        Json(progress.map(|progress| progress.height as f64 / progress.of as f64))
+    };
+    Router::new()
+        .route("/shell/opening", get(share))
+        .with_state(home)
+}
+
 /// Answers the page's requests in every state of the library.
 #[derive(Clone)]
 struct Page {
@@ -152,6 +166,11 @@ impl Page {
         }
         if request.uri().path() == "/" {
             self.playing.close_all();
+        }
+        // The page has to load first, so that it can show how far the library is.
+        let path = request.uri().path();
+        if (path == "/" || path.starts_with("/assets/")) && self.home.is_slow_to_open().await {
+            return protocol::answer(kinfolio_http::ui(), request).await;
         }
         let router = match self.home.answering().await {
             Answering::FirstStart => self.first_start.clone(),

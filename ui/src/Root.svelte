@@ -2,11 +2,10 @@
   import { setApp, type App } from './app.svelte';
   import Commands from './commands/Commands.svelte';
   import Lazy from './design/Lazy.svelte';
-  import Mark from './design/Mark.svelte';
   import Notices from './design/Notices.svelte';
   import Failed from './household/Failed.svelte';
   import OfflineBanner from './household/OfflineBanner.svelte';
-  import { t } from './i18n/i18n';
+  import Opening from './household/Opening.svelte';
   import Library from './Library.svelte';
   import { startPages } from './lazy-pages';
   import Shell from './shell/Shell.svelte';
@@ -34,10 +33,7 @@
     <!-- Rendered while the library opens, which takes about as long. -->
     <Library />
     {#if app.phase === 'loading'}
-      <div class="opening" role="status" aria-busy="true">
-        <Mark size={72} />
-        <p>{t('app.loading')}</p>
-      </div>
+      <Opening />
     {/if}
   {:else if app.phase === 'first-start'}
     <Lazy component={startPages.firstStart} props={{}} />
@@ -55,28 +51,5 @@
 <style>
   .app {
     height: 100%;
-  }
-
-  /* Covers the library until it has something to show. */
-  .opening {
-    position: fixed;
-    inset: 0;
-    z-index: 60;
-    display: grid;
-    place-content: center;
-    justify-items: center;
-    gap: var(--space-4);
-    background: var(--paper);
-    color: var(--ink-soft);
-  }
-
-  .opening > :global(*) {
-    animation: appear 300ms 250ms both;
-  }
-
-  @keyframes appear {
-    from {
-      opacity: 0;
-    }
   }
 </style>

@@ -32,6 +32,32 @@ async function faults(): Promise<string[]> {
   return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
 }
 
+describe('a library that takes long', () => {
+  it('shows how far opening is', async () => {
+    const backend = new MemoryBackend({ photos: 60 });
+    Object.assign(backend.desktop ?? {}, { opening: () => Promise.resolve(0.4) });
+    app = new App(backend);
+    render(Root, { app });
+    expect(await screen.findByTestId('opening-progress', {}, { timeout: 10_000 })).toHaveProperty(
+      'value',
+      0.4,
+    );
+    await app.check();
+    await waitFor(() => expect(screen.queryByTestId('opening-progress')).toBeNull());
+  });
+
+  it('shows how far the search is', async () => {
+    const backend = await open();
+    const ledger = { ...(await backend.ledger()), indexing: { height: 300, of: 1200 } };
+    Object.assign(backend, { ledger: () => Promise.resolve(ledger), search: () => new Promise(() => {}) });
+    await app?.check();
+    app?.search.type('beach');
+    const summary = await screen.findByTestId('search-summary');
+    await waitFor(() => expect(summary.textContent).toBe('Preparing the search: 25 %'));
+    expect(screen.getByTestId('ledger-line').textContent).toContain('Preparing the search: 25 %');
+  });
+});
+
 describe('the first start', () => {
   it('asks for two names and opens an empty library', async () => {
     await open({ library: false });

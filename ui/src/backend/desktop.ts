@@ -60,6 +60,9 @@ export class DesktopClient {
   dragOut = async (ids: string[]) =>
     (await request<{ paths: string[] }>('POST', '/shell/drag', { ids })).paths;
 
+  /** The share of the catalogue that is built, from 0 to 1. Null if opening need not build it. */
+  opening = () => request<number | null>('GET', '/shell/opening');
+
   /** Sets the library of a removed device aside. The first start follows. */
   startOver = () => request<{ folder: string }>('POST', '/shell/start-over');
 

@@ -403,6 +403,7 @@ export class MemoryBackend implements Backend {
         this.household = restored.household;
         return restored;
       },
+      opening: () => Promise.resolve(null),
       restoring: async () => {
         await this.answer();
         return this.others.restoring();

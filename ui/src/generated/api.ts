@@ -3086,6 +3086,19 @@ export interface components {
             /** @description Oldest first. */
             imports: components["schemas"]["ImportJob"][];
         };
+        /** @description How far the search index is. */
+        IndexingBody: {
+            /**
+             * Format: int64
+             * @description The last block that it has taken in.
+             */
+            height: number;
+            /**
+             * Format: int64
+             * @description The last block that the library shows.
+             */
+            of: number;
+        };
         /** @description Options of an invitation. */
         InvitationBody: {
             /**
@@ -3216,6 +3229,7 @@ export interface components {
             height: number;
             /** @description The household's name. */
             household: string;
+            indexing?: null | components["schemas"]["IndexingBody"];
             /**
              * Format: int64
              * @description Originals that are not known to be on any device or in the bucket; `null` until they are counted.
@@ -4827,6 +4841,7 @@ export type ImportBody = components['schemas']['ImportBody'];
 export type ImportJob = components['schemas']['ImportJob'];
 export type ImportState = components['schemas']['ImportState'];
 export type Imports = components['schemas']['Imports'];
+export type IndexingBody = components['schemas']['IndexingBody'];
 export type InvitationBody = components['schemas']['InvitationBody'];
 export type InvitationListed = components['schemas']['InvitationListed'];
 export type InvitationMade = components['schemas']['InvitationMade'];

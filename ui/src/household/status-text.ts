@@ -57,6 +57,7 @@ export class Heights {
 /** Whether nothing is in progress, so that the ledger changes only with an event. */
 export function atRest(ledger: Ledger): boolean {
   const { members, pending, standing } = ledger;
+  if (ledger.indexing) return false;
   return (
     pending === 0 && standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger))
   );
@@ -118,6 +119,8 @@ function say(ledger: Ledger, words: Texts, settled: number): Status {
     const { height, of } = ledger.proving;
     return ['waiting', words.t('status.proving', { block: height, top: of })];
   }
+  const indexing = sayIndexing(ledger, words);
+  if (indexing) return ['waiting', indexing];
   const lost = ledger.lost ?? 0;
   if (lost > 0) return ['trouble', words.t('status.lost', { count: lost }), words.t('status.lost.advice')];
   if (coming > 0) return ['waiting', words.t('status.coming', { count: coming })];
@@ -126,6 +129,12 @@ function say(ledger: Ledger, words: Texts, settled: number): Status {
   if (reachable.length < members.length) return ['waiting', words.t('status.reach', counts)];
   if (members.length === 2) return ['good', words.t('status.agree.both')];
   return ['good', words.t('status.agree', { count: members.length })];
+}
+
+/** How far the search index is, while it is far behind. */
+export function sayIndexing({ indexing }: Ledger, words: Pick<Texts, 't'>): string | null {
+  if (!indexing) return null;
+  return words.t('status.indexing', { percent: Math.floor((100 * indexing.height) / indexing.of) });
 }
 
 function sayStanding(standing: string, words: Texts): Status {

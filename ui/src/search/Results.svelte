@@ -4,6 +4,7 @@
   import type { Sort } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { phone } from '../design/screen';
+  import { sayIndexing } from '../household/status-text';
   import { t } from '../i18n/i18n';
   import Grid from '../timeline/Grid.svelte';
   import Facets from './Facets.svelte';
@@ -12,7 +13,8 @@
   import ShorterQueries from './ShorterQueries.svelte';
   import { hasWords, isRanked, normalised } from './tokens';
 
-  const { search } = getApp();
+  const app = getApp();
+  const { search } = app;
   const { found } = search;
 
   /** In a narrower window, the filters would leave too little space for the photos. */
@@ -25,9 +27,8 @@
 
   let width = $state(NARROW);
   const narrow = $derived(width < NARROW);
-  const summary = $derived(
-    found.answered === null ? t('search.busy') : t('app.photos', { count: found.total }),
-  );
+  const waiting = $derived((app.ledger && sayIndexing(app.ledger, { t })) ?? t('search.busy'));
+  const summary = $derived(found.answered === null ? waiting : t('app.photos', { count: found.total }));
   const nothing = $derived(found.answered !== null && found.total === 0 && !search.fault);
   const impossible = $derived(found.phrases.find(({ term, quoted }) => !term && !quoted));
   /** The filters would be empty: the query was invalid from the start, or nothing was found and no filter is set. */

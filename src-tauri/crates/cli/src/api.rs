@@ -15,6 +15,7 @@ use hyper_util::rt::TokioIo;
 use kinfolio_common::platform::socket;
 use kinfolio_http::{Access, Problem, router};
 use kinfolio_library::layout::Layout;
+use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::{Library, LibraryError, household};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
@@ -22,6 +23,7 @@ use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
 use crate::failure::Failure;
+use crate::rebuilding;
 
 /// How long to wait for another command that has the library open.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -45,12 +47,22 @@ impl Api {
     /// Connects to the node that owns the library in `root`, or opens the library here. If another command has it
     /// open, waits a few seconds for it.
     pub(crate) async fn open(root: &Path) -> Result<Self, Failure> {
-        Self::open_by(root, || Library::open(root)).await
+        let reporter = Reporter::default();
+        rebuilding::shown(
+            &reporter,
+            Self::open_by(root, || Library::open_reporting(root, None, &reporter)),
+        )
+        .await
     }
 
     /// As [`Api::open`], but a library that is opened here connects to the household's other devices.
     pub(crate) async fn open_and_meet(root: &Path) -> Result<Self, Failure> {
-        Self::open_by(root, || household::open(root)).await
+        let reporter = Reporter::default();
+        rebuilding::shown(
+            &reporter,
+            Self::open_by(root, || household::open(root, &reporter)),
+        )
+        .await
     }
 
     async fn open_by<F: Future<Output = Result<Library, LibraryError>>>(

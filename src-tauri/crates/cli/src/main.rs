@@ -8,6 +8,7 @@ mod command;
 mod failure;
 mod job;
 mod output;
+mod rebuilding;
 mod usage;
 
 use std::process::ExitCode;

@@ -21,6 +21,7 @@ use crate::error::LibraryError;
 use crate::features;
 use crate::founding::check_name;
 use crate::library::{Library, node_error};
+use crate::rebuilding::Reporter;
 
 pub use kinfolio_catalog::{Placement, Settings, SettingsChange, Span};
 pub use recovery::{follow, recover};
@@ -41,8 +42,8 @@ const ATTEMPTS: usize = 20;
 ///
 /// # Errors
 /// Same as [`Library::open`].
-pub async fn open(root: &Path) -> Result<Library, LibraryError> {
-    let library = Library::open_with(root, NetworkOptions::default()).await?;
+pub async fn open(root: &Path, reporter: &Reporter) -> Result<Library, LibraryError> {
+    let library = Library::open_reporting(root, Some(NetworkOptions::default()), reporter).await?;
     if status(&library).members.len() > 1
         && let Err(error) = listen(&library).await
     {

@@ -15,6 +15,7 @@ use crate::error::LibraryError;
 use crate::features::{self, Features};
 use crate::household;
 use crate::library::Library;
+use crate::rebuilding;
 use crate::scrub;
 
 /// Blocks read from disk at a time, so that a long list needs little memory.
@@ -39,6 +40,8 @@ pub struct Status {
     /// How far the shown catalogue is verified. Set only while this device is new and the check is
     /// running.
     pub proving: Option<CheckpointVerification>,
+    /// How far the search index is, while it is far behind.
+    pub indexing: Option<rebuilding::Progress>,
     /// Originals that this device should hold but has not downloaded yet. `None` before the first
     /// search.
     pub coming: Option<u64>,
@@ -66,6 +69,7 @@ pub async fn status(library: &Library) -> Result<Status, LibraryError> {
         scrub: scrub::status(library),
         bucket: bucket::status(library),
         proving: checkpoint::proving(library),
+        indexing: rebuilding::index(library).await?,
         features: features::features(library).await?,
         unknown_settings: library.settings().unknown.clone(),
         coming: library.download_progress().borrow().missing,

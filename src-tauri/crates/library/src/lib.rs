@@ -54,6 +54,7 @@ pub mod phones;
 pub mod pictures;
 pub mod purge;
 pub mod query;
+pub mod rebuilding;
 pub mod recognition;
 pub mod reindex;
 mod renewal;

@@ -31,6 +31,7 @@ use crate::follow_progress::Followed;
 use crate::household;
 use crate::import::Imports;
 use crate::layout::Layout;
+use crate::rebuilding::Reporter;
 use crate::restore::SourceBucket;
 use crate::scrub;
 use crate::secrets::Secrets;
@@ -119,7 +120,7 @@ impl Library {
     /// # Errors
     /// There is no library, another process owns it, or it is damaged.
     pub async fn open(root: &Path) -> Result<Self, LibraryError> {
-        Self::open_at(Layout::new(root), None).await
+        Self::open_reporting(root, None, &Reporter::default()).await
     }
 
     /// Like [`Library::open`], but also connects to the household's other devices with the options
@@ -128,17 +129,22 @@ impl Library {
     /// # Errors
     /// As [`Library::open`].
     pub async fn open_with(root: &Path, options: NetworkOptions) -> Result<Self, LibraryError> {
-        let layout = Layout::new(root);
-        Self::open_at(layout, Some(options)).await
+        Self::open_reporting(root, Some(options), &Reporter::default()).await
     }
 
-    async fn open_at(
-        layout: Layout,
+    /// Like [`Library::open`], or with `options` like [`Library::open_with`]. Reports how far the catalogue is.
+    ///
+    /// # Errors
+    /// As [`Library::open`].
+    pub async fn open_reporting(
+        root: &Path,
         options: Option<NetworkOptions>,
+        reporter: &Reporter,
     ) -> Result<Self, LibraryError> {
+        let (layout, reporter) = (Layout::new(root), reporter.clone());
         layout.expect_library()?;
         let path = layout.root().to_path_buf();
-        let handle = tokio::task::spawn_blocking(move || Parts::open(layout, options));
+        let handle = tokio::task::spawn_blocking(move || Parts::open(layout, options, &reporter));
         let opened = async {
             handle
                 .await

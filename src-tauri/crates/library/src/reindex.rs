@@ -2,12 +2,18 @@
 
 use std::fs;
 use std::path::Path;
+use std::pin::pin;
+use std::time::Duration;
 
 use kinfolio_common::files::ignore_missing;
+use tokio::time::timeout;
 
 use crate::error::LibraryError;
 use crate::layout::Layout;
 use crate::library::{Library, lock};
+use crate::rebuilding::{self, Rebuilding, Reporter};
+
+const REPORT_EVERY: Duration = Duration::from_millis(500);
 
 /// The result of a rebuild.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,9 +32,9 @@ pub struct Reindexed {
 ///
 /// # Errors
 /// [`LibraryError::InUse`]; there is no library; or the disk cannot be written.
-pub async fn reindex(root: &Path) -> Result<Reindexed, LibraryError> {
+pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed, LibraryError> {
     // A damaged catalogue is rebuilt when it is opened. Then there is nothing to compare with.
-    let before = match Library::open(root).await {
+    let before = match Library::open_reporting(root, None, reporter).await {
         Ok(library) => {
             let before = state(&library).await;
             library.close().await;
@@ -45,9 +51,17 @@ pub async fn reindex(root: &Path) -> Result<Reindexed, LibraryError> {
                 .map_err(|source| LibraryError::io("delete", &folder, source))?;
         }
     }
-    let library = Library::open(root).await?;
+    let library = Library::open_reporting(root, None, reporter).await?;
     let made = async {
-        library.wait_until_indexed().await?;
+        let mut indexed = pin!(library.wait_until_indexed());
+        while timeout(REPORT_EVERY, &mut indexed)
+            .await
+            .ok()
+            .transpose()?
+            .is_none()
+        {
+            reporter.send_replace(rebuilding::index(&library).await?.map(Rebuilding::Index));
+        }
         state(&library).await
     };
     let made = made.await;

@@ -65,4 +65,5 @@ export const app: In<typeof english> = {
   'time.seconds': { one: '{count} Sekunde', other: '{count} Sekunden' },
   'time.minutes': { one: '{count} Minute', other: '{count} Minuten' },
   'time.hours': { one: '{count} Stunde', other: '{count} Stunden' },
+  'app.loading.long': 'Kinfolio baut die Liste der Fotos neu auf. Das ist nach manchen Updates nötig.',
 };

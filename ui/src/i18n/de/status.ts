@@ -52,4 +52,5 @@ export const status: In<typeof english> = {
   'status.other': 'Dieses Gerät bestätigt zurzeit keine Änderungen ({standing})',
   'status.open': 'Haushalt anzeigen',
   'status.label': 'Status',
+  'status.indexing': 'Suche wird vorbereitet: {percent} %',
 };

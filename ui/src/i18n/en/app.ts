@@ -62,4 +62,5 @@ export const app = {
   'time.seconds': { one: '{count} second', other: '{count} seconds' },
   'time.minutes': { one: '{count} minute', other: '{count} minutes' },
   'time.hours': { one: '{count} hour', other: '{count} hours' },
+  'app.loading.long': 'Kinfolio is rebuilding its list of photos. This is needed after some updates.',
 } as const;

@@ -46,4 +46,5 @@ export const status = {
   'status.other': 'This device doesn’t confirm changes at the moment ({standing})',
   'status.open': 'Show the household',
   'status.label': 'Status',
+  'status.indexing': 'Preparing the search: {percent} %',
 } as const;

@@ -4,11 +4,13 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Instant;
 
+use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::reindex::{Reindexed, reindex};
 use serde::Serialize;
 
 use crate::failure::Failure;
 use crate::output::{Output, counted};
+use crate::rebuilding;
 
 #[derive(Serialize)]
 struct ReindexedBody {
@@ -21,11 +23,12 @@ struct ReindexedBody {
 
 pub(crate) async fn run(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
     let begun = Instant::now();
+    let reporter = Reporter::default();
     let Reindexed {
         before,
         after,
         photos,
-    } = reindex(root).await?;
+    } = rebuilding::shown(&reporter, reindex(root, &reporter)).await?;
     let body = ReindexedBody {
         state_hash_before: before.map(hex::encode),
         state_hash_after: hex::encode(after),

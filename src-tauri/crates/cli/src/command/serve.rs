@@ -11,9 +11,11 @@ use clap::Args;
 use kinfolio_common::platform::StopSignals;
 use kinfolio_library::layout::{Layout, folder_marks};
 use kinfolio_library::node::{Address, NetworkOptions, ParseAddressError, expect_writable_record};
+use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::{Library, LibraryError};
 
 use crate::failure::Failure;
+use crate::rebuilding;
 
 #[derive(Debug, Args)]
 pub(crate) struct ServeArgs {
@@ -82,10 +84,12 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failu
         token: Some(prepared.entry_token()),
         ..NetworkOptions::default()
     };
+    let reporter = Reporter::default();
+    let opening = Library::open_reporting(root, Some(options), &reporter);
     let library = tokio::select! {
         biased;
         () = stop.received() => return Ok(ExitCode::SUCCESS),
-        opened = Library::open_with(root, options) => opened?,
+        opened = rebuilding::shown(&reporter, opening) => opened?,
     };
     let served = api::until_told(&library, &args.api, peer, &prepared, stop).await;
     // Open the socket first, so that clients that see the library in use can connect.

@@ -40,6 +40,9 @@ pub struct LedgerStatus {
     /// On a new device: how much of the state that it received from another device or the bucket is verified against
     /// the ledger. Null once all of it is verified.
     pub proving: Option<ProvingBody>,
+    /// How far the search index is, while it is far behind the library. Absent otherwise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub indexing: Option<IndexingBody>,
     /// Originals that this device still has to download, counted up to the size of one batch. `null` before the first
     /// count, and if this device does not keep all originals.
     pub coming: Option<u64>,
@@ -64,6 +67,15 @@ pub struct LedgerStatus {
     pub unknown_settings: Vec<String>,
     /// All members, including this device.
     pub members: Vec<MemberBody>,
+}
+
+/// How far the search index is.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct IndexingBody {
+    /// The last block that it has taken in.
+    pub height: u64,
+    /// The last block that the library shows.
+    pub of: u64,
 }
 
 /// How much of a new device's state is verified.
@@ -367,6 +379,10 @@ impl LedgerStatus {
             proving: status.proving.map(|proving| ProvingBody {
                 height: proving.height,
                 of: proving.of,
+            }),
+            indexing: status.indexing.map(|indexing| IndexingBody {
+                height: indexing.height,
+                of: indexing.of,
             }),
             scrub: ScrubBody {
                 running: status.scrub.running,

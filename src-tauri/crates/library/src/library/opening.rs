@@ -36,6 +36,7 @@ use crate::follow;
 use crate::follow_progress::Followed;
 use crate::import::Imports;
 use crate::layout::{Layout, folder_marks};
+use crate::rebuilding::{Progress, Rebuilding, Reporter};
 use crate::recognition;
 use crate::renewal;
 use crate::reread;
@@ -72,6 +73,7 @@ impl Parts {
     pub(super) fn open(
         layout: Layout,
         options: Option<NetworkOptions>,
+        reporter: &Reporter,
     ) -> Result<Self, LibraryError> {
         let lock = lock(&layout)?;
         let settings = DeviceSettings::read(&layout.settings())?;
@@ -112,7 +114,7 @@ impl Parts {
         };
         let node = node.map_err(|error| node_error(root, error))?;
         node.set_restore_permission(Arc::new(ContinuationCheck::of(root)));
-        let (catalog, proving) = open_catalog(&layout, &node)?;
+        let (catalog, proving) = open_catalog(&layout, &node, reporter)?;
         if proving.is_none() {
             given.get_or_init(|| catalog.clone());
         }
@@ -259,6 +261,7 @@ pub(crate) fn lock(layout: &Layout) -> Result<File, LibraryError> {
 fn open_catalog(
     layout: &Layout,
     node: &Node,
+    reporter: &Reporter,
 ) -> Result<(Catalog, Option<CheckpointVerification>), LibraryError> {
     let folder = layout.catalog();
     let attempt = || -> Result<(Catalog, Option<CheckpointVerification>), LibraryError> {
@@ -280,7 +283,13 @@ fn open_catalog(
                 why: "it is ahead of the chain".to_owned(),
             }));
         }
-        follow::catch_up(node, &catalog, |_| Ok(()))?;
+        follow::catch_up(node, &catalog, |_| {
+            let (height, of) = (catalog.height().unwrap_or(0), node.tip().height);
+            if height < of {
+                reporter.send_replace(Some(Rebuilding::Catalog(Progress { height, of })));
+            }
+            Ok(())
+        })?;
         Ok((catalog, None))
     };
     match attempt() {

@@ -1,0 +1,86 @@
+//! The progress of building the catalogue or the search index from the ledger. Both are built again after an update
+//! that changes their format, which takes minutes in a very large library.
+
+use tokio::sync::watch;
+
+use crate::error::LibraryError;
+use crate::library::Library;
+
+/// How far the work is, in blocks of the ledger.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// The last block that is done.
+    pub height: u64,
+    /// The last block to do.
+    pub of: u64,
+}
+
+/// What is being built.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rebuilding {
+    /// The catalogue. The library opens only afterwards.
+    Catalog(Progress),
+    /// The search index. Only searches wait for it.
+    Index(Progress),
+}
+
+/// Takes the reports. It gets none if there is little to do.
+pub type Reporter = watch::Sender<Option<Rebuilding>>;
+
+/// The progress of the search index, if it is far behind the catalogue.
+pub(crate) async fn index(library: &Library) -> Result<Option<Progress>, LibraryError> {
+    let here = library.clone();
+    let read = library.read(move |view| {
+        let of = view.height().unwrap_or(0);
+        Ok(here
+            .index()
+            .behind_at(view)?
+            .map(|height| Progress { height, of }))
+    });
+    Ok(read.await?.value)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Founding, founding};
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn opening_reports_only_a_long_replay() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = folder.path().join("library");
+        let names = Founding {
+            household: "Test".to_owned(),
+            device: "PC".to_owned(),
+        };
+        founding::found(&root, &names).unwrap();
+        let library = Library::open(&root).await.unwrap();
+        for n in 0..100 {
+            library
+                .node()
+                .submit(vec![format!("entry {n}").into()])
+                .await
+                .unwrap();
+        }
+        let (catalog, of) = (library.layout().catalog(), library.node().tip().height);
+        library.wait_until_shown(of).await.unwrap();
+        library.close().await;
+        drop(library);
+        let report = async || {
+            let reporter = Reporter::default();
+            Library::open_reporting(&root, None, &reporter)
+                .await
+                .unwrap()
+                .close()
+                .await;
+            *reporter.borrow()
+        };
+
+        assert_eq!(report().await, None);
+        std::fs::remove_dir_all(catalog).unwrap();
+        assert_eq!(
+            report().await,
+            Some(Rebuilding::Catalog(Progress { height: 63, of }))
+        );
+    }
+}
