@@ -142,7 +142,7 @@ fn build(
 fn opening_progress(home: Arc<LibraryHost>) -> Router {
     let share = async |State(home): State<Arc<LibraryHost>>| {
         let progress = home.rebuilding();
-        Json(progress.map(|progress| progress.height as f64 / progress.of as f64))
+        Json(progress.map(|progress| progress.done as f64 / progress.of as f64))
     };
     Router::new()
         .route("/shell/opening", get(share))
@@ -169,7 +169,8 @@ impl Page {
         }
         // The page has to load first, so that it can show how far the library is.
         let path = request.uri().path();
-        if (path == "/" || path.starts_with("/assets/")) && self.home.is_slow_to_open().await {
+        let is_of_page = matches!(path, "/" | "/kinfolio.svg") || path.starts_with("/assets/");
+        if is_of_page && self.home.is_slow_to_open().await {
             return protocol::answer(kinfolio_http::ui(), request).await;
         }
         let router = match self.home.answering().await {

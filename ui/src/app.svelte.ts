@@ -477,6 +477,8 @@ export class App {
   }
 
   private keep(ledger: Ledger): void {
+    // What was found meanwhile was incomplete.
+    if (this.ledger?.indexing && !ledger.indexing && this.search.active) void this.search.run();
     this.ledger = ledger;
     this.alone = ledger.quorum ? null : (this.alone ?? Date.now());
     this.settled = this.heights.note(longest(ledger), Date.now());

@@ -48,7 +48,7 @@ describe('a library that takes long', () => {
 
   it('shows how far the search is', async () => {
     const backend = await open();
-    const ledger = { ...(await backend.ledger()), indexing: { height: 300, of: 1200 } };
+    const ledger = { ...(await backend.ledger()), indexing: { done: 300, of: 1200 } };
     Object.assign(backend, { ledger: () => Promise.resolve(ledger), search: () => new Promise(() => {}) });
     await app?.check();
     app?.search.type('beach');

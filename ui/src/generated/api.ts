@@ -3090,12 +3090,12 @@ export interface components {
         IndexingBody: {
             /**
              * Format: int64
-             * @description The last block that it has taken in.
+             * @description Photos that it has taken in.
              */
-            height: number;
+            done: number;
             /**
              * Format: int64
-             * @description The last block that the library shows.
+             * @description Photos that it has to take in, including those.
              */
             of: number;
         };

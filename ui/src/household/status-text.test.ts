@@ -193,7 +193,7 @@ describe('a ledger at rest', () => {
     ['does not wait for those away', ledger([on, on, { ...off, height: 3 }]), true],
     ['has no pending edits', ledger([on], { pending: 1 }), false],
     ['has nobody behind', ledger([on, { height: 1203, tip: '00' }]), false],
-    ['can search everything', ledger([on], { indexing: { height: 1, of: 1204 } }), false],
+    ['can search everything', ledger([on], { indexing: { done: 1, of: 1204 } }), false],
     ['is well', ledger([on], { standing: 'healing' }), false],
   ];
   for (const [what, given, expected] of cases) it(what, () => expect(atRest(given)).toBe(expected));

@@ -134,7 +134,7 @@ function say(ledger: Ledger, words: Texts, settled: number): Status {
 /** How far the search index is, while it is far behind. */
 export function sayIndexing({ indexing }: Ledger, words: Pick<Texts, 't'>): string | null {
   if (!indexing) return null;
-  return words.t('status.indexing', { percent: Math.floor((100 * indexing.height) / indexing.of) });
+  return words.t('status.indexing', { percent: Math.floor((100 * indexing.done) / indexing.of) });
 }
 
 function sayStanding(standing: string, words: Texts): Status {

@@ -23,7 +23,7 @@ use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
 use crate::failure::Failure;
-use crate::rebuilding;
+use crate::progress;
 
 /// How long to wait for another command that has the library open.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -48,7 +48,7 @@ impl Api {
     /// open, waits a few seconds for it.
     pub(crate) async fn open(root: &Path) -> Result<Self, Failure> {
         let reporter = Reporter::default();
-        rebuilding::shown(
+        progress::rebuilding(
             &reporter,
             Self::open_by(root, || Library::open_reporting(root, None, &reporter)),
         )
@@ -58,7 +58,7 @@ impl Api {
     /// As [`Api::open`], but a library that is opened here connects to the household's other devices.
     pub(crate) async fn open_and_meet(root: &Path) -> Result<Self, Failure> {
         let reporter = Reporter::default();
-        rebuilding::shown(
+        progress::rebuilding(
             &reporter,
             Self::open_by(root, || household::open(root, &reporter)),
         )

@@ -8,7 +8,7 @@ mod command;
 mod failure;
 mod job;
 mod output;
-mod rebuilding;
+mod progress;
 mod usage;
 
 use std::process::ExitCode;

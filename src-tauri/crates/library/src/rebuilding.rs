@@ -6,12 +6,12 @@ use tokio::sync::watch;
 use crate::error::LibraryError;
 use crate::library::Library;
 
-/// How far the work is, in blocks of the ledger.
+/// How far the work is: in blocks for the catalogue, in photos for the index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The last block that is done.
-    pub height: u64,
-    /// The last block to do.
+    /// How many are done.
+    pub done: u64,
+    /// How many there are to do.
     pub of: u64,
 }
 
@@ -30,14 +30,8 @@ pub type Reporter = watch::Sender<Option<Rebuilding>>;
 /// The progress of the search index, if it is far behind the catalogue.
 pub(crate) async fn index(library: &Library) -> Result<Option<Progress>, LibraryError> {
     let here = library.clone();
-    let read = library.read(move |view| {
-        let of = view.height().unwrap_or(0);
-        Ok(here
-            .index()
-            .behind_at(view)?
-            .map(|height| Progress { height, of }))
-    });
-    Ok(read.await?.value)
+    let read = library.read(move |view| Ok(here.index().progress(view)?));
+    Ok(read.await?.value.map(|(done, of)| Progress { done, of }))
 }
 
 #[cfg(test)]
@@ -80,7 +74,7 @@ mod tests {
         std::fs::remove_dir_all(catalog).unwrap();
         assert_eq!(
             report().await,
-            Some(Rebuilding::Catalog(Progress { height: 63, of }))
+            Some(Rebuilding::Catalog(Progress { done: 63, of }))
         );
     }
 }

@@ -57,8 +57,8 @@ struct Inner {
     writer: Mutex<Writer>,
     /// The height plus one, so that 0 means an empty index.
     next: AtomicU64,
-    /// The same, including what is not committed yet.
-    taken: AtomicU64,
+    /// The photos that the running update has done, and has to do.
+    progress: Mutex<Option<(u64, u64)>>,
     /// For files, and for items.
     alike: Mutex<[KnownAlike; 2]>,
 }
@@ -167,7 +167,7 @@ impl Index {
                 briefs,
                 writer: Mutex::new(Writer::new(writer, pending)),
                 next: AtomicU64::new(next),
-                taken: AtomicU64::new(next),
+                progress: Mutex::default(),
                 alike: Mutex::default(),
             }),
         })

@@ -262,6 +262,16 @@ impl Snapshot {
         Ok((ids, self.height()))
     }
 
+    /// Number of photos whose last change is above a height (`None`: all photos).
+    pub fn count_changed_since(&self, height: Option<Height>) -> Result<u64, CatalogError> {
+        let changed = self.transaction.open_table(tables::CHANGED)?;
+        let Some(height) = height else {
+            return Ok(changed.len()?);
+        };
+        let mut rows = changed.range((height.saturating_add(1), &[0; 32])..)?;
+        rows.try_fold(0, |count, row| Ok(row.map(|_| count + 1)?))
+    }
+
     /// The devices named in the chain, by id, with their names.
     pub fn devices(&self) -> Result<Vec<(DeviceId, String)>, CatalogError> {
         let devices = self.transaction.open_table(tables::DEVICES)?;

@@ -11,6 +11,7 @@ use super::search::with_query;
 use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, counted, grouped};
+use crate::progress;
 use crate::usage::{OnOff, query};
 use clap::Args;
 
@@ -146,9 +147,8 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone,
         change,
     };
     let query = body.query.clone().unwrap_or_default();
-    api.post("/api/v1/edits", &body)
-        .await
-        .map_err(|failure| with_query(failure, &query))
+    let done = progress::busy("Changing the photos", api.post("/api/v1/edits", &body)).await;
+    done.map_err(|failure| with_query(failure, &query))
 }
 
 fn describe(done: &EditsDone) -> String {

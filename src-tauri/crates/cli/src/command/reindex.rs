@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::failure::Failure;
 use crate::output::{Output, counted};
-use crate::rebuilding;
+use crate::progress;
 
 #[derive(Serialize)]
 struct ReindexedBody {
@@ -28,7 +28,7 @@ pub(crate) async fn run(root: &Path, output: &Output) -> Result<ExitCode, Failur
         before,
         after,
         photos,
-    } = rebuilding::shown(&reporter, reindex(root, &reporter)).await?;
+    } = progress::rebuilding(&reporter, reindex(root, &reporter)).await?;
     let body = ReindexedBody {
         state_hash_before: before.map(hex::encode),
         state_hash_after: hex::encode(after),

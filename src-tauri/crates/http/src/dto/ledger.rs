@@ -72,9 +72,9 @@ pub struct LedgerStatus {
 /// How far the search index is.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct IndexingBody {
-    /// The last block that it has taken in.
-    pub height: u64,
-    /// The last block that the library shows.
+    /// Photos that it has taken in.
+    pub done: u64,
+    /// Photos that it has to take in, including those.
     pub of: u64,
 }
 
@@ -381,7 +381,7 @@ impl LedgerStatus {
                 of: proving.of,
             }),
             indexing: status.indexing.map(|indexing| IndexingBody {
-                height: indexing.height,
+                done: indexing.done,
                 of: indexing.of,
             }),
             scrub: ScrubBody {

@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use kinfolio_library::catalog::{Catalog, LibraryEdit, PhotoAdded};
 use kinfolio_library::node::Node;
 use kinfolio_library::{Founding, founding};
+use kinfolio_photos::PreviewStore;
 use kinfolio_search::{Index, folded};
 use serde_json::{Value, json};
 
@@ -59,6 +60,8 @@ pub(crate) async fn make(
     let indexed = began.elapsed();
     let blocks = node.tip().height;
     drop((index, catalog));
+    // Otherwise the library would look for the previews of every photo while it is measured.
+    PreviewStore::open(&library)?.note_renewed(blocks)?;
     node.close().await?;
     let per_s = |took: Duration| (records as f64 / took.as_secs_f64()).round();
     Ok(json!({

@@ -284,9 +284,9 @@ fn open_catalog(
             }));
         }
         follow::catch_up(node, &catalog, |_| {
-            let (height, of) = (catalog.height().unwrap_or(0), node.tip().height);
-            if height < of {
-                reporter.send_replace(Some(Rebuilding::Catalog(Progress { height, of })));
+            let (done, of) = (catalog.height().unwrap_or(0), node.tip().height);
+            if done < of {
+                reporter.send_replace(Some(Rebuilding::Catalog(Progress { done, of })));
             }
             Ok(())
         })?;

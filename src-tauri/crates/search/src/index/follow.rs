@@ -17,8 +17,8 @@ use crate::words::WordCache;
 
 /// Number of photos read from the catalogue at a time.
 const FOLLOW_PHOTOS: usize = 2_000;
-/// Number of photos in a commit. A long rebuild can resume there after a crash, and no more documents wait in memory.
-const COMMIT_PHOTOS: usize = 10_000;
+/// Number of photos in a commit, so that a long rebuild can resume after a crash.
+const COMMIT_PHOTOS: usize = 100_000;
 
 /// The index writer, with the state of its last update.
 pub(super) struct Writer {
@@ -70,6 +70,7 @@ impl Index {
     pub fn follow(&self, view: &View) -> Result<Option<Height>, IndexError> {
         let mut writer = self.writer();
         let followed = self.take_over(&mut writer, view);
+        *self.inner.progress.lock() = None;
         if followed.is_err() {
             // Ignore errors of the rollback, and report the original one.
             let _ = writer.index.rollback();
@@ -78,14 +79,17 @@ impl Index {
         followed
     }
 
-    /// The height that the index has reached, if it is far behind the view. Searches see it only after a commit.
+    /// How many photos are done, and how many there are to do, if the index is far behind the view.
     ///
     /// # Errors
     /// If the catalogue cannot be read.
-    pub fn behind_at(&self, view: &View) -> Result<Option<Height>, IndexError> {
-        let reached = self.inner.taken.load(Ordering::Acquire).checked_sub(1);
-        let (_, upto) = view.snapshot().changed_since(reached, FOLLOW_PHOTOS)?;
-        Ok((upto < view.height()).then(|| reached.unwrap_or(0)))
+    pub fn progress(&self, view: &View) -> Result<Option<(u64, u64)>, IndexError> {
+        let running = *self.inner.progress.lock();
+        let (done, all) = match running {
+            Some(running) => running,
+            None => (0, view.snapshot().count_changed_since(self.height())?),
+        };
+        Ok((all > FOLLOW_PHOTOS as u64).then_some((done, all)))
     }
 
     /// Deletes all documents, so that the index is rebuilt. Needed if the catalogue has switched to another history.
@@ -118,15 +122,23 @@ impl Index {
         }
         // A snapshot contains every photo once, so an initially empty index has nothing to replace.
         let replace = height.is_some();
+        let (mut done, all) = (0, snapshot.count_changed_since(height)?);
         while height < target {
-            let (mut ids, upto) = snapshot.changed_since(height, FOLLOW_PHOTOS)?;
-            if replace {
-                ids.extend(view.alike_files(&ids)?);
+            let (ids, upto) = snapshot.changed_since(height, FOLLOW_PHOTOS)?;
+            let changed: BTreeSet<_> = ids.iter().collect();
+            // One block can change any number of photos.
+            for some in ids.chunks(FOLLOW_PHOTOS) {
+                self.put(&writer.index, view, some, replace)?;
+                if replace {
+                    let alike = view.alike_files(some)?.into_iter();
+                    let alike: Vec<_> = alike.filter(|id| !changed.contains(id)).collect();
+                    self.put(&writer.index, view, &alike, true)?;
+                }
+                done += some.len() as u64;
+                *self.inner.progress.lock() = Some((done, all));
             }
-            self.put(&writer.index, view, &ids, replace)?;
             uncommitted += ids.len();
             height = upto;
-            self.inner.taken.store(next_of(height), Ordering::Release);
             if uncommitted >= COMMIT_PHOTOS {
                 self.commit(&mut writer.index, height)?;
                 uncommitted = 0;
@@ -183,7 +195,6 @@ impl Index {
         commit.commit()?;
         self.inner.reader.reload()?;
         self.inner.briefs.follow(&self.inner.reader.searcher())?;
-        self.inner.taken.store(next_of(height), Ordering::Release);
         self.inner.next.store(next_of(height), Ordering::Release);
         Ok(())
     }

@@ -33,9 +33,12 @@ fn totals_and_facets_are_exact_for_few_matches_and_for_many() {
         library.append(added(first..first + 100));
     }
     let view = library.catalog.view().unwrap();
-    assert_eq!(library.index.behind_at(&view).unwrap(), Some(0));
+    assert_eq!(
+        library.index.progress(&view).unwrap(),
+        Some((0, PHOTOS.into()))
+    );
     library.index.follow(&view).unwrap();
-    assert_eq!(library.index.behind_at(&view).unwrap(), None);
+    assert_eq!(library.index.progress(&view).unwrap(), None);
     // These are deleted in the first segment, and come again in a second one.
     let changed: Vec<_> = (0..PHOTOS).step_by(97).map(|n| numbered(n).id).collect();
     library.change(
@@ -73,4 +76,21 @@ fn totals_and_facets_are_exact_for_few_matches_and_for_many() {
     });
     check("taken:1965..1972", |n| (5..=12).contains(&(n % 50)));
     check("is:favorite OR tag:t11", |n| n % 97 == 0 || n % 13 == 12);
+}
+
+#[test]
+fn one_edit_of_many_photos_counts_as_many() {
+    let mut library = Library::of((0..2_500).map(numbered));
+    let photos = (0..2_400).map(|n| numbered(n).id).collect();
+    let change = Change {
+        add_tags: vec!["all".to_owned()],
+        ..Change::default()
+    };
+    library.append([LibraryEdit::Change { photos, change }]);
+    let view = library.catalog.view().unwrap();
+    assert_eq!(library.index.progress(&view).unwrap(), Some((0, 2_400)));
+    library.index.follow(&view).unwrap();
+    assert_eq!(library.index.progress(&view).unwrap(), None);
+    assert_eq!(library.page("tag:all", Sort::Newest, None, 1).total, 2_400);
+    assert_eq!(library.page("", Sort::Newest, None, 1).total, 2_500);
 }
