@@ -123,16 +123,8 @@ impl Library {
         Self::open_reporting(root, None, &Reporter::default()).await
     }
 
-    /// Like [`Library::open`], but also connects to the household's other devices with the options
-    /// in `options`, at the addresses in `library.toml`.
-    ///
-    /// # Errors
-    /// As [`Library::open`].
-    pub async fn open_with(root: &Path, options: NetworkOptions) -> Result<Self, LibraryError> {
-        Self::open_reporting(root, Some(options), &Reporter::default()).await
-    }
-
-    /// Like [`Library::open`], or with `options` like [`Library::open_with`]. Reports how far the catalogue is.
+    /// Like [`Library::open`], but reports how far the catalogue is. With `options`, it also connects to the
+    /// household's other devices, at the addresses in `library.toml`.
     ///
     /// # Errors
     /// As [`Library::open`].

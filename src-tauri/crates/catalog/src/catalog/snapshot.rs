@@ -6,7 +6,7 @@ use std::ops::Bound;
 use kinfolio_chain::{BlockHash, DeviceId, EditId, Height};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
-use super::row::{self, HistoryKind, HistoryRow, PhotoRow, TimelineValue};
+use super::row::{self, HistoryKind, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
 use super::{Catalog, CatalogError, hash, tables};
 use crate::label::LabelKind;
@@ -179,31 +179,6 @@ impl Snapshot {
         Ok(counts)
     }
 
-    /// Up to `limit` photos of a month, newest first, after skipping `from`. Photos with the same time are in
-    /// descending order of their ids.
-    pub fn month(
-        &self,
-        month: YearMonth,
-        from: usize,
-        limit: usize,
-    ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let by_time = self.transaction.open_table(tables::BY_TIME)?;
-        let range = month.wall_ms_range();
-        let mut rows = Vec::new();
-        for row in by_time
-            .range((range.start, &[0; 32])..(range.end, &[0; 32]))?
-            .rev()
-            .skip(from)
-            .take(limit)
-        {
-            let (key, value) = row?;
-            let (wall_ms, id) = key.value();
-            let value: TimelineValue = row::decode(value.value(), "by_time")?;
-            rows.push(value.row(wall_ms, PhotoId(*id)));
-        }
-        Ok(rows)
-    }
-
     /// The record written when a photo was added; `None` if the photo is unknown.
     pub fn added(&self, id: &PhotoId) -> Result<Option<Box<PhotoAdded>>, CatalogError> {
         let Some(row) = self.row(id)? else {
@@ -321,9 +296,9 @@ impl Catalog {
         self.snapshot()?.months()
     }
 
-    /// [`Snapshot::month`]
+    /// [`View::month`](super::View::month)
     pub fn month(&self, month: YearMonth) -> Result<Vec<TimelineRow>, CatalogError> {
-        self.snapshot()?.month(month, 0, usize::MAX)
+        self.view()?.month(month, 0, usize::MAX)
     }
 
     /// [`Snapshot::labels`]
