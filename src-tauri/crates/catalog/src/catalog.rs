@@ -10,6 +10,7 @@ mod copies;
 mod hash;
 mod history;
 mod household;
+mod import_order;
 mod items;
 mod labels;
 mod listing;
@@ -64,6 +65,7 @@ struct Inner {
     /// Number of edits that a crash would undo.
     edits_unsynced: AtomicU64,
     calls_unsynced: AtomicU64,
+    photos_changed: AtomicU64,
 }
 
 /// Result of a call of [`Catalog::apply`].
@@ -174,6 +176,7 @@ impl Catalog {
                 next: AtomicU64::new(next),
                 edits_unsynced: AtomicU64::new(0),
                 calls_unsynced: AtomicU64::new(0),
+                photos_changed: AtomicU64::new(0),
             }),
         })
     }
@@ -214,6 +217,12 @@ impl Catalog {
         self.inner.next.load(Ordering::Acquire).checked_sub(1)
     }
 
+    /// How many changes of photos were written since the catalogue was opened. It grows while [`Catalog::apply`] runs,
+    /// so it shows the progress of a large edit.
+    pub fn photos_changed(&self) -> u64 {
+        self.inner.photos_changed.load(Ordering::Relaxed)
+    }
+
     /// The file's path, for messages.
     pub fn path(&self) -> &Path {
         &self.inner.path
@@ -229,16 +238,8 @@ impl Catalog {
         let inner = &*self.inner;
         let mut transaction = inner.database.begin_write()?;
         let mut next = inner.next.load(Ordering::Acquire);
-        let edits: u64 = blocks.iter().map(Block::edit_count).sum();
-        let edits_unsynced = inner.edits_unsynced.load(Ordering::Relaxed) + edits;
-        let calls_unsynced = inner.calls_unsynced.load(Ordering::Relaxed) + 1;
-        let sync = edits_unsynced > EDITS_UNSYNCED_MAX || calls_unsynced > CALLS_UNSYNCED_MAX;
-        if sync {
-            transaction.set_quick_repair(true);
-        } else {
-            transaction.set_durability(Durability::None)?;
-        }
-        let mut writing = writing::Writing::open(&transaction, inner.supports)?;
+        let mut writing =
+            writing::Writing::open(&transaction, inner.supports, &inner.photos_changed)?;
         if let Some(first) = blocks.first()
             && first.height() == next
             && !writing.is_continued_by(first)?
@@ -260,6 +261,18 @@ impl Catalog {
             next += 1;
         }
         let changed = writing.finish(next)?;
+
+        // An edit of many photos takes as long to replay as many edits.
+        let edits: u64 = blocks.iter().map(Block::edit_count).sum();
+        let edits = edits.max(changed.len() as u64);
+        let edits_unsynced = inner.edits_unsynced.load(Ordering::Relaxed) + edits;
+        let calls_unsynced = inner.calls_unsynced.load(Ordering::Relaxed) + 1;
+        let sync = edits_unsynced > EDITS_UNSYNCED_MAX || calls_unsynced > CALLS_UNSYNCED_MAX;
+        if sync {
+            transaction.set_quick_repair(true);
+        } else {
+            transaction.set_durability(Durability::None)?;
+        }
         transaction.commit()?;
         inner.next.store(next, Ordering::Release);
         let lost = |unsynced| if sync { 0 } else { unsynced };

@@ -6,6 +6,11 @@ use super::row::{PhotoRow, TimelineValue};
 use crate::label::LabelKind;
 use kinfolio_metadata::WallTime;
 
+pub(super) const DAY_MS: i64 = 86_400_000;
+
+/// The index of a month, and the number of its days before this one.
+pub(super) type Day = (i32, u8);
+
 /// A photo's position in the timeline, and its labels.
 #[derive(PartialEq)]
 pub(super) struct Listing<'a> {
@@ -24,14 +29,24 @@ impl Listing<'_> {
             labels: photo.labels().collect(),
         })
     }
+
+    fn day(&self) -> Day {
+        let month = self.taken_at.month();
+        let day = (self.taken_at.wall_ms - month.wall_ms_range().start) / DAY_MS;
+        (month.index(), u8::try_from(day).unwrap_or(0))
+    }
+
+    /// The time and the value of its row in the timeline.
+    pub(super) fn entry(&self) -> (i64, &TimelineValue) {
+        (self.taken_at.wall_ms, &self.timeline)
+    }
 }
 
 /// Differences of the counts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counts {
     pub(super) photos: i64,
-    /// By the index of the month.
-    pub(super) months: BTreeMap<i32, i64>,
+    pub(super) days: BTreeMap<Day, i64>,
     pub(super) labels: BTreeMap<(LabelKind, String), i64>,
 }
 
@@ -39,8 +54,8 @@ impl Counts {
     /// Adds other differences to these.
     pub(super) fn join(&mut self, other: Counts) {
         self.photos += other.photos;
-        for (month, by) in other.months {
-            *self.months.entry(month).or_default() += by;
+        for (day, by) in other.days {
+            *self.days.entry(day).or_default() += by;
         }
         for (label, by) in other.labels {
             *self.labels.entry(label).or_default() += by;
@@ -50,10 +65,7 @@ impl Counts {
     /// Adds a photo to the counts (1) or removes it (-1).
     pub(super) fn add(&mut self, listing: &Listing<'_>, by: i64) {
         self.photos += by;
-        *self
-            .months
-            .entry(listing.taken_at.month().index())
-            .or_default() += by;
+        *self.days.entry(listing.day()).or_default() += by;
         for &(list, label) in &listing.labels {
             *self.labels.entry((list, label.to_owned())).or_default() += by;
         }

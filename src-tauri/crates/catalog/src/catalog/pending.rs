@@ -65,8 +65,7 @@ type Birthdays = Vec<(String, Option<Birthday>)>;
 
 /// A photo that pending edits affect.
 pub(super) struct PendingPhoto {
-    /// Its row in the snapshot, if there is one.
-    below: Option<PhotoRow>,
+    is_in_snapshot: bool,
     pub(super) now: PhotoRow,
     /// The revision that last changed it.
     pub(super) revision: Revision,
@@ -76,6 +75,8 @@ pub(super) struct PendingPhoto {
 pub(super) struct PendingState<'a> {
     pub(super) below: &'a Snapshot,
     pub(super) layer: &'a mut Layer,
+    /// The revision that these edits make.
+    revision: Revision,
 }
 
 impl Layer {
@@ -88,7 +89,11 @@ impl Layer {
     ) -> Result<Vec<PhotoId>, CatalogError> {
         let first = self.edits;
         self.edits += u32::try_from(edits.len()).unwrap_or(u32::MAX);
-        let mut replay = Replay::on(PendingState { below, layer: self });
+        let mut replay = Replay::on(PendingState {
+            below,
+            layer: self,
+            revision,
+        });
         for (index, edit) in (first..).zip(edits) {
             let Payload::Opaque(payload) = &edit.payload else {
                 continue;
@@ -106,13 +111,7 @@ impl Layer {
             };
             replay.edit(&place, payload)?;
         }
-        let (mut above, changed) = replay.finish();
-        for (id, photo) in &changed {
-            above.layer.put_photo(*id, photo, revision);
-        }
-        let parts = above.follow_items(&changed)?;
-        above.layer.items.counts.join(parts);
-        Ok(changed.into_keys().collect())
+        Ok(replay.finish()?.1)
     }
 
     fn put_photo(&mut self, id: PhotoId, photo: &Working, revision: Revision) {
@@ -125,12 +124,12 @@ impl Layer {
             self.listed.insert((now.taken_at.wall_ms, id));
             self.counts.add(&now, 1);
         }
-        let below = match self.photos.get(&id) {
-            Some(known) => known.below.clone(),
-            None => before.clone(),
+        let is_in_snapshot = match self.photos.get(&id) {
+            Some(known) => known.is_in_snapshot,
+            None => before.is_some(),
         };
         let layered = PendingPhoto {
-            below,
+            is_in_snapshot,
             now: now.clone(),
             revision,
         };
@@ -141,7 +140,7 @@ impl Layer {
     pub(super) fn hides(&self, id: &PhotoId) -> bool {
         self.photos
             .get(id)
-            .is_some_and(|layered| layered.below.is_some())
+            .is_some_and(|layered| layered.is_in_snapshot)
     }
 
     /// Number of photos whose labels the pending edit `index` changed.
@@ -208,6 +207,15 @@ impl ReplayState for PendingState<'_> {
             Some(layered) => Ok(Some(layered.now.clone())),
             None => self.below.row(id),
         }
+    }
+
+    fn put_photos(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError> {
+        for (id, photo) in changed {
+            self.layer.put_photo(*id, photo, self.revision);
+        }
+        let parts = self.follow_items(changed)?;
+        self.layer.items.counts.join(parts);
+        Ok(())
     }
 
     fn payload(&self, at: EditPosition) -> Result<Option<Vec<u8>>, CatalogError> {

@@ -1,7 +1,7 @@
 //! Applies edits to photos in sequence, on any state.
 //!
-//! Changed photos are kept in a working set and returned at the end. This module does not depend on blocks, tables or
-//! counts.
+//! Changed photos are kept in a working set, which goes to the state when it is full and at the end. This module does
+//! not depend on blocks, tables or counts.
 
 mod labels;
 mod originals;
@@ -11,6 +11,7 @@ mod undo;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::CatalogError;
+use super::import_order::in_import_order;
 use super::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use super::state::{EditPosition, ReplayState, Verified};
 use crate::level::FeatureLevel;
@@ -19,10 +20,18 @@ use crate::payload::{Change, DecodeError, DecodedEdit, EditContext, LibraryEdit,
 use crate::photo_id::PhotoId;
 use crate::upload_note::UploadNote;
 
+/// Most photos, and most history rows, that are kept before they go to the state. One edit can change a million. Tests
+/// use a tiny limit, to show that the result does not depend on it.
+pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 20_000 };
+
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<G> {
     pub(super) state: G,
     working: BTreeMap<PhotoId, Working>,
+    /// Number of history rows since the working set was last stored.
+    remembered: usize,
+    /// The changed photos that have left the working set, possibly more than once.
+    stored: Vec<PhotoId>,
     /// Number of edits that this version could not read or apply.
     pub(super) unknown: u64,
     /// Number of edits with content that only a newer version can read.
@@ -67,6 +76,8 @@ impl<G: ReplayState> Replay<G> {
         Replay {
             state,
             working: BTreeMap::new(),
+            remembered: 0,
+            stored: Vec::new(),
             unknown: 0,
             newer: 0,
         }
@@ -157,11 +168,25 @@ impl<G: ReplayState> Replay<G> {
         }
     }
 
-    /// The state and the changed photos, by id.
-    pub(super) fn finish(self) -> (G, BTreeMap<PhotoId, Working>) {
-        let mut working = self.working;
-        working.retain(|_, photo| photo.before.as_ref() != Some(&photo.now));
-        (self.state, working)
+    /// The state and the changed photos, each once and sorted.
+    pub(super) fn finish(mut self) -> Result<(G, Vec<PhotoId>), CatalogError> {
+        self.store()?;
+        self.stored.sort_unstable();
+        self.stored.dedup();
+        Ok((self.state, self.stored))
+    }
+
+    fn in_import_order(&self, photos: BTreeSet<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
+        in_import_order(photos, |id| self.state.photo(id))
+    }
+
+    /// Moves the working set to the state.
+    fn store(&mut self) -> Result<(), CatalogError> {
+        let mut changed = std::mem::take(&mut self.working);
+        changed.retain(|_, photo| photo.before.as_ref() != Some(&photo.now));
+        self.remembered = 0;
+        self.stored.extend(changed.keys());
+        self.state.put_photos(&changed)
     }
 
     /// Adds a photo. If the same file was added before, takes over the details of this import.
@@ -311,11 +336,15 @@ impl<G: ReplayState> Replay<G> {
             written_ms: place.context.written_ms,
             what,
         };
+        self.remembered += 1;
         self.state.put_history(id, place.at(), row)
     }
 
     /// The photo in the working set, read from the state on first use.
     fn working(&mut self, id: &PhotoId) -> Result<Option<&mut Working>, CatalogError> {
+        if self.working.len().max(self.remembered) >= WORKING_MAX {
+            self.store()?;
+        }
         if !self.working.contains_key(id)
             && let Some(now) = self.state.photo(id)?
         {

@@ -165,20 +165,6 @@ impl Snapshot {
             .map_or(0, |guard| guard.value()))
     }
 
-    /// The months with photos, newest first.
-    pub fn months(&self) -> Result<Vec<MonthCount>, CatalogError> {
-        let months = self.transaction.open_table(tables::MONTHS)?;
-        let mut counts = Vec::new();
-        for row in months.iter()?.rev() {
-            let (month, count) = row?;
-            counts.push(MonthCount {
-                month: YearMonth::from_index(month.value()),
-                count: count.value(),
-            });
-        }
-        Ok(counts)
-    }
-
     /// The record written when a photo was added; `None` if the photo is unknown.
     pub fn added(&self, id: &PhotoId) -> Result<Option<Box<PhotoAdded>>, CatalogError> {
         let Some(row) = self.row(id)? else {
@@ -291,9 +277,9 @@ impl Catalog {
         self.snapshot()?.count()
     }
 
-    /// [`Snapshot::months`]
+    /// [`View::months`](super::View::months)
     pub fn months(&self) -> Result<Vec<MonthCount>, CatalogError> {
-        self.snapshot()?.months()
+        self.view()?.months()
     }
 
     /// [`View::month`](super::View::month)

@@ -3,11 +3,12 @@
 //! It is either the tables of the file, or the layer of pending edits on top of a snapshot. The same rules apply to
 //! both; they are in another module.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::{DeviceId, EditId, Height};
 
 use super::CatalogError;
+use super::replay::Working;
 use super::row::{HistoryRow, PhotoRow, RelabelRow};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
@@ -45,6 +46,9 @@ pub(super) struct Verified {
 pub(super) trait ReplayState {
     /// A photo's row.
     fn photo(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError>;
+
+    /// Stores changed photos, and updates everything that lists or counts them.
+    fn put_photos(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError>;
 
     /// The payload of the edit at this position.
     fn payload(&self, at: EditPosition) -> Result<Option<Vec<u8>>, CatalogError>;

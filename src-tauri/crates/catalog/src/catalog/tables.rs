@@ -7,11 +7,12 @@ use kinfolio_chain::{BlockHash, EditId, Height};
 use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
 
 use super::CatalogError;
+use super::listing::Day;
 use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 22;
+pub(super) const FORMAT: u64 = 23;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -21,8 +22,8 @@ type Action = &'static [u8; 8];
 pub(super) const PHOTOS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("photos");
 /// (Local time in ms, photo) → [`super::row::TimelineValue`], without the trash.
 pub(super) const BY_TIME: TableDefinition<'_, (i64, Id), &[u8]> = TableDefinition::new("by_time");
-/// Year × 12 + month − 1 → number of photos, without the trash; never 0.
-pub(super) const MONTHS: TableDefinition<'_, i32, u64> = TableDefinition::new("months");
+/// Day → number of photos, without the trash; never 0.
+pub(super) const DAYS: TableDefinition<'_, Day, u64> = TableDefinition::new("days");
 /// (List, label) → number of photos, without the trash; never 0.
 pub(super) const LABELS: TableDefinition<'_, (u8, &str), u64> = TableDefinition::new("labels");
 /// (List, label): labels that were created explicitly, with or without photos.
@@ -90,8 +91,8 @@ pub(super) const CLUES: TableDefinition<'_, (u64, Id), ()> = TableDefinition::ne
 pub(super) const HEADS: TableDefinition<'_, Id, Id> = TableDefinition::new("heads");
 /// (File, another one that belongs to it).
 pub(super) const PARTS: TableDefinition<'_, (Id, Id), ()> = TableDefinition::new("parts");
-/// As [`MONTHS`], but only files in [`HEADS`].
-pub(super) const PART_MONTHS: TableDefinition<'_, i32, u64> = TableDefinition::new("part_months");
+/// As [`DAYS`], but only files in [`HEADS`].
+pub(super) const PART_DAYS: TableDefinition<'_, Day, u64> = TableDefinition::new("part_days");
 /// As [`LABELS`], but only files in [`HEADS`].
 pub(super) const PART_LABELS: TableDefinition<'_, (u8, &str), u64> =
     TableDefinition::new("part_labels");
@@ -125,7 +126,7 @@ macro_rules! for_each_table {
     ($visit:ident) => {
         $visit!(0, PHOTOS);
         $visit!(1, BY_TIME);
-        $visit!(2, MONTHS);
+        $visit!(2, DAYS);
         $visit!(3, LABELS);
         $visit!(4, HISTORY);
         $visit!(5, EDITS);
@@ -152,7 +153,7 @@ macro_rules! for_each_table {
         $visit!(26, CLUES);
         $visit!(27, HEADS);
         $visit!(28, PARTS);
-        $visit!(29, PART_MONTHS);
+        $visit!(29, PART_DAYS);
         $visit!(30, PART_LABELS);
         $visit!(31, UPLOAD_NOTES);
         $visit!(32, META);

@@ -22,10 +22,10 @@ use crate::album::Album;
 use crate::label::{LabelKind, LabelRename};
 use crate::merge::PENDING;
 use crate::payload::{ActionName, DecodedEdit, LibraryEdit, PhotoAdded};
-use crate::photo::{Action, ActionKind, HistoryEntry, LabelCount, MonthCount, Photo, Undone};
+use crate::photo::{Action, ActionKind, HistoryEntry, LabelCount, Photo, Undone};
 use crate::photo_id::{ImportId, PhotoId};
 use crate::settings::{NamedToken, TokenHash};
-use kinfolio_metadata::{Adjustments, YearMonth};
+use kinfolio_metadata::Adjustments;
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
 pub type Revision = u64;
@@ -171,17 +171,9 @@ impl View {
         Ok(below.saturating_add_signed(self.layer.counts.photos))
     }
 
-    /// The months with photos, newest first.
-    pub fn months(&self) -> Result<Vec<MonthCount>, CatalogError> {
-        let below = self.snapshot.months()?;
-        let below = below.into_iter().map(|row| (row.month.index(), row.count));
-        let counts = moved(below.collect(), &self.layer.counts.months);
-        let newest_first = counts.into_iter().rev();
-        let row = |(month, count)| MonthCount {
-            month: YearMonth::from_index(month),
-            count,
-        };
-        Ok(newest_first.map(row).collect())
+    /// The photos in the order in which they are changed or read fastest.
+    pub fn in_import_order(&self, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
+        super::import_order::in_import_order(photos, |id| self.snapshot.row(id))
     }
 
     /// All labels of a list by name, including those without photos.

@@ -6,16 +6,16 @@ mod items;
 mod photos;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::AtomicU64;
 
 use kinfolio_chain::{Batch, Block, DeviceId, EditId, Height, Payload};
 use redb::{ReadableTable, Table, WriteTransaction};
 
 use super::copies::{Copies, read_members, stored_in};
 use super::household::{read_levels, read_settings};
-use super::items::WriteItems;
 use super::labels::Labels;
-use super::listing::Counts;
-use super::replay::{EditOrigin, Replay};
+use super::listing::Day;
+use super::replay::{EditOrigin, Replay, Working};
 use super::row::{self, HistoryRow, PhotoRow, RelabelRow};
 use super::state::{EditPosition, Moved, ReplayState, Step, Verified};
 use super::{CatalogError, tables};
@@ -42,10 +42,10 @@ type CopyTables<'t> = Copies<
 pub(super) struct Tables<'t> {
     photos: Table<'t, Id, &'static [u8]>,
     by_time: Table<'t, (i64, Id), &'static [u8]>,
-    months: Table<'t, i32, u64>,
+    days: Table<'t, Day, u64>,
     labels: Labels<'t>,
     history: Table<'t, (u64, Id, u64, u32), &'static [u8]>,
-    /// New rows of `history`. They are written at the end, in the order of their keys.
+    /// New rows of `history`. They are written with their photos, in the order of their keys.
     new_history: BTreeMap<(PhotoId, EditPosition), Vec<u8>>,
     edits: Table<'t, (u64, u32), &'static [u8]>,
     steps: Table<'t, (Device, Action, u64, u32), &'static [u8]>,
@@ -66,6 +66,8 @@ pub(super) struct Tables<'t> {
     upload_notes: Table<'t, &'static [u8], &'static [u8]>,
     levels: Levels,
     supports: FeatureLevel,
+    /// See [`Catalog::photos_changed`](super::Catalog::photos_changed).
+    photos_changed: &'t AtomicU64,
 }
 
 pub(super) struct Writing<'t> {
@@ -78,14 +80,16 @@ impl<'t> Writing<'t> {
     pub(super) fn open(
         transaction: &'t WriteTransaction,
         supports: FeatureLevel,
+        photos_changed: &'t AtomicU64,
     ) -> Result<Writing<'t>, CatalogError> {
         let settings = transaction.open_table(tables::SETTINGS)?;
         let replay = Replay::on(Tables {
             levels: read_levels(&settings)?,
             supports,
+            photos_changed,
             photos: transaction.open_table(tables::PHOTOS)?,
             by_time: transaction.open_table(tables::BY_TIME)?,
-            months: transaction.open_table(tables::MONTHS)?,
+            days: transaction.open_table(tables::DAYS)?,
             labels: Labels::open(transaction)?,
             history: transaction.open_table(tables::HISTORY)?,
             new_history: BTreeMap::new(),
@@ -179,20 +183,7 @@ impl<'t> Writing<'t> {
             (tables::META_UNKNOWN, self.replay.unknown),
             (tables::META_NEWER, self.replay.newer),
         ];
-        let (mut to, working) = self.replay.finish();
-        let mut counts = Counts::default();
-        for (id, photo) in &working {
-            to.put_photo(id, photo, &mut counts)?;
-        }
-        to.write_history(&working)?;
-        for (month, by) in counts.months {
-            tables::adjust(&mut to.months, &month, by)?;
-        }
-        for ((list, label), by) in counts.labels {
-            to.labels.count(list, &label, by)?;
-        }
-        let parts = to.follow_items(&working)?;
-        to.items.count(parts)?;
+        let (mut to, changed) = self.replay.finish()?;
         for (key, more) in counted {
             let before = to.meta.get(key)?.map_or(0, |guard| guard.value());
             to.meta.insert(key, before + more)?;
@@ -204,7 +195,7 @@ impl<'t> Writing<'t> {
         if let Some(tip) = self.tip {
             to.meta.insert(tables::META_TIP, tip)?;
         }
-        Ok(working.into_keys().collect())
+        Ok(changed)
     }
 }
 
@@ -241,6 +232,10 @@ impl ReplayState for Tables<'_> {
         let row = self.photos.get(&id.0)?;
         row.map(|row| row::decode(row.value(), "photos"))
             .transpose()
+    }
+
+    fn put_photos(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError> {
+        self.write_photos(changed)
     }
 
     fn payload(&self, at: EditPosition) -> Result<Option<Vec<u8>>, CatalogError> {

@@ -3,7 +3,6 @@
 //! One edit in the ledger renames a label on thousands of photos, so its cost grows with their number. If a device
 //! uses the old name without knowing of the rename, the new name applies.
 
-use super::undo::UndoTargets;
 use super::{EditOrigin, Replay};
 use crate::catalog::CatalogError;
 use crate::catalog::row::{HistoryKind, RelabelRow};
@@ -48,7 +47,7 @@ impl<G: ReplayState> Replay<G> {
         let here = here.filter(|(_, photo)| labels(moved.list, &photo.now));
         photos.extend(here.map(|(id, _)| *id));
         let mut relabelled = Vec::new();
-        for id in photos {
+        for id in self.in_import_order(photos)? {
             let Some(working) = self.working(&id)? else {
                 continue;
             };
@@ -90,7 +89,7 @@ impl<G: ReplayState> Replay<G> {
         for (at, by, one) in self.state.moves_above(place.author.base)?.into_iter().rev() {
             if is_removal(&one) && !place.author.has_seen(&by) {
                 for id in self.unmake(at)? {
-                    self.take_back(place, at, id, &mut UndoTargets::default())?;
+                    self.take_back(place, at, id)?;
                 }
             }
         }

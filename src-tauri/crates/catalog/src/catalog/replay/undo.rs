@@ -14,51 +14,50 @@ use crate::payload::{ActionName, LibraryEdit};
 use crate::photo::Undone;
 use crate::photo_id::PhotoId;
 
-/// The photos of an action that is being undone.
-#[derive(Default)]
-pub(super) struct UndoTargets {
-    /// Each photo with the first of its edits that was undone.
-    undone: BTreeMap<PhotoId, Stamp>,
-    met: BTreeSet<PhotoId>,
-}
-
 impl<G: ReplayState> Replay<G> {
     pub(super) fn undo(
         &mut self,
         place: &EditOrigin,
         name: ActionName,
     ) -> Result<(), CatalogError> {
-        let mut touched = UndoTargets::default();
+        // For each photo, whether anything was reverted.
+        let mut reverted = BTreeMap::<PhotoId, bool>::new();
         for (at, added) in self.state.take_steps(name)?.into_iter().rev() {
-            match added {
-                Some(id) => self.take_back(place, at, id, &mut touched)?,
-                None => {
-                    for id in self.photos_of(at)? {
-                        self.take_back(place, at, id, &mut touched)?;
-                    }
+            let photos = match added {
+                Some(id) => BTreeSet::from([id]),
+                None => self.photos_of(at)?,
+            };
+            for id in self.in_import_order(photos)? {
+                let Some((edit, is_effective)) = self.take_back(place, at, id)? else {
+                    continue;
+                };
+                *reverted.entry(id).or_default() |= is_effective;
+                if is_effective {
+                    // Replaces the row of a later edit, so the history names the first one.
+                    self.remember(place, &id, HistoryKind::Undone(edit))?;
                 }
             }
         }
-        let undone = touched.undone.len() as u64;
-        let skipped = touched.met.len() as u64 - undone;
-        for (id, edit) in touched.undone {
-            self.remember(place, &id, HistoryKind::Undone(edit))?;
-        }
+        let undone = reverted
+            .values()
+            .filter(|is_reverted| **is_reverted)
+            .count() as u64;
+        let skipped = reverted.len() as u64 - undone;
         let undo = place.author.stamp.edit();
         self.state.put_undone(undo, Undone { undone, skipped })
     }
 
-    /// Reverts the effect of the edit at `at` on one photo.
+    /// Reverts the effect of the edit at `at` on one photo. Returns that edit and whether anything was left to
+    /// revert, or `None` if it did not affect the photo.
     pub(super) fn take_back(
         &mut self,
         place: &EditOrigin,
         at: EditPosition,
         id: PhotoId,
-        touched: &mut UndoTargets,
-    ) -> Result<(), CatalogError> {
+    ) -> Result<Option<(Stamp, bool)>, CatalogError> {
         // A photo that did not exist at the time of the change has no such entry.
         let Some(row) = self.state.history(&id, at)? else {
-            return Ok(());
+            return Ok(None);
         };
         let reverted = match row.what {
             HistoryKind::Reread(before) => Some(self.undo_reread(at, &id, before)?),
@@ -83,10 +82,8 @@ impl<G: ReplayState> Replay<G> {
         };
         if effective {
             working.now.changed = place.author.stamp.height;
-            touched.undone.insert(id, row.by);
         }
-        touched.met.insert(id);
-        Ok(())
+        Ok(Some((row.by, effective)))
     }
 
     /// The photos that the edit at `at` affected, each once.

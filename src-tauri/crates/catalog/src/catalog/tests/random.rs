@@ -15,7 +15,9 @@ use crate::photo_id::{ImportId, PhotoId};
 use kinfolio_metadata::{Kind, Metadata, Position, Taken, TakenSource, WallTime};
 
 const TAGS: [&str; 3] = ["x", "x/y", "é"];
-const DATES: [&str; 4] = [
+const DATES: [&str; 6] = [
+    "2019-07-30T23:59:59",
+    "2019-07-31",
     "2019-07-31T23:59:59",
     "2019-08-01",
     "2020-02-29",

@@ -59,6 +59,12 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
         .collect();
     let items = view.item_months().unwrap().into_iter().map(|row| {
         let mut rows = view.item_month(row.month, 0, usize::MAX).unwrap();
+        let parts = (0..=rows.len()).flat_map(|from| view.item_month(row.month, from, 1).unwrap());
+        assert_eq!(
+            parts.collect::<Vec<_>>(),
+            rows,
+            "the items of a month in parts"
+        );
         rows.iter_mut().for_each(|row| row.pending = false);
         (row, rows)
     });

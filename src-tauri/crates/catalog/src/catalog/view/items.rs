@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use redb::ReadableTable;
-
 use super::{View, moved};
 use crate::catalog::items::ReadItems;
 use crate::catalog::pending::Layered;
@@ -12,29 +10,11 @@ use crate::catalog::snapshot::Snapshot;
 use crate::catalog::writing::{found, parts};
 use crate::catalog::{CatalogError, tables};
 use crate::label::LabelKind;
-use crate::photo::{LabelCount, MonthCount, Part};
+use crate::photo::{LabelCount, Part};
 use crate::photo_id::PhotoId;
 
 /// Methods fail only if the file cannot be read.
 impl View {
-    /// The months with photos, newest first, with their numbers of items.
-    pub fn item_months(&self) -> Result<Vec<MonthCount>, CatalogError> {
-        let table = self.snapshot.transaction.open_table(tables::PART_MONTHS)?;
-        let mut below = BTreeMap::new();
-        for row in table.iter()? {
-            let (month, count) = row?;
-            below.insert(month.value(), count.value());
-        }
-        let parts = moved(below, &self.layer.items.counts.months);
-        let mut months = self.months()?;
-        for month in &mut months {
-            let parts = parts.get(&month.month.index()).copied().unwrap_or(0);
-            month.count = month.count.saturating_sub(parts);
-        }
-        months.retain(|month| month.count > 0);
-        Ok(months)
-    }
-
     /// As [`View::labels`], but with the numbers of items.
     pub fn item_labels(&self, list: LabelKind) -> Result<Vec<LabelCount>, CatalogError> {
         let table = self.snapshot.transaction.open_table(tables::PART_LABELS)?;

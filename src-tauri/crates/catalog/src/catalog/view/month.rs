@@ -1,16 +1,33 @@
-//! Pages of a month in the timeline, with pending edits. Only the rows on the page are decoded, so a month may have any
-//! size.
+//! The months of the timeline and their pages, with pending edits. A page skips whole days by their counts and decodes
+//! only its own rows, so a month may have any size.
+
+use std::collections::BTreeMap;
+use std::ops::{Range, RangeBounds};
 
 use kinfolio_metadata::YearMonth;
+use redb::TableDefinition;
 
-use super::View;
+use super::{View, moved};
+use crate::catalog::listing::{DAY_MS, Day};
 use crate::catalog::row::{self, TimelineValue};
 use crate::catalog::{CatalogError, tables};
-use crate::photo::TimelineRow;
+use crate::photo::{MonthCount, TimelineRow};
 use crate::photo_id::PhotoId;
+
+type DayCounts = BTreeMap<Day, u64>;
 
 /// Methods fail only if the file cannot be read.
 impl View {
+    /// The months with photos, newest first.
+    pub fn months(&self) -> Result<Vec<MonthCount>, CatalogError> {
+        Ok(by_month(self.days(..)?))
+    }
+
+    /// The months with photos, newest first, with their numbers of items.
+    pub fn item_months(&self) -> Result<Vec<MonthCount>, CatalogError> {
+        Ok(by_month(self.item_days(..)?))
+    }
+
     /// Up to `limit` photos of a month, newest first, after skipping `from`. Photos with the same time are in
     /// descending order of their ids.
     pub fn month(
@@ -19,7 +36,8 @@ impl View {
         from: usize,
         limit: usize,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        self.page(month, from, limit, |_| Ok(true))
+        let (span, from) = skip_days(month, self.days(days_of(month))?, from);
+        self.page(span, from, limit, |_| Ok(true))
     }
 
     /// As [`View::month`], but each item is one row, with its other files.
@@ -34,22 +52,56 @@ impl View {
             Some(head) => Ok(head.is_none()),
             None => Ok(heads.get(&id.0)?.is_none()),
         };
-        let mut rows = self.page(month, from, limit, is_shown)?;
+        let (span, from) = skip_days(month, self.item_days(days_of(month))?, from);
+        let mut rows = self.page(span, from, limit, is_shown)?;
         for row in &mut rows {
             row.parts = self.parts(&row.id)?;
         }
         Ok(rows)
     }
 
-    /// Merges the snapshot's rows with those of the pending layer.
+    /// The numbers of photos on those of these days that have any.
+    fn days(&self, days: impl RangeBounds<Day> + Clone) -> Result<DayCounts, CatalogError> {
+        self.counts(tables::DAYS, &self.layer.counts.days, days)
+    }
+
+    /// The same for items.
+    fn item_days(&self, days: impl RangeBounds<Day> + Clone) -> Result<DayCounts, CatalogError> {
+        let parts = self.counts(
+            tables::PART_DAYS,
+            &self.layer.items.counts.days,
+            days.clone(),
+        )?;
+        let mut items = self.days(days)?;
+        items.retain(|day, count| {
+            *count = count.saturating_sub(parts.get(day).copied().unwrap_or(0));
+            *count > 0
+        });
+        Ok(items)
+    }
+
+    fn counts(
+        &self,
+        table: TableDefinition<'_, Day, u64>,
+        pending: &BTreeMap<Day, i64>,
+        days: impl RangeBounds<Day> + Clone,
+    ) -> Result<DayCounts, CatalogError> {
+        let table = self.snapshot.transaction.open_table(table)?;
+        let rows = table.range(days.clone())?;
+        let stored = rows.map(|row| row.map(|(day, count)| (day.value(), count.value())));
+        let pending = pending.range(days).map(|(day, by)| (*day, *by)).collect();
+        Ok(moved(stored.collect::<Result<_, _>>()?, &pending))
+    }
+
+    /// Merges the snapshot's rows in a span of time with those of the pending layer.
     fn page(
         &self,
-        month: YearMonth,
+        span: Range<i64>,
         mut to_skip: usize,
         limit: usize,
         is_shown: impl Fn(&PhotoId) -> Result<bool, CatalogError>,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let (span, lowest) = (month.wall_ms_range(), PhotoId([0; 32]));
+        let lowest = PhotoId([0; 32]);
         let by_time = self.snapshot.transaction.open_table(tables::BY_TIME)?;
         let stored = by_time.range((span.start, &lowest.0)..(span.end, &lowest.0))?;
         let mut stored = stored.rev().map(|row| {
@@ -92,4 +144,40 @@ impl View {
         }
         Ok(rows)
     }
+}
+
+fn days_of(month: YearMonth) -> Range<Day> {
+    (month.index(), 0)..(month.index() + 1, 0)
+}
+
+/// The sums for each month, newest first.
+fn by_month(days: DayCounts) -> Vec<MonthCount> {
+    let mut months: Vec<MonthCount> = Vec::new();
+    for ((index, _), count) in days.into_iter().rev() {
+        match months.last_mut() {
+            Some(last) if last.month.index() == index => last.count += count,
+            _ => months.push(MonthCount {
+                month: YearMonth::from_index(index),
+                count,
+            }),
+        }
+    }
+    months
+}
+
+/// Skips the newest days that have at most `rows` rows together. Returns the rest of the month in local milliseconds,
+/// and the number of rows that are still to skip.
+fn skip_days(month: YearMonth, days: DayCounts, mut rows: usize) -> (Range<i64>, usize) {
+    let mut span = month.wall_ms_range();
+    for ((_, day), count) in days.into_iter().rev() {
+        let Some(left) = usize::try_from(count)
+            .ok()
+            .and_then(|count| rows.checked_sub(count))
+        else {
+            break;
+        };
+        rows = left;
+        span.end = span.start + i64::from(day) * DAY_MS;
+    }
+    (span, rows)
 }

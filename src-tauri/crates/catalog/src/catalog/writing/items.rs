@@ -6,7 +6,7 @@ use redb::{ReadableTable, Table, WriteTransaction};
 
 use super::{Id, Tables};
 use crate::catalog::items::{ReadItems, WriteItems};
-use crate::catalog::listing::Counts;
+use crate::catalog::listing::{Counts, Day};
 use crate::catalog::row::PhotoRow;
 use crate::catalog::state::ReplayState;
 use crate::catalog::tables::adjust;
@@ -17,7 +17,7 @@ pub(super) struct ItemTables<'t> {
     clues: Table<'t, (u64, Id), ()>,
     heads: Table<'t, Id, Id>,
     parts: Table<'t, (Id, Id), ()>,
-    months: Table<'t, i32, u64>,
+    days: Table<'t, Day, u64>,
     labels: Table<'t, (u8, &'static str), u64>,
 }
 
@@ -27,14 +27,14 @@ impl<'t> ItemTables<'t> {
             clues: transaction.open_table(tables::CLUES)?,
             heads: transaction.open_table(tables::HEADS)?,
             parts: transaction.open_table(tables::PARTS)?,
-            months: transaction.open_table(tables::PART_MONTHS)?,
+            days: transaction.open_table(tables::PART_DAYS)?,
             labels: transaction.open_table(tables::PART_LABELS)?,
         })
     }
 
     pub(super) fn count(&mut self, parts: Counts) -> Result<(), CatalogError> {
-        for (month, by) in parts.months {
-            adjust(&mut self.months, &month, by)?;
+        for (day, by) in parts.days {
+            adjust(&mut self.days, day, by)?;
         }
         for ((list, label), by) in parts.labels {
             adjust(&mut self.labels, (list.number(), label.as_str()), by)?;

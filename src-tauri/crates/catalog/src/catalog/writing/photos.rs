@@ -1,20 +1,39 @@
-//! Writes a changed photo to the tables that list it.
+//! Writes changed photos to the tables that list and count them.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
 
 use super::Tables;
 use crate::PhotoId;
-use crate::catalog::CatalogError;
+use crate::catalog::items::WriteItems;
 use crate::catalog::listing::{Counts, Listing};
 use crate::catalog::replay::Working;
 use crate::catalog::row::{self, PhotoRow};
 use crate::catalog::state::ReplayState;
+use crate::catalog::{CatalogError, tables};
 
 impl Tables<'_> {
-    pub(super) fn write_history(
+    pub(super) fn write_photos(
         &mut self,
         changed: &BTreeMap<PhotoId, Working>,
     ) -> Result<(), CatalogError> {
+        let mut counts = Counts::default();
+        for (id, photo) in changed {
+            self.put_photo(id, photo, &mut counts)?;
+            self.photos_changed.fetch_add(1, Ordering::Relaxed);
+        }
+        self.write_history(changed)?;
+        for (day, by) in counts.days {
+            tables::adjust(&mut self.days, day, by)?;
+        }
+        for ((list, label), by) in counts.labels {
+            self.labels.count(list, &label, by)?;
+        }
+        let parts = self.follow_items(changed)?;
+        self.items.count(parts)
+    }
+
+    fn write_history(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError> {
         let mut rows = Vec::new();
         for ((id, at), row) in std::mem::take(&mut self.new_history) {
             let first_height = match changed.get(&id) {
@@ -35,7 +54,7 @@ impl Tables<'_> {
         Ok(())
     }
 
-    pub(super) fn put_photo(
+    fn put_photo(
         &mut self,
         id: &PhotoId,
         photo: &Working,
@@ -62,14 +81,20 @@ impl Tables<'_> {
         if before == now {
             return Ok(());
         }
+        // Labels are not in the timeline.
+        let is_moved = before.as_ref().map(Listing::entry) != now.as_ref().map(Listing::entry);
         if let Some(before) = &before {
-            self.by_time.remove((before.taken_at.wall_ms, &id.0))?;
+            if is_moved {
+                self.by_time.remove((before.taken_at.wall_ms, &id.0))?;
+            }
             counts.add(before, -1);
         }
         if let Some(now) = &now {
-            let value = row::encode(&now.timeline, "by_time")?;
-            let key = (now.taken_at.wall_ms, &id.0);
-            self.by_time.insert(key, value.as_slice())?;
+            if is_moved {
+                let value = row::encode(&now.timeline, "by_time")?;
+                let key = (now.taken_at.wall_ms, &id.0);
+                self.by_time.insert(key, value.as_slice())?;
+            }
             counts.add(now, 1);
         }
         Ok(())
