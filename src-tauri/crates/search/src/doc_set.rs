@@ -1,6 +1,6 @@
 //! A set of documents in one segment, with one bit for each document.
 
-use tantivy::{DocId, SegmentReader};
+use tantivy::{BitSet, DocId, SegmentReader};
 
 #[derive(Clone)]
 pub(crate) struct DocSet {
@@ -24,11 +24,14 @@ impl DocSet {
 
     /// The documents of a segment that are not deleted.
     pub(crate) fn alive(segment: &SegmentReader) -> DocSet {
-        let mut alive = DocSet::full(segment);
-        if let Some(bits) = segment.alive_bitset() {
-            alive.retain(|document| bits.is_alive(document));
-        }
-        alive
+        let Some(alive) = segment.alive_bitset() else {
+            return DocSet::full(segment);
+        };
+        let mut bits = BitSet::with_max_value_and_full(segment.max_doc());
+        bits.intersect_update(alive.bitset());
+        let word = |number| u64::from_le_bytes(bits.tinyset(number).into_bytes());
+        let words = (0..segment.max_doc().div_ceil(64)).map(word).collect();
+        DocSet { words }
     }
 
     pub(crate) fn extend(&mut self, documents: &[DocId]) {

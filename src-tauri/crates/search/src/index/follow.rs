@@ -6,6 +6,7 @@ use std::sync::atomic::Ordering;
 
 use kinfolio_catalog::{Height, PhotoId, Revision, View};
 use parking_lot::MutexGuard;
+use tantivy::query::TermSetQuery;
 use tantivy::{IndexReader, IndexWriter, TantivyError, Term};
 
 use super::{Index, IndexError, PAYLOAD, next_of};
@@ -125,6 +126,7 @@ impl Index {
         let (mut done, all) = (0, snapshot.count_changed_since(height)?);
         while height < target {
             let (ids, upto) = snapshot.changed_since(height, FOLLOW_PHOTOS)?;
+            let ids = view.in_import_order(ids)?;
             let changed: BTreeSet<_> = ids.iter().collect();
             // One block can change any number of photos.
             for some in ids.chunks(FOLLOW_PHOTOS) {
@@ -170,10 +172,10 @@ impl Index {
         replace: bool,
     ) -> Result<(), IndexError> {
         let fields = &self.inner.fields;
-        if replace {
-            for id in ids {
-                index.delete_term(fields.id_term(id));
-            }
+        if replace && !ids.is_empty() {
+            // Each deletion takes 1.5 KB until the next commit, so they are combined.
+            let terms = ids.iter().map(|id| fields.id_term(id));
+            index.delete_query(Box::new(TermSetQuery::new(terms)))?;
         }
         let photos = view.photos(ids)?;
         let mut cache = WordCache::default();
