@@ -39,6 +39,11 @@ const MISSING_MAX: usize = 20_000;
 /// not once for each photo.
 const REPORT_AFTER: Duration = Duration::from_secs(3);
 
+/// While there is no source, a missing file can only arrive through an import. If more than this many are missing, they
+/// are then checked only after [`CUT_OFF_PAUSE`], and not after every edit: a check of all takes seconds.
+const CUT_OFF_MISSING_MAX: usize = 500;
+const CUT_OFF_PAUSE: Duration = Duration::from_secs(600);
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DownloadKind {
     Previews,
@@ -70,6 +75,8 @@ pub(crate) struct Downloads {
     has_unreported: bool,
     /// When the last round ended.
     quiet_since: Instant,
+    /// When the missing files were last tried, if there was no source then.
+    tried_cut_off: Option<Instant>,
 }
 
 impl Worker for Downloads {
@@ -131,6 +138,7 @@ impl Downloads {
             here: 0,
             has_unreported: false,
             quiet_since: Instant::now(),
+            tried_cut_off: None,
         }
     }
 
@@ -139,9 +147,18 @@ impl Downloads {
     async fn go_on(&mut self, library: &Library, height: Height) -> Result<bool, LibraryError> {
         let before = self.looked_at;
         self.look(library, height).await?;
-        self.forget_purged(library).await?;
-        self.tell(library, false, None);
-        self.fetch(library).await?;
+        let is_cut_off = is_cut_off(library);
+        let is_resting = is_cut_off
+            && self.missing.len() > CUT_OFF_MISSING_MAX
+            && self
+                .tried_cut_off
+                .is_some_and(|tried| tried.elapsed() < CUT_OFF_PAUSE);
+        if !is_resting {
+            self.forget_purged(library).await?;
+            self.tell(library, false, None);
+            self.fetch(library).await?;
+            self.tried_cut_off = is_cut_off.then(Instant::now);
+        }
         if !self.has_unreported {
             self.advance(library);
         }
@@ -298,6 +315,13 @@ impl Downloads {
             write_mark(library, self.what, done, hash);
         }
     }
+}
+
+/// Whether there is no source to download from: no reachable device, and no bucket.
+fn is_cut_off(library: &Library) -> bool {
+    within_reach(library, None).is_empty()
+        && library.bucket().address().is_none()
+        && library.origin().address().is_none()
 }
 
 /// Records that this device holds the originals that the blocks from `from` to `to` added, and
