@@ -311,7 +311,11 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Changes many photos with one edit */
+        /**
+         * Changes many photos with one edit
+         * @description Up to 100,000 photos change in one block, all or none. A query can select more. They are changed in parts, which
+         *     needs a quorum (`needs_majority`) and can stop halfway (`partly_changed`). One undo reverts all parts.
+         */
         post: operations["apply"];
         delete?: never;
         options?: never;
@@ -330,7 +334,8 @@ export interface paths {
          * Streams events
          * @description `block` (a `BlockEvent`), `import` (an `ImportJob` without its ids and with the last 100 rejected files), `export`
          *     (an `ExportJob` with the last 100 photos that failed; only in the app's window and on `api.sock`), `photos` (a
-         *     `PhotosEvent`), `devices` (a `DevicesEvent`), `recognition` (`{}`: more was recognised in photos).
+         *     `PhotosEvent`), `devices` (a `DevicesEvent`), `recognition` (`{}`: more was recognised in photos), `changing`
+         *     (`{}`: a change of very many photos has begun, see `changing` in `GET /api/v1/ledger`).
          *     A client that was too slow gets `photos` with `ids: null`.
          *
          *     The id of an event is a height up to which all changes of photos were sent. A client that returns with it in
@@ -3086,19 +3091,6 @@ export interface components {
             /** @description Oldest first. */
             imports: components["schemas"]["ImportJob"][];
         };
-        /** @description How far the search index is. */
-        IndexingBody: {
-            /**
-             * Format: int64
-             * @description Photos that it has taken in.
-             */
-            done: number;
-            /**
-             * Format: int64
-             * @description Photos that it has to take in, including those.
-             */
-            of: number;
-        };
         /** @description Options of an invitation. */
         InvitationBody: {
             /**
@@ -3209,6 +3201,7 @@ export interface components {
         /** @description This device's view of the household's chain. */
         LedgerStatus: {
             bucket?: null | components["schemas"]["BucketBody"];
+            changing?: null | components["schemas"]["ProgressBody"];
             /**
              * Format: int64
              * @description Originals that this device still has to download, counted up to the size of one batch. `null` before the first
@@ -3229,7 +3222,7 @@ export interface components {
             height: number;
             /** @description The household's name. */
             household: string;
-            indexing?: null | components["schemas"]["IndexingBody"];
+            indexing?: null | components["schemas"]["ProgressBody"];
             /**
              * Format: int64
              * @description Originals that are not known to be on any device or in the bucket; `null` until they are counted.
@@ -4000,6 +3993,19 @@ export interface components {
             title: string;
             /** @description A URI that names the kind of problem: `urn:kinfolio:problem:CODE`. */
             type: string;
+        };
+        /** @description How far work on many photos is. */
+        ProgressBody: {
+            /**
+             * Format: int64
+             * @description Photos that are done.
+             */
+            done: number;
+            /**
+             * Format: int64
+             * @description All photos of the work.
+             */
+            of: number;
         };
         /** @description How much of a new device's state is verified. */
         ProvingBody: {
@@ -4841,7 +4847,6 @@ export type ImportBody = components['schemas']['ImportBody'];
 export type ImportJob = components['schemas']['ImportJob'];
 export type ImportState = components['schemas']['ImportState'];
 export type Imports = components['schemas']['Imports'];
-export type IndexingBody = components['schemas']['IndexingBody'];
 export type InvitationBody = components['schemas']['InvitationBody'];
 export type InvitationListed = components['schemas']['InvitationListed'];
 export type InvitationMade = components['schemas']['InvitationMade'];
@@ -4904,6 +4909,7 @@ export type Places = components['schemas']['Places'];
 export type PlannedUpload = components['schemas']['PlannedUpload'];
 export type Prepared = components['schemas']['Prepared'];
 export type Problem = components['schemas']['Problem'];
+export type ProgressBody = components['schemas']['ProgressBody'];
 export type ProvingBody = components['schemas']['ProvingBody'];
 export type PurgeBody = components['schemas']['PurgeBody'];
 export type PurgeForeseen = components['schemas']['PurgeForeseen'];

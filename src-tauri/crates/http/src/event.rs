@@ -96,6 +96,7 @@ pub fn named(event: &Event) -> (&'static str, serde_json::Value) {
             ("devices", serde_json::to_value(body))
         }
         Event::Import(job) => ("import", serde_json::to_value(ImportJob::new(job))),
+        Event::Changing => ("changing", Ok(serde_json::json!({}))),
         Event::Recognition => ("recognition", Ok(serde_json::json!({}))),
         Event::Export(job) => ("export", serde_json::to_value(ExportJob::from(&**job))),
     };

@@ -1,4 +1,6 @@
-//! Changes photos, one or thousands, in one atomic batch.
+//! Changes photos. Up to [`PHOTOS_MAX`] change in one atomic batch, and more in parts.
+
+pub(crate) mod parts;
 
 use std::collections::HashSet;
 
@@ -9,6 +11,7 @@ use kinfolio_catalog::{
 use kinfolio_common::random;
 use kinfolio_node::Receipt;
 
+use crate::changing;
 use crate::error::LibraryError;
 use crate::event::{Event, PHOTOS_NAMED_MAX};
 use crate::features;
@@ -20,7 +23,7 @@ use crate::pictures;
 use crate::query;
 use kinfolio_common::now_ms;
 
-/// Most photos that one edit may change.
+/// Most photos that a request may list, and that always change in one block.
 pub const PHOTOS_MAX: usize = 100_000;
 
 /// Most photos listed in one payload: 32 bytes each, within the ledger's limit of 1 MiB.
@@ -71,8 +74,19 @@ pub struct Done {
     pub photos: u64,
 }
 
-/// Applies `change` to every photo of `selection`, or to none: everything is checked first. The
-/// catalogue shows the change when this returns.
+impl Done {
+    /// The result if there was nothing to change.
+    pub(crate) fn nothing(library: &Library) -> Self {
+        Self {
+            settled: CommitState::Committed,
+            height: library.height(),
+            photos: 0,
+        }
+    }
+}
+
+/// Applies `change` to every photo of `selection`, or to none: everything is checked first. Only a change of more than
+/// [`PHOTOS_MAX`] photos can stop halfway. The catalogue shows the change when this returns.
 ///
 /// # Errors
 /// A value is out of range, a photo is unknown, the query is invalid, or the ledger cannot write.
@@ -87,14 +101,24 @@ pub async fn apply(
     features::need(library, change.level()).await?;
     let Items { files, count } = match change.adjustments {
         Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
-        None => resolve(library, selection).await?,
+        None => selected(library, selection).await?,
     };
-    write(
-        library,
-        payloads(&files, &change, undoable_context()).collect(),
-        count,
-    )
-    .await
+    let files = library
+        .read(move |view| Ok(view.in_import_order(files)?))
+        .await?
+        .value;
+    let parts = parts::split(payloads(&files, &change, undoable_context()).collect());
+    let files = files.len() as u64;
+    if parts.len() == 1 {
+        return parts::write(library, parts, files, count).await;
+    }
+    // The parts go on if the caller leaves. An undo waits for the last one.
+    let here = library.clone();
+    let written = library.tasks().spawn(async move {
+        let _alone = here.undoing().lock().await;
+        parts::write(&here, parts, files, count).await
+    });
+    written.await.map_err(|_| LibraryError::Closing)?
 }
 
 /// The edits that apply a change to these files.
@@ -116,20 +140,10 @@ pub(crate) async fn write(
     photos: u64,
 ) -> Result<Done, LibraryError> {
     if payloads.is_empty() {
-        return Ok(Done {
-            settled: CommitState::Committed,
-            height: library.height(),
-            photos: 0,
-        });
+        return Ok(Done::nothing(library));
     }
-    let Sent {
-        settled, height, ..
-    } = send(library, payloads).await?;
-    Ok(Done {
-        settled,
-        height,
-        photos,
-    })
+    let _changing = changing::begin(library, photos);
+    Ok(send(library, payloads).await?.done(photos))
 }
 
 /// The change with its labels in the household's spelling.
@@ -178,6 +192,17 @@ pub(crate) struct Sent {
     pub(crate) height: u64,
     /// The first of them.
     pub(crate) first: EditId,
+}
+
+impl Sent {
+    /// The result of edits that changed this number of photos.
+    pub(crate) fn done(self, photos: u64) -> Done {
+        Done {
+            settled: self.settled,
+            height: self.height,
+            photos,
+        }
+    }
 }
 
 /// Submits `payloads` to the ledger together and waits until the library shows them.
@@ -245,11 +270,18 @@ pub(crate) fn edit_context() -> EditContext {
     }
 }
 
-/// The files of a selection, and the number of photos that people see in it.
+/// As [`selected`], for work that takes at most [`PHOTOS_MAX`] files.
 pub(crate) async fn resolve(
     library: &Library,
     selection: Selection,
 ) -> Result<Items, LibraryError> {
+    let items = selected(library, selection).await?;
+    too_many(items.files.len() as u64)?;
+    Ok(items)
+}
+
+/// The files of a selection, and the number of photos that people see in it.
+async fn selected(library: &Library, selection: Selection) -> Result<Items, LibraryError> {
     let is_of_items = selection.is_of_items();
     let mut photos = match selection {
         Selection::Query {
@@ -273,9 +305,7 @@ pub(crate) async fn resolve(
     photos.sort_unstable();
     photos.dedup();
     if is_of_items {
-        let items = items::of(library, photos).await?;
-        too_many(items.files.len() as u64)?;
-        return Ok(items);
+        return items::of(library, photos).await;
     }
     let count = photos.len() as u64;
     Ok(Items {

@@ -19,6 +19,7 @@ use kinfolio_photos::{ImportError, OriginalError};
 use kinfolio_search::{IndexError, QueryError};
 
 use crate::bucket::{DiskError, SegmentError};
+use crate::edit::parts::PartsError;
 use crate::export::ExportError;
 use crate::folder_access::FolderError;
 use crate::restore::RestoreError;
@@ -345,6 +346,9 @@ pub enum LibraryError {
         /// The limit.
         max: u64,
     },
+    /// A change of very many photos was not finished.
+    #[error(transparent)]
+    Parts(#[from] PartsError),
     /// An invalid search query.
     #[error("{}", .0.said)]
     BadQuery(QueryError),
@@ -476,14 +480,6 @@ pub enum LibraryError {
 }
 
 impl LibraryError {
-    /// Adds whether the requested change was recorded before the error.
-    pub(crate) fn of_change(mut self, was_recorded: bool) -> Self {
-        if let Self::BehindFull { recorded, .. } | Self::Behind { recorded, .. } = &mut self {
-            *recorded = Some(was_recorded);
-        }
-        self
-    }
-
     /// `doing` (a verb) to `path` failed with `source`. A full disk gets its own error.
     pub(crate) fn io(doing: &'static str, path: &Path, source: io::Error) -> Self {
         let path = path.to_path_buf();

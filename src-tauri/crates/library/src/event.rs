@@ -39,6 +39,8 @@ pub enum Event {
     Export(Box<export::Job>),
     /// More was recognised in photos, or the state of that work has changed.
     Recognition,
+    /// A change of very many photos has begun. The ledger's status has its progress.
+    Changing,
 }
 
 /// Largest number of photos listed in an event.

@@ -9,7 +9,7 @@ use kinfolio_catalog::{LabelCount, LabelKind, LabelRename, LibraryEdit, View};
 use kinfolio_search::folded;
 
 use crate::browse::At;
-use crate::edit::{CommitState, Done, send, undoable_context};
+use crate::edit::{CommitState, Done, undoable_context};
 use crate::error::LibraryError;
 use crate::library::Library;
 
@@ -146,11 +146,5 @@ pub(crate) async fn known(
 }
 
 async fn write(library: &Library, edit: LibraryEdit, photos: u64) -> Result<Done, LibraryError> {
-    let payload = edit.encode_on(undoable_context());
-    let sent = send(library, vec![payload]).await?;
-    Ok(Done {
-        settled: sent.settled,
-        height: sent.height,
-        photos,
-    })
+    crate::edit::write(library, vec![edit.encode_on(undoable_context())], photos).await
 }

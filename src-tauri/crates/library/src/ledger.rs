@@ -9,6 +9,7 @@ use kinfolio_node::{
 };
 
 use crate::bucket;
+use crate::changing;
 use crate::checkpoint::{self, CheckpointVerification};
 use crate::copy_counts::{self, CopyCounts};
 use crate::error::LibraryError;
@@ -40,6 +41,8 @@ pub struct Status {
     /// How far the shown catalogue is verified. Set only while this device is new and the check is
     /// running.
     pub proving: Option<CheckpointVerification>,
+    /// How far this device's change of very many photos is, while one is running.
+    pub changing: Option<rebuilding::Progress>,
     /// How far the search index is, while it is far behind.
     pub indexing: Option<rebuilding::Progress>,
     /// Originals that this device should hold but has not downloaded yet. `None` before the first
@@ -69,6 +72,7 @@ pub async fn status(library: &Library) -> Result<Status, LibraryError> {
         scrub: scrub::status(library),
         bucket: bucket::status(library),
         proving: checkpoint::proving(library),
+        changing: changing::progress(library),
         indexing: rebuilding::index(library).await?,
         features: features::features(library).await?,
         unknown_settings: library.settings().unknown.clone(),

@@ -20,6 +20,7 @@ mod background;
 pub mod browse;
 pub mod bucket;
 pub mod changes;
+mod changing;
 pub mod checkpoint;
 mod clock;
 mod copy_counts;

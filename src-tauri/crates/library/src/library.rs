@@ -20,6 +20,7 @@ use crate::access::AccessState;
 use crate::albums;
 use crate::arrival::AddsInProgress;
 use crate::bucket::Link;
+use crate::changing;
 use crate::checkpoint::CheckpointVerification;
 use crate::copy_counts::CopyCounts;
 use crate::device_settings::DeviceSettings;
@@ -100,6 +101,7 @@ struct Inner {
     download_progress: watch::Sender<DownloadProgress>,
     albums: albums::Cache,
     undoing: Mutex<RedoStack>,
+    changing: changing::State,
     copies_lock: Mutex<()>,
     recently_used: RecentlyUsed,
     suspect_copies: Arc<SuspectCopies>,
@@ -342,7 +344,12 @@ impl Library {
         &self.inner.download_progress
     }
 
-    /// Locked during an undo, a redo, a shift or a rotation, whose edits depend on what is shown.
+    pub(crate) fn changing(&self) -> &changing::State {
+        &self.inner.changing
+    }
+
+    /// Locked during an undo, a redo, a shift or a rotation, whose edits depend on what is shown, and during a change
+    /// in parts.
     pub(crate) fn undoing(&self) -> &Mutex<RedoStack> {
         &self.inner.undoing
     }

@@ -7,7 +7,6 @@ pub use kinfolio_search::{Cluster, Facets, Meaning, Phrase, Sort};
 use kinfolio_search::{Named, Query, QueryError, folded};
 
 use crate::arrival;
-use crate::edit::too_many;
 use crate::error::LibraryError;
 use crate::household::settings;
 use crate::library::Library;
@@ -226,7 +225,6 @@ pub(crate) async fn all(
                 let limit = SEARCH_LIMIT_MAX as usize;
                 let after = cursor.as_deref();
                 let page = index.search(&view, &query, Sort::Newest, after, limit)?;
-                too_many(page.total)?;
                 found.extend(page.ids);
                 cursor = page.next;
                 if cursor.is_none() {

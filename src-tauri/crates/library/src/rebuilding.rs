@@ -6,7 +6,7 @@ use tokio::sync::watch;
 use crate::error::LibraryError;
 use crate::library::Library;
 
-/// How far the work is: in blocks for the catalogue, in photos for the index.
+/// How far the work is: in blocks for the catalogue, otherwise in photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// How many are done.

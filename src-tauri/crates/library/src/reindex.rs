@@ -62,6 +62,7 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed, Libr
         {
             reporter.send_replace(rebuilding::index(&library).await?.map(Rebuilding::Index));
         }
+        reporter.send_replace(None);
         state(&library).await
     };
     let made = made.await;

@@ -64,6 +64,11 @@ impl Shown {
         pending.edits.keys().next_back().copied()
     }
 
+    /// Whether this edit is shown as pending.
+    pub(crate) fn is_pending(&self, edit: &EditId) -> bool {
+        self.pending.lock().edits.contains_key(edit)
+    }
+
     /// Adds pending edits, unless their block has already arrived. Returns the photos that changed.
     pub(crate) fn wait(
         &self,
@@ -166,4 +171,4 @@ impl Shown {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

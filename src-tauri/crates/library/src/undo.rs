@@ -11,6 +11,7 @@ use kinfolio_catalog::{Action, ActionKind, LibraryEdit, View};
 pub(crate) use redo::RedoStack;
 pub use redo::redo;
 
+use crate::changing;
 use crate::copy_counts::CopyCounts;
 use crate::edit::{CommitState, edit_context, send};
 use crate::error::LibraryError;
@@ -61,6 +62,7 @@ pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
         )))
     });
     let (idle, edits, action) = last.await?.value.ok_or(LibraryError::NothingToUndo)?;
+    let _changing = changing::begin(library, action.photos);
     let undoing = |name| LibraryEdit::Undo(name).encode_on(edit_context());
     if !idle.is_empty() {
         send(library, idle.into_iter().map(undoing).collect()).await?;

@@ -7,6 +7,7 @@ use kinfolio_library::household::Device;
 use kinfolio_library::ledger::Status;
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{Block, Edit, EditState, MemberStatus, Payload, Receipt, Role};
+use kinfolio_library::rebuilding::Progress;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
@@ -40,9 +41,12 @@ pub struct LedgerStatus {
     /// On a new device: how much of the state that it received from another device or the bucket is verified against
     /// the ledger. Null once all of it is verified.
     pub proving: Option<ProvingBody>,
+    /// How far this device's change of very many photos is, while one is running. Absent otherwise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub changing: Option<ProgressBody>,
     /// How far the search index is, while it is far behind the library. Absent otherwise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub indexing: Option<IndexingBody>,
+    pub indexing: Option<ProgressBody>,
     /// Originals that this device still has to download, counted up to the size of one batch. `null` before the first
     /// count, and if this device does not keep all originals.
     pub coming: Option<u64>,
@@ -69,13 +73,19 @@ pub struct LedgerStatus {
     pub members: Vec<MemberBody>,
 }
 
-/// How far the search index is.
+/// How far work on many photos is.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct IndexingBody {
-    /// Photos that it has taken in.
+pub struct ProgressBody {
+    /// Photos that are done.
     pub done: u64,
-    /// Photos that it has to take in, including those.
+    /// All photos of the work.
     pub of: u64,
+}
+
+impl From<Progress> for ProgressBody {
+    fn from(Progress { done, of }: Progress) -> Self {
+        Self { done, of }
+    }
 }
 
 /// How much of a new device's state is verified.
@@ -380,10 +390,8 @@ impl LedgerStatus {
                 height: proving.height,
                 of: proving.of,
             }),
-            indexing: status.indexing.map(|indexing| IndexingBody {
-                done: indexing.done,
-                of: indexing.of,
-            }),
+            changing: status.changing.map(Into::into),
+            indexing: status.indexing.map(Into::into),
             scrub: ScrubBody {
                 running: status.scrub.running,
                 finished_at: status.scrub.finished_ms.map(moment),

@@ -38,6 +38,9 @@ impl From<edit::Done> for EditsDone {
 }
 
 /// Changes many photos with one edit
+///
+/// Up to 100,000 photos change in one block, all or none. A query can select more. They are changed in parts, which
+/// needs a quorum (`needs_majority`) and can stop halfway (`partly_changed`). One undo reverts all parts.
 #[utoipa::path(
     post,
     path = "/api/v1/edits",

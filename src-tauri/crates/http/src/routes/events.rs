@@ -38,7 +38,8 @@ pub(crate) struct EventsParams {
 ///
 /// `block` (a `BlockEvent`), `import` (an `ImportJob` without its ids and with the last 100 rejected files), `export`
 /// (an `ExportJob` with the last 100 photos that failed; only in the app's window and on `api.sock`), `photos` (a
-/// `PhotosEvent`), `devices` (a `DevicesEvent`), `recognition` (`{}`: more was recognised in photos).
+/// `PhotosEvent`), `devices` (a `DevicesEvent`), `recognition` (`{}`: more was recognised in photos), `changing`
+/// (`{}`: a change of very many photos has begun, see `changing` in `GET /api/v1/ledger`).
 /// A client that was too slow gets `photos` with `ids: null`.
 ///
 /// The id of an event is a height up to which all changes of photos were sent. A client that returns with it in

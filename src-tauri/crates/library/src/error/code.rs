@@ -8,6 +8,7 @@ use kinfolio_photos::ffmpeg::FfmpegError;
 use kinfolio_search::IndexError;
 
 use super::LibraryError;
+use crate::edit::parts::PartsError;
 use crate::folder_access::FolderError;
 use crate::restore::RestoreError;
 
@@ -142,6 +143,8 @@ impl LibraryError {
             Self::Submit(SubmitError::Alone) => Code::Conflict("not_listening"),
             Self::Submit(SubmitError::NoMember { .. }) => Code::NotFound("device_unknown"),
             Self::TooManyPhotos { .. } => Code::BadInput("too_many_photos"),
+            Self::Parts(PartsError::NoQuorum) => Code::Conflict("needs_majority"),
+            Self::Parts(PartsError::Stopped { .. }) => Code::Conflict("partly_changed"),
             Self::BadQuery(_) => Code::BadInput("bad_query"),
             Self::Index(IndexError::Cursor(_)) => Code::BadInput("bad_cursor"),
             Self::UploadBroken { .. } => Code::BadInput("upload_broken"),

@@ -1,5 +1,6 @@
 //! Parts of error messages that depend on what is known.
 
+use super::LibraryError;
 use crate::bucket::disk_of;
 
 /// Why an original is not available, and what to do.
@@ -43,6 +44,16 @@ pub(super) fn copy_locations(
         None => {
             format!("is not on a device that can be reached{bucket}: start {names} and try again")
         }
+    }
+}
+
+impl LibraryError {
+    /// Adds whether the requested change was recorded before the error.
+    pub(crate) fn of_change(mut self, was_recorded: bool) -> Self {
+        if let Self::BehindFull { recorded, .. } | Self::Behind { recorded, .. } = &mut self {
+            *recorded = Some(was_recorded);
+        }
+        self
     }
 }
 

@@ -183,6 +183,7 @@ impl Parts {
             download_progress: watch::Sender::new(DownloadProgress::default()),
             albums: crate::albums::Cache::default(),
             undoing: Mutex::default(),
+            changing: crate::changing::State::default(),
             copies_lock: Mutex::new(()),
             recently_used: RecentlyUsed::default(),
             suspect_copies: self.suspect_copies,

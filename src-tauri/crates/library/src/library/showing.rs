@@ -84,7 +84,11 @@ impl Library {
         self.wait_until_indexed_from(opened_at.unwrap_or(0)).await
     }
 
-    async fn wait_until_indexed_from(&self, revision: Revision) -> Result<(), LibraryError> {
+    /// Waits until searches include a revision.
+    pub(crate) async fn wait_until_indexed_from(
+        &self,
+        revision: Revision,
+    ) -> Result<(), LibraryError> {
         let indexed = self.inner.indexed.clone();
         let there = move |now: &Followed| now.height.is_some() && now.revision >= revision;
         self.wait_for(indexed, there, "search index").await

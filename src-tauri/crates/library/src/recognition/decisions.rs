@@ -76,7 +76,7 @@ pub async fn decide(
         Ok((edits.photos(), edits.finish(view)?, target))
     };
     let (photos, edits, target) = library.read(plan).await?.value;
-    let (context, mut done) = (undoable_context(), write(library, Vec::new(), 0).await?);
+    let (context, mut done) = (undoable_context(), Done::nothing(library));
     for batch in edits.chunks(EDITS_PER_BATCH) {
         done = write(
             library,

@@ -10,13 +10,13 @@ use crate::upload;
 use crate::{Founding, Library};
 
 /// A device in a household of two whose other device is always offline.
-struct Alone {
+pub(crate) struct Alone {
     _folder: tempfile::TempDir,
-    root: PathBuf,
+    pub(crate) root: PathBuf,
 }
 
 impl Alone {
-    fn found() -> Self {
+    pub(crate) fn found() -> Self {
         let folder = tempfile::tempdir().unwrap();
         let roots = ["here", "there"].map(|name| folder.path().join(name));
         for root in &roots {
@@ -42,7 +42,7 @@ impl Alone {
     }
 }
 
-async fn add(library: &Library, name: &'static str) -> PhotoId {
+pub(crate) async fn add(library: &Library, name: &'static str) -> PhotoId {
     let bytes = futures_util::stream::iter([Ok(name.as_bytes().into())]);
     upload::store(library, upload::Upload::named(name), bytes)
         .await

@@ -6,15 +6,12 @@ use bytes::Bytes;
 use kinfolio_catalog::{Action, ActionName, EditContext, EditId, LibraryEdit, View};
 
 use super::Undone;
-use crate::edit::{payloads, undoable_context, write};
+use crate::edit::{parts, payloads, undoable_context};
 use crate::error::LibraryError;
 use crate::library::Library;
 
 /// Most undos that can be redone.
 const DEPTH_MAX: usize = 50;
-
-/// Bytes of edits that are submitted together. The ledger takes 4 MiB.
-const BATCH_BYTES_MAX: usize = 3_900_000;
 
 /// The undos of this device in a row, the last one on top.
 #[derive(Default)]
@@ -105,23 +102,11 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>, LibraryError> {
         true => entry.repeated(view, undoable_context()).map(Some),
         false => Ok(None),
     });
-    let Some((mut edits, undone, skipped)) = repeated.await?.value else {
+    let Some((edits, undone, skipped)) = repeated.await?.value else {
         stack.0.clear();
         return Ok(None);
     };
-    let done = loop {
-        // Only an import can be larger than one batch.
-        let mut bytes = 0;
-        let fit = edits.iter().take_while(|edit| {
-            bytes += edit.len() + 8;
-            bytes <= BATCH_BYTES_MAX
-        });
-        let rest = edits.split_off(fit.count());
-        let done = write(library, std::mem::replace(&mut edits, rest), undone).await?;
-        if edits.is_empty() {
-            break done;
-        }
-    };
+    let done = parts::write(library, parts::split(edits), undone, undone).await?;
     stack.0.pop();
     let now = library
         .read(move |view| Ok(view.to_undo(device)?.1))

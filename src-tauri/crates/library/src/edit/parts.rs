@@ -1,0 +1,130 @@
+//! Writes an action that is too large for one block as several, one after the other. One undo reverts them all.
+//!
+//! Other edits pass between the parts. The parts need a quorum, because pending edits are kept in memory, and the
+//! ledger accepts no more edits once too many are pending.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use kinfolio_catalog::EditId;
+
+use super::{Done, PHOTOS_MAX, send};
+use crate::changing;
+use crate::error::LibraryError;
+use crate::library::Library;
+
+/// Most bytes that are submitted as a whole. The ledger takes 4 MiB.
+const WHOLE_BYTES_MAX: usize = 3_900_000;
+
+/// Most bytes of a part. Other edits wait for it, so it is as small as the largest payload.
+const PART_BYTES_MAX: usize = 1 << 20;
+
+/// How often to check whether a pending part has entered the ledger.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// Why an action in parts was not finished.
+#[derive(Debug, thiserror::Error)]
+pub enum PartsError {
+    /// Nothing was written.
+    #[error(
+        "a change of more than {PHOTOS_MAX} photos needs a majority of the household's devices: turn them on, or \
+        select fewer photos"
+    )]
+    NoQuorum,
+    /// The first parts were written.
+    #[error(
+        "only about {percent} % of the photos were changed. Repeat the change to finish it, or undo it ({why})"
+    )]
+    Stopped {
+        /// How many of the parts.
+        percent: usize,
+        /// The reason.
+        why: String,
+    },
+}
+
+/// Groups payloads into parts. There is one part if they fit into a block.
+pub(crate) fn split(payloads: Vec<Bytes>) -> Vec<Vec<Bytes>> {
+    // The ledger adds a few bytes to each.
+    let size = |payload: &Bytes| payload.len() + 8;
+    if payloads.iter().map(size).sum::<usize>() <= WHOLE_BYTES_MAX {
+        return vec![payloads];
+    }
+    let (mut parts, mut room) = (Vec::<Vec<Bytes>>::new(), 0);
+    for payload in payloads {
+        match parts.last_mut() {
+            Some(part) if size(&payload) <= room => {
+                room -= size(&payload);
+                part.push(payload);
+            }
+            _ => {
+                room = PART_BYTES_MAX.saturating_sub(size(&payload));
+                parts.push(vec![payload]);
+            }
+        }
+    }
+    parts
+}
+
+/// Writes parts that together change these numbers of files and of photos as people see them.
+pub(crate) async fn write(
+    library: &Library,
+    parts: Vec<Vec<Bytes>>,
+    files: u64,
+    photos: u64,
+) -> Result<Done, LibraryError> {
+    let count = parts.len();
+    if count > 1 && !library.node().status().quorum {
+        return Err(PartsError::NoQuorum.into());
+    }
+    let _changing = changing::begin(library, files);
+    let mut done = Done::nothing(library);
+    let mut previous = None;
+    for (written, part) in parts
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .enumerate()
+    {
+        let stopped = |why| PartsError::Stopped {
+            percent: 100 * written / count,
+            why,
+        };
+        if let Some(previous) = previous {
+            committed(library, previous).await.map_err(stopped)?;
+        }
+        let shown_before = library.shown().view().revision();
+        let sent = send(library, part).await.map_err(|error| match written {
+            0 => error,
+            _ => stopped(error.to_string()).into(),
+        })?;
+        previous = Some(sent.first);
+        done = sent.done(photos);
+        if written > 0 {
+            // The index may be one part behind: searches stay close to the change, and no old snapshot keeps the
+            // catalogue from reusing its pages. If the index fails, it reports that itself.
+            let _ = library.wait_until_indexed_from(shown_before).await;
+        }
+    }
+    Ok(done)
+}
+
+/// Waits until an edit is no longer pending. The error says why that will not happen soon.
+async fn committed(library: &Library, edit: EditId) -> Result<(), String> {
+    loop {
+        if library.closing().is_cancelled() {
+            return Err(LibraryError::Closing.to_string());
+        }
+        if !library.shown().is_pending(&edit) {
+            return Ok(());
+        }
+        if !library.node().status().quorum {
+            return Err(
+                "a majority of the household's devices can no longer be reached".to_owned(),
+            );
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,118 @@
+//! Actions in parts, with parts of one photo each.
+
+use bytes::Bytes;
+use kinfolio_catalog::{Change, PhotoId};
+
+use super::{PART_BYTES_MAX, PartsError, split, write};
+use crate::edit::{PHOTOS_MAX, payloads, undoable_context};
+use crate::error::LibraryError;
+use crate::event::Event;
+use crate::shown::tests::{Alone, add};
+use crate::{Founding, Library, changing, founding, undo};
+
+fn five_stars() -> Change {
+    Change {
+        rating: Some(5),
+        ..Change::default()
+    }
+}
+
+/// Adds three photos, and returns them with the parts of one action that rates them.
+async fn prepare(library: &Library) -> (Vec<PhotoId>, Vec<Vec<Bytes>>) {
+    let (mut photos, mut parts, context) = (Vec::new(), Vec::new(), undoable_context());
+    for name in ["one", "two", "three"] {
+        let id = add(library, name).await;
+        photos.push(id);
+        parts.push(payloads(&[id], &five_stars(), context).collect());
+    }
+    (photos, parts)
+}
+
+fn ratings(library: &Library, photos: &[PhotoId]) -> Vec<u8> {
+    let photos = library.shown().view().photos(photos).unwrap();
+    photos.iter().map(|photo| photo.rating).collect()
+}
+
+async fn only_device(folder: &tempfile::TempDir) -> Library {
+    let founding = Founding {
+        household: "Test".to_owned(),
+        device: "PC".to_owned(),
+    };
+    founding::found(folder.path(), &founding).unwrap();
+    Library::open(folder.path()).await.unwrap()
+}
+
+#[test]
+fn only_a_change_above_the_limit_has_parts() {
+    let of = |photos| -> Vec<_> {
+        let photos = vec![PhotoId([7; 32]); photos];
+        payloads(&photos, &five_stars(), undoable_context()).collect()
+    };
+    assert_eq!(split(of(PHOTOS_MAX)).len(), 1);
+    let payloads = of(1_000_001);
+    let parts = split(payloads.clone());
+    assert_eq!(parts.len(), 50);
+    assert_eq!(parts.concat(), payloads);
+    let bytes = |part: &Vec<Bytes>| part.iter().map(Bytes::len).sum::<usize>();
+    assert!(parts.iter().all(|part| bytes(part) <= PART_BYTES_MAX));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn one_undo_reverts_all_parts() {
+    let folder = tempfile::tempdir().unwrap();
+    let library = only_device(&folder).await;
+    let (photos, parts) = prepare(&library).await;
+    let done = write(&library, parts, 3, 3).await.unwrap();
+    assert_eq!(done.photos, 3);
+    assert_eq!(ratings(&library, &photos), [5, 5, 5]);
+    assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
+    assert_eq!(ratings(&library, &photos), [0, 0, 0]);
+    library.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_failed_part_says_how_much_was_changed() {
+    let folder = tempfile::tempdir().unwrap();
+    let library = only_device(&folder).await;
+    let (photos, mut parts) = prepare(&library).await;
+    // The ledger refuses a payload of this size.
+    parts[1] = vec![vec![0; 2 * PART_BYTES_MAX].into()];
+    let error = write(&library, parts, 3, 3).await.unwrap_err();
+    assert_eq!(error.code().name(), "partly_changed");
+    assert!(error.to_string().contains("about 33 %"), "{error}");
+    assert_eq!(ratings(&library, &photos), [5, 0, 0]);
+    assert_eq!(undo::undo(&library).await.unwrap().undone, 1);
+    assert_eq!(ratings(&library, &photos), [0, 0, 0]);
+    library.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn without_a_quorum_no_part_is_written() {
+    let alone = Alone::found();
+    let library = Library::open(&alone.root).await.unwrap();
+    let (photos, parts) = prepare(&library).await;
+    let error = write(&library, parts, 3, 3).await.unwrap_err();
+    assert!(
+        matches!(error, LibraryError::Parts(PartsError::NoQuorum)),
+        "{error}"
+    );
+    assert_eq!(ratings(&library, &photos), [0, 0, 0]);
+    library.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_large_change_has_progress_while_it_runs() {
+    let folder = tempfile::tempdir().unwrap();
+    let library = only_device(&folder).await;
+    let (_, parts) = prepare(&library).await;
+    let mut events = library.events();
+    let progress = || changing::progress(&library).map(|at| (at.done, at.of));
+    let running = changing::begin(&library, 1_000_000);
+    assert_eq!(progress(), Some((0, 1_000_000)));
+    while !matches!(events.try_recv().unwrap(), Event::Changing) {}
+    write(&library, parts, 3, 3).await.unwrap();
+    assert_eq!(progress(), Some((3, 1_000_000)));
+    drop(running);
+    assert_eq!(progress(), None);
+    library.close().await;
+}
