@@ -50,6 +50,7 @@ impl Api {
         let reporter = Reporter::default();
         progress::rebuilding(
             &reporter,
+            progress::OPENING,
             Self::open_by(root, || Library::open_reporting(root, None, &reporter)),
         )
         .await
@@ -60,6 +61,7 @@ impl Api {
         let reporter = Reporter::default();
         progress::rebuilding(
             &reporter,
+            progress::OPENING,
             Self::open_by(root, || household::open(root, &reporter)),
         )
         .await

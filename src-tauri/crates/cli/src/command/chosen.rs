@@ -18,6 +18,7 @@ use super::search::with_query;
 use crate::api::{Api, with_parameters};
 use crate::failure::Failure;
 use crate::output::{Output, counted, print_error, safe};
+use crate::progress;
 
 /// The selected photos.
 pub(super) enum PhotoSelection {
@@ -133,8 +134,8 @@ impl QueryWords {
             return Ok(false);
         }
         let parameters = [("q", self.query.as_str()), ("limit", "1")];
-        let found = api
-            .get::<SearchResults>(&with_parameters("/api/v1/search", &parameters))
+        let path = with_parameters("/api/v1/search", &parameters);
+        let found = progress::waiting(api, api.get::<SearchResults>(&path))
             .await
             .map_err(|failure| with_query(failure, &self.query))?;
         let photos = counted(found.total, "photo", "photos");

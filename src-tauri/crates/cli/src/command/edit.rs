@@ -147,7 +147,7 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone,
         change,
     };
     let query = body.query.clone().unwrap_or_default();
-    let done = progress::busy("Changing the photos", api.post("/api/v1/edits", &body)).await;
+    let done = progress::waiting(api, api.post("/api/v1/edits", &body)).await;
     done.map_err(|failure| with_query(failure, &query))
 }
 

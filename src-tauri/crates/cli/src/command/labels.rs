@@ -12,6 +12,7 @@ use kinfolio_http::dto::labels::{Counted, LabelChange, NewLabel};
 use crate::api::{Api, encoded};
 use crate::failure::Failure;
 use crate::output::{Output, counted, grouped, safe};
+use crate::progress;
 use clap::{Args, Subcommand};
 
 #[derive(Debug, Args)]
@@ -96,9 +97,11 @@ async fn act(
         }
         Some(LabelsCommand::Rename { from, to }) => {
             let body = LabelChange { name: to.clone() };
-            api.patch(&one(from), &body).await?
+            progress::waiting(api, api.patch(&one(from), &body)).await?
         }
-        Some(LabelsCommand::Remove { name }) => api.delete(&one(name)).await?,
+        Some(LabelsCommand::Remove { name }) => {
+            progress::waiting(api, api.delete(&one(name))).await?
+        }
     };
     output.print(&done, describe)
 }

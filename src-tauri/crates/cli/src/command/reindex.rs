@@ -28,7 +28,12 @@ pub(crate) async fn run(root: &Path, output: &Output) -> Result<ExitCode, Failur
         before,
         after,
         photos,
-    } = progress::rebuilding(&reporter, reindex(root, &reporter)).await?;
+    } = progress::rebuilding(
+        &reporter,
+        "Checking the catalogue",
+        reindex(root, &reporter),
+    )
+    .await?;
     let body = ReindexedBody {
         state_hash_before: before.map(hex::encode),
         state_hash_after: hex::encode(after),

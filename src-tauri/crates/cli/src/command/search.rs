@@ -6,11 +6,13 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use kinfolio_http::dto::export::ListBody;
+use kinfolio_http::dto::ledger::LedgerStatus;
 use kinfolio_http::dto::search::SearchResults;
 
 use crate::api::{Api, with_parameters};
 use crate::failure::Failure;
-use crate::output::{Output, counted, grouped, safe};
+use crate::output::{Output, counted, grouped, print_error, safe};
+use crate::progress;
 use crate::usage::query;
 use clap::Args;
 
@@ -40,6 +42,7 @@ pub(crate) async fn run(
 ) -> Result<ExitCode, Failure> {
     let api = Api::open(root).await?;
     let query = args.query.join(" ");
+    warn_if_behind(&api).await;
     if args.csv {
         let listed = list(&api, &query, args).await;
         api.close().await;
@@ -50,6 +53,18 @@ pub(crate) async fn run(
     api.close().await;
     output.print(&results?, describe)?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Warns if a running node's search has not caught up with a large change or import.
+async fn warn_if_behind(api: &Api) {
+    if api.is_running_node()
+        && let Ok(ledger) = api.get::<LedgerStatus>("/api/v1/ledger").await
+        && (ledger.indexing.is_some() || ledger.changing.is_some())
+    {
+        print_error(
+            "kinfolio: the search is catching up with many changes, so its results can be outdated",
+        );
+    }
 }
 
 /// Prints the results as CSV.
@@ -70,7 +85,7 @@ async fn find(api: &Api, query: &str, limit: u32) -> Result<SearchResults, Failu
     let limit = limit.to_string();
     let parameters = [("q", query), ("limit", limit.as_str())];
     let path = with_parameters("/api/v1/search", &parameters);
-    api.get(&path)
+    progress::waiting(api, api.get(&path))
         .await
         .map_err(|failure| with_query(failure, query))
 }

@@ -89,7 +89,7 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failu
     let library = tokio::select! {
         biased;
         () = stop.received() => return Ok(ExitCode::SUCCESS),
-        opened = progress::rebuilding(&reporter, opening) => opened?,
+        opened = progress::rebuilding(&reporter, progress::OPENING, opening) => opened?,
     };
     let served = api::until_told(&library, &args.api, peer, &prepared, stop).await;
     // Open the socket first, so that clients that see the library in use can connect.

@@ -11,6 +11,7 @@ use super::history::{changed, relabelled};
 use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, counted, print_error, safe};
+use crate::progress;
 use clap::Args;
 
 #[derive(Debug, Args)]
@@ -42,7 +43,7 @@ async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone, F
             output.agreed("Undo it now?").await?;
         }
     }
-    api.post("/api/v1/undo", &()).await
+    progress::waiting(api, api.post("/api/v1/undo", &())).await
 }
 
 /// Warns about originals that nobody can open after the undo.
