@@ -419,7 +419,7 @@ export class App {
       this.ledger = { ...this.ledger, height: event.height, tip: event.tip };
     }
     // Changes that wait for other devices arrive without a block.
-    if (event.type === 'block' || event.type === 'photos') this.refreshLedger();
+    if (event.type === 'block' || event.type === 'photos' || event.type === 'changing') this.refreshLedger();
     if (event.type === 'import') this.withdrawUndo();
     this.timeline.onEvent(event);
     this.search.onEvent(event);
@@ -483,7 +483,7 @@ export class App {
     this.alone = ledger.quorum ? null : (this.alone ?? Date.now());
     this.settled = this.heights.note(longest(ledger), Date.now());
     // Other devices that are catching up send no events here.
-    if (!atRest(ledger)) this.refreshLedger(LEDGER_UNSETTLED_MS);
+    if (!atRest(ledger)) this.refreshLedger(ledger.changing ? LEDGER_SOON_MS : LEDGER_UNSETTLED_MS);
   }
 }
 

@@ -46,6 +46,19 @@ describe('a library that takes long', () => {
     await waitFor(() => expect(screen.queryByTestId('opening-progress')).toBeNull());
   });
 
+  it('shows how far a large change is, until it ends', async () => {
+    const backend = await open();
+    const idle = await backend.ledger();
+    let ledger: typeof idle = { ...idle, changing: { done: 400_000, of: 1_000_000 } };
+    Object.assign(backend, { ledger: () => Promise.resolve(ledger) });
+    backend.emit({ type: 'changing' });
+    const progress = await screen.findByTestId('change-progress');
+    expect(progress.textContent).toContain('Changing photos: 40 %');
+    expect(await faults()).toEqual([]);
+    ledger = idle;
+    await waitFor(() => expect(screen.queryByTestId('change-progress')).toBeNull(), { timeout: 10_000 });
+  });
+
   it('shows how far the search is', async () => {
     const backend = await open();
     const ledger = { ...(await backend.ledger()), indexing: { done: 300, of: 1200 } };

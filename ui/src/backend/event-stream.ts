@@ -1,7 +1,7 @@
 /** The library's server-sent events. */
 import type { BackendEvent } from './types';
 
-const KINDS = ['block', 'import', 'export', 'photos', 'devices', 'recognition'] as const;
+const KINDS = ['block', 'import', 'export', 'photos', 'devices', 'recognition', 'changing'] as const;
 const REOPEN_MS = 3000;
 
 /** Opens the stream, and again whenever it ends. Returns a function that closes it. */

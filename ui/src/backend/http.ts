@@ -129,8 +129,8 @@ export class HttpClient {
     data(api.PATCH('/api/v1/photos/{id}', { params: { path: { id }, query: { group } }, body: change }));
 
   /**
-   * Changes up to 100,000 photos in one edit, all or none. One undo reverts it. Only a change that separates files does
-   * not apply to all files of a photo.
+   * Changes any number of photos, up to 100,000 all or none. One undo reverts it. Only a change that separates files
+   * does not apply to all files of a photo.
    */
   editMany = (which: PhotoSelection, change: Change) =>
     data(api.POST('/api/v1/edits', { body: { ...which, group: change.separate === undefined, change } }));

@@ -437,7 +437,7 @@ export class MemoryBackend implements Backend {
     return found(this.library, which.query).flatMap(({ id }) => (except.has(id) ? [] : [id]));
   }
 
-  private emit(event: BackendEvent): void {
+  emit(event: BackendEvent): void {
     if (!this.unreachable) for (const listener of this.listeners) listener(event);
   }
 

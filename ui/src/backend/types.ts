@@ -143,5 +143,7 @@ export type BackendEvent =
   | { type: 'devices'; members: number; reachable: number; quorum: boolean }
   /** Findings, groups of faces or the status of recognition have changed. */
   | { type: 'recognition' }
+  /** A change of very many photos has begun. The ledger has its progress. */
+  | { type: 'changing' }
   /** The connection for events was lost or is back. */
   | { type: 'connection'; open: boolean };

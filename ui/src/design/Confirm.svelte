@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { getApp } from '../app.svelte';
   import { t } from '../i18n/i18n';
   import { AsyncAction } from './async-action.svelte';
   import Dialog from './Dialog.svelte';
@@ -21,7 +22,9 @@
 
   const { testid, title, go, going = go, act, why, onclose, children }: Props = $props();
 
+  const app = getApp();
   const acting = new AsyncAction();
+  const isUnstoppable = $derived(acting.busy && app.ledger?.changing);
 
   async function confirm() {
     if (await acting.run(act, why)) onclose();
@@ -33,7 +36,7 @@
   <div class="meaning">{@render children()}</div>
   {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
   <div class="end">
-    <button class="button" onclick={onclose}>{t('ask.cancel')}</button>
+    <button class="button" onclick={onclose}>{t(isUnstoppable ? 'app.close' : 'ask.cancel')}</button>
     <button class="button danger" data-testid="{testid}-go" disabled={acting.busy} onclick={confirm}>
       {acting.busy ? going : go}
     </button>

@@ -54,6 +54,7 @@
   const acting = new AsyncAction();
   let form: HTMLFormElement;
   let closed = false;
+  const isUnstoppable = $derived(acting.busy && app.ledger?.changing);
 
   onDestroy(() => (closed = true));
 
@@ -88,7 +89,9 @@
     {#if acting.fault}<p class="fault" role="alert" data-testid="{name}-fault">{acting.fault}</p>{/if}
     <div class="end">
       {#if other}<div class="other">{@render other()}</div>{/if}
-      <button class="button" type="button" onclick={onclose}>{t('ask.cancel')}</button>
+      <button class="button" type="button" onclick={onclose}
+        >{t(isUnstoppable ? 'app.close' : 'ask.cancel')}</button
+      >
       <button class="button primary" data-testid="{name}-go" disabled={acting.busy || disabled}>
         {acting.busy ? going : go}
       </button>
@@ -99,6 +102,7 @@
 <style>
   form {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
   }
 

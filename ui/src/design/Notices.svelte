@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import { t } from '../i18n/i18n';
+  import ChangeProgress from './ChangeProgress.svelte';
   import { topmost } from './dialogs.svelte';
   import Icon from './Icon.svelte';
 
@@ -24,6 +25,7 @@
     role="status"
     data-testid="notices"
   >
+    {#if app.ledger?.changing}<ChangeProgress {...app.ledger.changing} />{/if}
     {#each app.notices as notice (notice.id)}
       <div class="notice" class:grave={notice.tone === 'warning'}>
         <span class="sign" class:calm={notice.tone !== 'warning'}>
@@ -78,7 +80,7 @@
     translate: none;
   }
 
-  .within:has(.notice) {
+  .within:has(:global(*)) {
     margin-block: var(--space-3);
   }
 

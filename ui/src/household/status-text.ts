@@ -57,7 +57,7 @@ export class Heights {
 /** Whether nothing is in progress, so that the ledger changes only with an event. */
 export function atRest(ledger: Ledger): boolean {
   const { members, pending, standing } = ledger;
-  if (ledger.indexing) return false;
+  if (ledger.indexing || ledger.changing) return false;
   return (
     pending === 0 && standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger))
   );
@@ -119,7 +119,8 @@ function say(ledger: Ledger, words: Texts, settled: number): Status {
     const { height, of } = ledger.proving;
     return ['waiting', words.t('status.proving', { block: height, top: of })];
   }
-  const indexing = sayIndexing(ledger, words);
+  // The index catches up with each part of a large change, so its progress would begin again and again.
+  const indexing = !ledger.changing && sayIndexing(ledger, words);
   if (indexing) return ['waiting', indexing];
   const lost = ledger.lost ?? 0;
   if (lost > 0) return ['trouble', words.t('status.lost', { count: lost }), words.t('status.lost.advice')];

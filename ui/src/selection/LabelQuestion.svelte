@@ -165,6 +165,7 @@
 <style>
   .held {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
   }
 

@@ -1,5 +1,5 @@
 /** Actions on the selected photos or on the open one. Each is a single edit with progress, a notice and an undo. */
-import { messageOf, type Backend } from '../backend/backend';
+import { codeOf, messageOf, type Backend } from '../backend/backend';
 import type { Bulk, Change, EditState, Row, PhotoSelection } from '../backend/types';
 import type { CommandId } from '../commands/keymap';
 import { changedLine } from '../history/change-texts';
@@ -48,6 +48,7 @@ const QUESTIONS: Partial<Record<CommandId, Question>> = {
 };
 
 export function whyUnchanged(error: unknown): string {
+  if (codeOf(error) === 'partly_changed') return messageOf(error);
   return t('actions.failed', { reason: messageOf(error) });
 }
 

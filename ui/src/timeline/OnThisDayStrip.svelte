@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -7,6 +8,8 @@
   const app = getApp();
   const { backend, onThisDay, search, selection } = app;
   const id = $props.id();
+  /** Photos without a preview. */
+  const unshown = new SvelteSet<string>();
 
   function open(query: string) {
     selection.clear();
@@ -39,7 +42,13 @@
     {#each onThisDay.years as { year, count, query, row } (year)}
       <li>
         <button data-testid="on-this-day-year" onclick={() => open(query)}>
-          <img src={backend.thumbnailUrl(row.id, 256, row.adjusted)} alt="" draggable="false" />
+          <img
+            src={backend.thumbnailUrl(row.id, 256, row.adjusted)}
+            alt=""
+            draggable="false"
+            style:visibility={unshown.has(row.id) ? 'hidden' : null}
+            onerror={() => unshown.add(row.id)}
+          />
           <span>
             <strong>{texts.capitalised(texts.ago(Number(onThisDay.day.slice(0, 4)) - year, 'year'))}</strong>
             <small>{year} · {t('app.photos', { count })}</small>

@@ -66,4 +66,5 @@ export const app: In<typeof english> = {
   'time.minutes': { one: '{count} Minute', other: '{count} Minuten' },
   'time.hours': { one: '{count} Stunde', other: '{count} Stunden' },
   'app.loading.long': 'Kinfolio baut die Liste der Fotos neu auf. Das ist nach manchen Updates nötig.',
+  'app.changing': 'Fotos werden geändert: {percent} %',
 };

@@ -153,6 +153,10 @@ export const errorsByCode: Partial<Record<string, string>> = {
   search_unknown: 'Diese gespeicherte Suche gibt es nicht mehr. Speichern Sie sie noch einmal.',
   token_needed_again: 'Geben Sie dafür den Zugangscode noch einmal ein.',
   token_too_short: 'Der Zugangscode ist zu kurz. Verwenden Sie mindestens 16 Zeichen.',
+  needs_majority:
+    'Für eine Änderung an mehr als 100.000 Fotos muss die Mehrheit der Geräte erreichbar sein. Schalten Sie sie ein, oder wählen Sie weniger Fotos aus.',
+  partly_changed:
+    'Nur ein Teil der Fotos wurde geändert. Wiederholen Sie die Änderung, oder machen Sie sie rückgängig.',
   too_many: 'Diese Liste ist voll. Entfernen Sie zuerst einen Eintrag.',
   too_many_invitations: 'Es gibt zu viele offene Einladungen. Warten Sie, bis einige abgelaufen sind.',
   too_many_photos: 'Das sind zu viele Fotos auf einmal. Wählen Sie weniger aus.',

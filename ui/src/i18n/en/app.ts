@@ -63,4 +63,5 @@ export const app = {
   'time.minutes': { one: '{count} minute', other: '{count} minutes' },
   'time.hours': { one: '{count} hour', other: '{count} hours' },
   'app.loading.long': 'Kinfolio is rebuilding its list of photos. This is needed after some updates.',
+  'app.changing': 'Changing photos: {percent} %',
 } as const;
