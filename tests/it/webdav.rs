@@ -338,3 +338,62 @@ fn a_file_that_grows_replaces_its_part_and_a_time_of_1980_is_not_its_date() {
     assert_eq!(found(""), id(&video));
     assert!(found("taken:1980").is_null());
 }
+
+/// The text in UTF-8 and in both forms of UTF-16.
+fn encodings(text: &str) -> [Vec<u8>; 3] {
+    let wide = || [0xFEFF].into_iter().chain(text.encode_utf16());
+    [
+        text.into(),
+        wide().flat_map(u16::to_le_bytes).collect(),
+        wide().flat_map(u16::to_be_bytes).collect(),
+    ]
+}
+
+#[test]
+fn xml_beyond_the_limits_is_refused_and_the_server_goes_on() {
+    let home = Household::found();
+    let node = home.serve();
+    let phone = Client::new(node.api(), Some(&connect(&home, "Phone")));
+    let ask = |method, body: &[u8]| phone.ask(method, "/dav/Inbox/a.txt", &[("depth", "0")], body);
+    let nested = "<a>".repeat(4000) + &"</a>".repeat(4000);
+    let escaped = "&lt;a>".repeat(4000);
+    drop(ask("PUT", nested.repeat(3).as_bytes()).is(201));
+    for (xml, status, reason) in [
+        (nested.clone(), 400, "nested too deeply"),
+        (format!("<b/>{nested}"), 400, "nested too deeply"),
+        (
+            format!("<!DOCTYPE a [<!ENTITY e '{nested}'>]><a>&e;</a>"),
+            400,
+            "DTD",
+        ),
+        (
+            format!("<!ENTITY e '{nested}'><a>&e;</a>"),
+            400,
+            "well-formed",
+        ),
+        (format!("<a>{}</a>", "<b/>".repeat(4000)), 400, "too many"),
+        (
+            format!("<a xmlns='{}'/>", "n".repeat(4000)),
+            400,
+            "too many",
+        ),
+        ("<a xmlns='\">&lt;a>'/>".to_owned(), 400, "not a URI"),
+        (format!("<a>{}</a>", " ".repeat(64 << 10)), 413, "too large"),
+    ] {
+        for body in encodings(&xml) {
+            for method in ["PROPFIND", "PROPPATCH", "LOCK", "REPORT"] {
+                let detail = ask(method, &body).is(status).json()["detail"].to_string();
+                assert!(detail.contains(reason), "{method} {xml:.40}: {detail}");
+            }
+        }
+    }
+    // Text that looks like elements stays text when the property is read again.
+    let property = format!("<prop><p xmlns='urn:x' q='\">{escaped}'>{escaped}</p></prop>");
+    let update = format!("<propertyupdate xmlns='DAV:'><set>{property}</set></propertyupdate>");
+    drop(ask("PROPPATCH", update.as_bytes()).is(207));
+    for body in encodings("<propfind xmlns='DAV:'><prop><p xmlns='urn:x'/></prop></propfind>") {
+        let found = ask("PROPFIND", &body).is(207).body;
+        assert!(String::from_utf8_lossy(&found).contains("&lt;a"));
+    }
+    assert!(node.terminate().success());
+}

@@ -3,6 +3,7 @@
 
 mod file;
 mod tree;
+mod xml_limits;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -90,6 +91,7 @@ async fn handle(app: Arc<App>, client: &Client, request: Request) -> Result<Resp
     if !sender.may(Scope::Phone) {
         sender.expect(Scope::Read)?;
     }
+    let request = xml_limits::checked(request).await?;
     let seconds = request
         .headers()
         .get(MODIFIED)

@@ -24,7 +24,7 @@ use crate::problem::Problem;
 /// many connections do not take much memory.
 const SMALL_BYTES: usize = 64 << 10;
 static LARGE_BODIES: Semaphore = Semaphore::const_new(4);
-const BODY_TIME: Duration = Duration::from_secs(60);
+pub(crate) const BODY_TIME: Duration = Duration::from_secs(60);
 
 /// A JSON body; needs `Content-Type: application/json`.
 pub(crate) struct Json<T>(pub(crate) T);
