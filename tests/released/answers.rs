@@ -6,7 +6,9 @@
 use harness::library::{kinfolio, ran};
 use serde_json::Value;
 
-use crate::{stored, text};
+use crate::release::{Release, for_each_release};
+
+for_each_release!(commands_answer_with_all_fields_that_they_had);
 
 /// Fields of `released` that `today` lacks, or that hold something of another type.
 fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
@@ -34,10 +36,9 @@ fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
     }
 }
 
-#[test]
-fn commands_answer_with_all_fields_that_they_had() {
-    let home = stored();
-    let session: Value = serde_json::from_str(&text("answers.json")).unwrap();
+fn commands_answer_with_all_fields_that_they_had(release: &Release) {
+    let home = release.stored();
+    let session: Value = serde_json::from_str(&release.text("answers.json")).unwrap();
     let mut faults = Vec::new();
     for step in session.as_array().unwrap() {
         let line = step["line"].as_str().unwrap();

@@ -4,16 +4,18 @@ use harness::http::Client;
 use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 
-use crate::records::{
-    all_are_as_released, all_originals_are_whole, released, without_what_came_later,
-};
-use crate::{file, unpack};
+use crate::records::{all_are_as_released, all_originals_are_whole, without_what_came_later};
+use crate::release::{Release, for_each_release};
+
+for_each_release!(the_bucket_restores_whole_and_is_used_further);
 
 /// A device that is made from the bucket and the household's recovery key.
-fn restored(url: &str) -> (Household, Value) {
+fn restored(release: &Release, url: &str) -> (Household, Value) {
     let home = Household::nowhere();
     let mut restore = home.command(["restore", url, "--device", "New", "--json", "--key"]);
-    let done = ran(restore.arg(file("recovery.key"))).succeeded().json();
+    let done = ran(restore.arg(release.file("recovery.key")))
+        .succeeded()
+        .json();
     assert_eq!(
         (&done["household"], &done["missing"]),
         (&json!("The Millers"), &json!([]))
@@ -30,15 +32,14 @@ fn all_is_there(client: &Client) {
     });
 }
 
-#[test]
-fn the_bucket_restores_whole_and_is_used_further() {
+fn the_bucket_restores_whole_and_is_used_further(release: &Release) {
     let dir = tempfile::tempdir().unwrap();
-    unpack("bucket", dir.path());
+    release.unpack("bucket", dir.path());
     let url = format!("file://{}", dir.path().join("bucket").display());
-    let (home, done) = restored(&url);
-    assert_eq!(done["originals"], released().len());
-    all_are_as_released(&home, without_what_came_later);
-    all_originals_are_whole(&home);
+    let (home, done) = restored(release, &url);
+    assert_eq!(done["originals"], release.records().len());
+    all_are_as_released(release, &home, without_what_came_later);
+    all_originals_are_whole(release, &home);
     assert_eq!(home.json(["verify", "--deep"])["faults"], json!([]));
 
     // The household goes on with this device, and with the bucket where it lies now.
@@ -59,11 +60,11 @@ fn the_bucket_restores_whole_and_is_used_further() {
     let tip = client.get("/api/v1/ledger").json()["tip"].clone();
     assert!(node.terminate().success());
 
-    let (third, done) = restored(&url);
+    let (third, done) = restored(release, &url);
     assert_eq!(
         (&done["tip"], &done["originals"]),
-        (&tip, &json!(released().len() + 3))
+        (&tip, &json!(release.records().len() + 3))
     );
     assert_eq!(third.json(["search", "Restored"])["total"], 1);
-    all_originals_are_whole(&third);
+    all_originals_are_whole(release, &third);
 }

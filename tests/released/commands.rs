@@ -7,7 +7,12 @@ use std::collections::BTreeMap;
 
 use harness::library::{kinfolio, ran};
 
-use crate::text;
+use crate::release::{Release, for_each_release};
+
+for_each_release!(
+    every_command_flag_and_value_is_still_accepted,
+    what_was_enough_to_type_still_is
+);
 
 /// What the release says of a command.
 #[derive(Debug, Default)]
@@ -37,7 +42,7 @@ impl Help {
                     let name = row.split_whitespace().next();
                     help.commands.extend(name.map(str::to_owned));
                 }
-                Some(row) if section == "Options:" => help.flags.push(Flag::read(row)),
+                Some(row) if row.trim_start().starts_with('-') => help.flags.push(Flag::read(row)),
                 Some(_) => {}
                 None => section = line,
             }
@@ -133,9 +138,11 @@ impl Flag {
 fn example(flag: Option<&str>, value: &str) -> String {
     let example = match (flag, value) {
         (Some("--taken"), _) => "2019-07-12T10:20:30+02:00",
+        (Some("--trusted-proxy" | "--advertise" | "--tls-name"), _) => "127.0.0.1",
+        (Some("--otlp"), _) => "http://localhost",
         (Some("--choice"), _) => "attic",
         (_, "N" | "S" | "E" | "H" | "C") => "3",
-        (_, "BYTES") => "64",
+        (_, "BYTES" | "PX") => "64",
         (_, "ID") => "1481ee562d1eed80c5bcbaf2b0b25e9e72aa0376b9049b58849ae84ce33a6806",
         (_, "ADDR") => "127.0.0.1:0",
         (_, "TIME") => "30d",
@@ -143,15 +150,16 @@ fn example(flag: Option<&str>, value: &str) -> String {
         (_, "K=V") => "Box=4",
         (_, "DEVICE=WHICH") => "Attic=all",
         (_, "URL" | "BUCKET_URL") => "file:///srv/bucket",
-        (_, "text|number|date|choice") => "number",
+        (_, "SHELL") => "bash",
+        (_, choices) if let Some((first, _)) = choices.split_once('|') => first,
         _ => "something",
     };
     example.to_owned()
 }
 
 /// What `help.txt` says of each command; the program itself is the one without a name.
-fn released() -> BTreeMap<String, Help> {
-    let text = format!("\n== \n{}", text("help.txt"));
+fn released(release: &Release) -> BTreeMap<String, Help> {
+    let text = format!("\n== \n{}", release.text("help.txt"));
     let parts = text.split("\n== ").skip(1);
     let parts = parts.map(|part| part.split_once('\n').unwrap());
     let all: BTreeMap<_, _> = parts
@@ -161,10 +169,9 @@ fn released() -> BTreeMap<String, Help> {
     all
 }
 
-#[test]
-fn every_command_flag_and_value_is_still_accepted() {
+fn every_command_flag_and_value_is_still_accepted(release: &Release) {
     let mut lines = Vec::new();
-    for (command, help) in released() {
+    for (command, help) in released(release) {
         let mut typed = vec![help.most()];
         typed.extend(help.flags.iter().flat_map(Flag::typed));
         typed.extend(help.commands.iter().map(|name| vec![name.clone()]));
@@ -187,10 +194,9 @@ fn every_command_flag_and_value_is_still_accepted() {
 }
 
 /// No flag or argument is needed now that was not before.
-#[test]
-fn what_was_enough_to_type_still_is() {
+fn what_was_enough_to_type_still_is(release: &Release) {
     let dir = tempfile::tempdir().unwrap();
-    for (number, (command, help)) in released().into_iter().enumerate() {
+    for (number, (command, help)) in released(release).into_iter().enumerate() {
         // It would measure for a while.
         if command == "bench ledger" {
             continue;

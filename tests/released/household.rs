@@ -6,8 +6,14 @@ use harness::library::{Household, Node, eventually, ran};
 use harness::program::Program;
 use serde_json::{Value, json};
 
-use crate::COMMIT;
 use crate::records::are_the_same;
+use crate::release::{NEWEST_LEVEL, Release, for_each_release};
+
+for_each_release!(
+    a_released_device_invites_one_of_today,
+    a_device_of_today_invites_a_released_one,
+    a_device_is_updated_in_place
+);
 
 /// Photos that each device brings.
 const PHOTOS: u64 = 4;
@@ -103,7 +109,7 @@ impl Pair {
         }
     }
 
-    /// Refuses what the released program would not understand, and says what to do.
+    /// Refuses what a program of feature level 1 would not understand, and says what to do.
     fn asks_for_updates(&self, new: usize, id: &str) {
         let client = self.nodes[new].as_ref().unwrap().client();
         let photo = format!("/api/v1/photos/{id}");
@@ -145,13 +151,15 @@ impl Pair {
 }
 
 /// What people do with two devices, the first of which has invited the second.
-fn live_together(inviting: &Program, joining: &Program, old: usize) {
+fn live_together(release: &Release, inviting: &Program, joining: &Program, old: usize) {
     let mut pair = Pair::found(inviting, joining);
     pair.import(0);
     pair.import(1);
     pair.agree();
     let ids: Vec<_> = pair.ids(0).into_iter().collect();
-    pair.asks_for_updates(1 - old, &ids[0]);
+    if release.level < 2 {
+        pair.asks_for_updates(1 - old, &ids[0]);
+    }
     pair.caption(0, &ids[0], "from the first");
     pair.both_show(&ids[0], "from the first");
     pair.caption(1, &ids[0], "from the second");
@@ -182,23 +190,20 @@ fn live_together(inviting: &Program, joining: &Program, old: usize) {
     pair.are_equal(old);
 }
 
-#[test]
-fn a_released_device_invites_one_of_today() {
-    if let Some(released) = Program::released(COMMIT) {
-        live_together(&released, &Program::built(), 0);
+fn a_released_device_invites_one_of_today(release: &Release) {
+    if let Some(released) = release.program() {
+        live_together(release, &released, &Program::built(), 0);
     }
 }
 
-#[test]
-fn a_device_of_today_invites_a_released_one() {
-    if let Some(released) = Program::released(COMMIT) {
-        live_together(&Program::built(), &released, 1);
+fn a_device_of_today_invites_a_released_one(release: &Release) {
+    if let Some(released) = release.program() {
+        live_together(release, &Program::built(), &released, 1);
     }
 }
 
-#[test]
-fn a_device_is_updated_in_place() {
-    let Some(released) = Program::released(COMMIT) else {
+fn a_device_is_updated_in_place(release: &Release) {
+    let Some(released) = release.program() else {
         return;
     };
     let mut pair = Pair::found(&released, &released);
@@ -216,13 +221,13 @@ fn a_device_is_updated_in_place() {
         pair.both_show(&id, &text);
     }
     pair.are_equal(0);
-    // One that goes back to the old version is named by the other.
+    // One that goes back to the old version is named by the other, if that supports more.
     let node = pair.nodes[1].take().unwrap();
     pair.nodes[1] = Some(pair.homes[1].updated(node, &released));
     eventually("the downgraded device is named", || {
         let members = pair.ledger(0)["members"].as_array()?.clone();
         let outdated = members.iter().filter(|one| one["outdated"] == true);
-        (outdated.count() == 1).then_some(())
+        (outdated.count() == usize::from(release.level < *NEWEST_LEVEL)).then_some(())
     });
     let devices = pair.ledger(0)["members"].clone();
     assert!(

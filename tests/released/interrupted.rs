@@ -8,7 +8,12 @@ use harness::library::Household;
 use harness::program::Program;
 
 use crate::records::{all_are_as_released, all_originals_are_whole};
-use crate::{COMMIT, stored};
+use crate::release::{Release, for_each_release};
+
+for_each_release!(
+    an_update_that_is_killed_at_any_moment_goes_on_at_the_next_start,
+    an_update_can_be_taken_back_and_done_again
+);
 
 /// Whether anything was set aside as damaged.
 fn nothing_is_set_aside(home: &Household) {
@@ -20,9 +25,8 @@ fn nothing_is_set_aside(home: &Household) {
     assert!(aside.is_empty(), "{aside:?}");
 }
 
-#[test]
-fn an_update_that_is_killed_at_any_moment_goes_on_at_the_next_start() {
-    let home = stored();
+fn an_update_that_is_killed_at_any_moment_goes_on_at_the_next_start(release: &Release) {
+    let home = release.stored();
     for wait_ms in [0, 10, 25, 50, 80, 120, 180, 260, 400] {
         let mut serve = home.command(["serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"]);
         serve.stdout(Stdio::null()).stderr(Stdio::null());
@@ -31,14 +35,13 @@ fn an_update_that_is_killed_at_any_moment_goes_on_at_the_next_start() {
         node.kill().unwrap();
         node.wait().unwrap();
     }
-    all_are_as_released(&home, |_| ());
-    all_originals_are_whole(&home);
+    all_are_as_released(release, &home, |_, _| ());
+    all_originals_are_whole(release, &home);
     nothing_is_set_aside(&home);
 }
 
-#[test]
-fn an_update_can_be_taken_back_and_done_again() {
-    let Some(released) = Program::released(COMMIT) else {
+fn an_update_can_be_taken_back_and_done_again(release: &Release) {
+    let Some(released) = release.program() else {
         return;
     };
     let mut home = Household::found_with(&Program::built());

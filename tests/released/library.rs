@@ -9,16 +9,15 @@ use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 
 use crate::records::{
-    all_are_as_released, all_originals_are_whole, differences, is_whole, released,
-    without_what_came_later,
+    all_are_as_released, all_originals_are_whole, differences, is_whole, without_what_came_later,
 };
-use crate::stored;
+use crate::release::{Release, for_each_release};
 
-/// The photo that is edited here.
-const PHOTO: &str = "1481ee562d1eed80c5bcbaf2b0b25e9e72aa0376b9049b58849ae84ce33a6806";
-
-/// Photos in the library that are not in the trash.
-const SHOWN: u32 = 23;
+for_each_release!(
+    looking_at_it_shows_all_and_alters_nothing,
+    it_is_edited_undone_imported_into_and_exported,
+    it_takes_more_devices_in
+);
 
 /// Every file below these folders, with its bytes.
 fn files(folders: &[PathBuf]) -> BTreeMap<PathBuf, Vec<u8>> {
@@ -41,41 +40,35 @@ fn total(home: &Household, query: &str) -> Value {
 }
 
 /// What there is to find in the released library.
-fn finds_all(home: &Household) {
-    let expected = [
-        ("", SHOWN),
-        ("is:trashed", 2),
-        ("tag:journey", 22),
-        ("tag:\"Ferien/Über uns\"", 2),
-        ("album:Summer/1998", 1),
-        ("person:\"Anna Miller\"", 1),
-        ("field.Box:>3", 2),
-        ("rating:5", 2),
-        ("place:edinburgh taken:2015", 8),
-        ("note.txt", 1),
-    ];
-    let found = expected.map(|(query, _)| (query, total(home, query)));
-    assert_eq!(found, expected.map(|(query, count)| (query, json!(count))));
+fn finds_all(release: &Release, home: &Household) {
+    for (query, count) in [("", release.shown)].iter().chain(release.finds) {
+        assert_eq!(total(home, query), *count, "{query}");
+    }
 }
 
-#[test]
-fn looking_at_it_shows_all_and_alters_nothing() {
-    let home = stored();
+fn looking_at_it_shows_all_and_alters_nothing(release: &Release) {
+    let home = release.stored();
     let truth = ["ledger", "blobs"].map(|name| home.root().join(name));
     let before = files(&truth);
-    assert!(before.len() > released().len());
+    assert!(before.len() > release.records().len());
 
-    all_are_as_released(&home, |_| ());
-    finds_all(&home);
+    all_are_as_released(release, &home, |_, _| ());
+    finds_all(release, &home);
     let verified = home.json(["verify", "--deep"]);
-    let expected = [json!(true), json!(29), json!(90), json!(25), json!([])];
+    let expected = [
+        json!(true),
+        json!(release.blocks),
+        json!(release.edits),
+        json!(release.records().len()),
+        json!([]),
+    ];
     let told = ["ok", "blocks", "edits", "originals", "faults"].map(|name| verified[name].clone());
     assert_eq!(told, expected);
     let altered = altered(&before, &truth, |then, now| then == now);
     assert!(altered.is_empty(), "{altered:?}");
 
     let node = home.serve();
-    shows_all(&node.client());
+    shows_all(release, &node.client());
     assert!(node.terminate().success());
     // A node adds to the ledger.
     let altered = self::altered(&before, &truth, |then, now| now.starts_with(then));
@@ -95,8 +88,8 @@ fn altered(
 }
 
 /// Every record and preview comes over HTTP.
-fn shows_all(client: &Client) {
-    for (id, record) in released() {
+fn shows_all(release: &Release, client: &Client) {
+    for (id, record) in release.records() {
         let path = format!("/api/v1/photos/{id}");
         let shown = client.get(&path).is(200).json();
         assert_eq!(differences(&id, &record, &shown), [""; 0]);
@@ -108,45 +101,51 @@ fn shows_all(client: &Client) {
     }
 }
 
-#[test]
-fn it_is_edited_undone_imported_into_and_exported() {
-    let home = stored();
+fn it_is_edited_undone_imported_into_and_exported(release: &Release) {
+    let home = release.stored();
     home.run(["devices", "recover"]).succeeded();
 
     let node = home.serve();
-    let edited = home.json(["edit", PHOTO, "--caption", "New", "--add-tag", "later"]);
+    let edited = home.json([
+        "edit",
+        release.photo,
+        "--caption",
+        "New",
+        "--add-tag",
+        "later",
+    ]);
     assert_eq!(edited["state"], "committed");
-    let shown = home.json(["show", PHOTO]);
+    let shown = home.json(["show", release.photo]);
     assert_eq!(
         (&shown["caption"], &shown["tags"]),
         (&json!("New"), &json!(["journey/scotland", "later"]))
     );
     assert_eq!(home.json(["undo"])["undone"], 1);
-    all_are_as_released(&home, without_what_came_later);
+    all_are_as_released(release, &home, without_what_came_later);
 
     let folder = home.sample("more", 3);
     let imported = home.json(["import".as_ref(), folder.as_os_str()]);
     assert_eq!(imported["added"], 3, "{imported}");
-    exports_and_takes_back(&home);
+    exports_and_takes_back(release, &home);
     assert!(node.terminate().success());
 
     home.run(["reindex"]).succeeded();
-    assert_eq!(total(&home, ""), SHOWN + 3);
+    assert_eq!(total(&home, ""), release.shown + 3);
     let verified = home.json(["verify", "--deep"]);
     assert_eq!(
         (&verified["ok"], &verified["originals"]),
-        (&json!(true), &json!(28))
+        (&json!(true), &json!(release.records().len() + 3))
     );
-    all_originals_are_whole(&home);
+    all_originals_are_whole(release, &home);
     let _node = home.serve();
-    all_are_as_released(&home, without_what_came_later);
+    all_are_as_released(release, &home, without_what_came_later);
 }
 
 /// Exports come out byte for byte, and are known when they are imported again.
-fn exports_and_takes_back(home: &Household) {
+fn exports_and_takes_back(release: &Release, home: &Household) {
     let to = home.folder("out");
-    let ids: Vec<_> = released().into_keys().collect();
-    let words = "export --template {id} --sidecars --json --to".split(' ');
+    let ids: Vec<_> = release.records().into_keys().collect();
+    let words = "export --template {id} --originals --sidecars --json --to".split(' ');
     let mut export = home.command(words);
     let exported = ran(export.arg(&to).args(&ids)).succeeded().json();
     assert_eq!(exported["exported"], ids.len(), "{exported}");
@@ -174,9 +173,8 @@ fn find(folder: &Path, id: &str) -> PathBuf {
     found.unwrap_or_else(|| panic!("{id} was not exported"))
 }
 
-#[test]
-fn it_takes_more_devices_in() {
-    let home = stored();
+fn it_takes_more_devices_in(release: &Release) {
+    let home = release.stored();
     home.run(["devices", "recover"]).succeeded();
     let node = home.serve();
     let second = home.joined("Laptop");
@@ -187,10 +185,11 @@ fn it_takes_more_devices_in() {
         (done && ledger["tip"] == node.client().get("/api/v1/ledger").json()["tip"]).then_some(())
     });
     eventually("every original has come", || {
-        let all = released()
+        let all = release
+            .records()
             .into_keys()
             .all(|id| is_whole(&second.blob(&id), &id));
         all.then_some(())
     });
-    all_are_as_released(&second, without_what_came_later);
+    all_are_as_released(release, &second, without_what_came_later);
 }

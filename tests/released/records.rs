@@ -9,12 +9,7 @@ use harness::library::{Household, eventually};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::text;
-
-/// What `kinfolio show ID --json` said of each photo, by id.
-pub fn released() -> BTreeMap<String, Value> {
-    serde_json::from_str(&text("records.json")).unwrap()
-}
+use crate::release::Release;
 
 /// Where `today` lacks something of `released` or says something else. More fields are fine.
 pub fn differences(at: &str, released: &Value, today: &Value) -> Vec<String> {
@@ -72,8 +67,13 @@ fn records(client: &Client, ids: &BTreeSet<String>) -> BTreeMap<String, Value> {
 }
 
 /// Checks every record of the release; `adapt` takes out of today's what has to be different.
-pub fn all_are_as_released(home: &Household, adapt: impl Fn(&mut Value)) {
-    let faults: Vec<_> = released()
+pub fn all_are_as_released(
+    release: &Release,
+    home: &Household,
+    adapt: impl Fn(&Value, &mut Value),
+) {
+    let faults: Vec<_> = release
+        .records()
         .iter()
         .flat_map(|(id, record)| {
             let shown = home.run(["show", id, "--json"]);
@@ -81,7 +81,7 @@ pub fn all_are_as_released(home: &Household, adapt: impl Fn(&mut Value)) {
                 return vec![format!("{id}: {}", shown.stderr)];
             }
             let mut today = shown.json();
-            adapt(&mut today);
+            adapt(record, &mut today);
             differences(id, record, &today)
         })
         .collect();
@@ -89,8 +89,7 @@ pub fn all_are_as_released(home: &Household, adapt: impl Fn(&mut Value)) {
 }
 
 /// Takes out of a record what later blocks and devices add: its height, and who else holds the original.
-pub fn without_what_came_later(record: &mut Value) {
-    let before = &released()[record["id"].as_str().unwrap()];
+pub fn without_what_came_later(before: &Value, record: &mut Value) {
     record["as_of"] = before["as_of"].clone();
     let known = |one: &Value| {
         let mut replicas = before["replicas"].as_array().unwrap().iter();
@@ -100,8 +99,8 @@ pub fn without_what_came_later(record: &mut Value) {
 }
 
 /// Checks that every original is kept, with the bytes that it is named for.
-pub fn all_originals_are_whole(home: &Household) {
-    for id in released().keys() {
+pub fn all_originals_are_whole(release: &Release, home: &Household) {
+    for id in release.records().keys() {
         assert!(is_whole(&home.blob(id), id), "{id} is not what it was");
     }
 }

@@ -1,4 +1,4 @@
-//! Libraries of the release get better dates once, after all devices are updated.
+//! Libraries of the first release get better dates once, after all devices are updated.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,8 +10,8 @@ use harness::program::Program;
 use harness::three::Three;
 use serde_json::Value;
 
-use crate::COMMIT;
 use crate::records::are_the_same;
+use crate::release::FIRST;
 
 /// File names with dates that the release read wrongly: as noon, and as a day in 2096.
 const MESSAGE: &str = "IMG-20190721-WA0001.jpg";
@@ -71,7 +71,7 @@ fn household(released: &Program) -> (Three, BTreeSet<String>) {
 
 #[test]
 fn better_dates_come_once_to_all_devices_and_can_be_undone() {
-    let Some(released) = Program::released(COMMIT) else {
+    let Some(released) = FIRST.program() else {
         return;
     };
     let (mut three, ids) = household(&released);

@@ -8,8 +8,8 @@ use harness::program::Program;
 use harness::three::Three;
 use serde_json::{Value, json};
 
-use crate::COMMIT;
 use crate::records::are_the_same;
+use crate::release::{FIRST, NEWEST_LEVEL};
 
 /// Puts a new file into the album `from`; then one device renames that album to `to` while another,
 /// which does not know of it, removes `to`. Returns in which albums the file is afterwards.
@@ -50,7 +50,7 @@ fn update(three: &mut Three, n: usize) {
 
 #[test]
 fn a_changed_merge_rule_holds_once_all_devices_know_it() {
-    let Some(released) = Program::released(COMMIT) else {
+    let Some(released) = FIRST.program() else {
         return;
     };
     let mut three = Three::found_with(&released);
@@ -64,7 +64,9 @@ fn a_changed_merge_rule_holds_once_all_devices_know_it() {
     update(&mut three, 2);
     eventually("the feature level has risen", || {
         let mut ledgers = (0..3).map(|n| three.ledger(n));
-        ledgers.all(|one| one["feature_level"] == 2).then_some(())
+        ledgers
+            .all(|one| one["feature_level"] == *NEWEST_LEVEL)
+            .then_some(())
     });
     let albums = rename_against_removal(&mut three, "Winter", "Snow");
     assert_eq!(albums, json!(["Snow"]));

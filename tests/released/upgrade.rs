@@ -11,14 +11,16 @@ use harness::program::Program;
 use harness::three::Three;
 use serde_json::{Value, json};
 
-use crate::COMMIT;
 use crate::records::are_the_same;
+use crate::release::{NEWEST_LEVEL, Release, for_each_release};
+
+for_each_release!(
+    edits_go_on_while_one_device_after_the_other_is_updated,
+    a_device_that_was_away_for_long_comes_back_to_updated_ones_and_is_updated
+);
 
 /// Files whose captions are edited.
 const FILES: usize = 20;
-
-/// The feature level of today's program.
-const NEWEST_LEVEL: u32 = 2;
 
 /// For how long edits may wait beyond the time that a device takes to start.
 const MARGIN: Duration = Duration::from_secs(2);
@@ -163,7 +165,7 @@ fn is_updated(three: &Three, edits: &Edits, longest_start: Duration) {
     });
     for n in 0..3 {
         eventually("the feature level has risen by itself", || {
-            (three.ledger(n)["feature_level"] == NEWEST_LEVEL).then_some(())
+            (three.ledger(n)["feature_level"] == *NEWEST_LEVEL).then_some(())
         });
     }
     let clients = [0, 1, 2].map(|n| three.client(n));
@@ -186,9 +188,8 @@ fn is_updated(three: &Three, edits: &Edits, longest_start: Duration) {
     );
 }
 
-#[test]
-fn edits_go_on_while_one_device_after_the_other_is_updated() {
-    let Some(released) = Program::released(COMMIT) else {
+fn edits_go_on_while_one_device_after_the_other_is_updated(release: &Release) {
+    let Some(released) = release.program() else {
         return;
     };
     let mut three = Three::found_with(&released);
@@ -214,9 +215,8 @@ fn let_silence_pass(home: &Household, other: &str) {
     fs::write(&file, lines.join("\n") + "\n").unwrap();
 }
 
-#[test]
-fn a_device_that_was_away_for_long_comes_back_to_updated_ones_and_is_updated() {
-    let Some(released) = Program::released(COMMIT) else {
+fn a_device_that_was_away_for_long_comes_back_to_updated_ones_and_is_updated(release: &Release) {
+    let Some(released) = release.program() else {
         return;
     };
     let mut three = Three::found_with(&released);
