@@ -1,6 +1,7 @@
 //! What differs between operating systems: access rights, the identity of files, reads and writes at a position,
-//! paths as bytes, signals and the library's socket. Each system has a file with the same functions.
+//! paths as bytes, disks, signals and the library's socket. Each system has a file with the same functions.
 
+mod disks;
 #[cfg(feature = "tokio")]
 mod signals;
 #[cfg(feature = "tokio")]
@@ -10,6 +11,7 @@ mod unix;
 #[cfg(windows)]
 mod windows;
 
+pub use disks::{is_same_file_system, mounted_disks};
 #[cfg(feature = "tokio")]
 pub use signals::StopSignals;
 #[cfg(unix)]
