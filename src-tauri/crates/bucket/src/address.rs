@@ -123,7 +123,7 @@ impl fmt::Display for Address {
 
 impl Address {
     /// The local folder, if the bucket is one.
-    pub(crate) fn folder(&self) -> Option<&std::path::Path> {
+    pub fn folder(&self) -> Option<&std::path::Path> {
         match &self.place {
             Place::Folder(folder) => Some(folder),
             Place::Azure(_) | Place::S3(_) => None,

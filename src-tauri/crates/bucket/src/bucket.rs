@@ -342,7 +342,11 @@ impl Bucket {
 
     /// Deletes an object. Does nothing if it does not exist.
     pub(crate) async fn delete(&self, path: &Path) -> Result<(), BucketError> {
-        match self.store.delete(&self.at(path)).await {
+        self.delete_raw(path, &self.at(path)).await
+    }
+
+    pub(crate) async fn delete_raw(&self, path: &Path, at: &Path) -> Result<(), BucketError> {
+        match self.store.delete(at).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
             Err(error) => Err(self.error(path, &error).of_deletion()),
         }

@@ -10,6 +10,7 @@
 
 mod address;
 mod bucket;
+mod bundle;
 mod checkpoint;
 mod connection;
 mod credentials;
@@ -18,6 +19,7 @@ mod encryption;
 mod error;
 mod fixed;
 mod folder;
+mod inventory;
 mod mark;
 mod original;
 mod probe;
@@ -29,8 +31,10 @@ mod unconditional;
 
 pub use address::Address;
 pub use bucket::{Bucket, Contents};
+pub use bundle::BundleFile;
 pub use checkpoint::Content;
 pub use error::BucketError;
+pub use inventory::Inventory;
 pub use original::{OriginalId, Put};
 pub use range::Verified;
 pub use register::Version;

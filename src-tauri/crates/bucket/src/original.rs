@@ -127,7 +127,23 @@ impl Bucket {
         self.is_mounted()
     }
 
-    /// Deletes an original. Does nothing if it does not exist.
+    /// Stores the previews of an original, all in one object.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn put_previews(&self, id: OriginalId, previews: Bytes) -> Result<(), BucketError> {
+        self.replace(&named("previews", id), previews).await
+    }
+
+    /// The previews of an original.
+    ///
+    /// # Errors
+    /// [`BucketError::Missing`], or another problem with the bucket.
+    pub async fn previews(&self, id: OriginalId) -> Result<Bytes, BucketError> {
+        self.read(&named("previews", id)).await
+    }
+
+    /// Deletes an original and its previews. Does nothing if it does not exist.
     ///
     /// # Errors
     /// The problem with the bucket.
@@ -135,7 +151,10 @@ impl Bucket {
         self.is_mounted()?;
         // Encrypted originals have no sums.
         let sums = self.seal.is_none().then(|| named("sums", id));
-        for path in sums.into_iter().chain([named("originals", id)]) {
+        for path in sums
+            .into_iter()
+            .chain([named("previews", id), named("originals", id)])
+        {
             self.delete(&path).await?;
         }
         Ok(())
