@@ -272,7 +272,8 @@ export interface paths {
         post?: never;
         /**
          * Removes a device permanently
-         * @description Its key is refused from that block on. It can join again only as a new device.
+         * @description Its key is refused from that block on. It can join again only as a new device. Its pending changes to photos are
+         *     kept, if they are on this device or in the bucket.
          */
         delete: operations["remove_device"];
         options?: never;
@@ -296,6 +297,27 @@ export interface paths {
          *     missing in the other branch are added there.
          */
         post: operations["follow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/devices/{id}/late-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accepts or dismisses the late changes of a removed device
+         * @description These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos, and
+         *     nothing else. Dismissed ones stay in the bucket, and can still be accepted.
+         */
+        post: operations["settle_late_changes"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2253,10 +2275,16 @@ export interface components {
             /**
              * Format: int64
              * @description Number of blocks of this device's chain that are missing in the bucket; `null` until it is known.
+             *     Pending changes that it lacks count as one more, so 0 always means that it has everything.
              */
             blocks_behind?: number | null;
             /** @description Its address; `null` if the configured address is not valid. */
             bucket?: string | null;
+            /**
+             * Format: int64
+             * @description Number of pending changes on this device that are missing in the bucket.
+             */
+            changes_behind?: number;
             /** @description The disks used in rotation at its address, if that is a folder. */
             disks?: components["schemas"]["DiskBody"][];
             /** @description Whether its files are encrypted; until the bucket has responded, the household's setting. */
@@ -2266,6 +2294,10 @@ export interface components {
              * @description Number of originals that this device could not store because of a problem with the original itself.
              */
             failed: number;
+            /** @description Removed devices whose late changes wait for a person. */
+            late?: components["schemas"]["LateChangesBody"][];
+            /** @description Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe. */
+            on_library_disk?: boolean;
             /**
              * Format: int64
              * @description Number of the household's originals that are known to be there; `null` until they are counted.
@@ -3198,6 +3230,18 @@ export interface components {
             /** @description The new name. If it exists already, the two labels are merged. */
             name: string;
         };
+        /** @description What becomes of the late changes of a removed device. */
+        LateChangesAnswer: {
+            /** @description `false` only stops this device from asking about them. */
+            accept: boolean;
+        };
+        /** @description A removed device of which changes were found in the bucket after its removal. */
+        LateChangesBody: {
+            /** @description The device's id, hex. */
+            device: string;
+            /** @description Its last name. */
+            name: string;
+        };
         /** @description This device's view of the household's chain. */
         LedgerStatus: {
             bucket?: null | components["schemas"]["BucketBody"];
@@ -3240,6 +3284,11 @@ export interface components {
             newer_edits?: number;
             /**
              * Format: int64
+             * @description How many of the photos in `safety.one_copy` are on this device.
+             */
+            only_here?: number | null;
+            /**
+             * Format: int64
              * @description Edits made on this device that are not in its chain yet.
              */
             pending: number;
@@ -3256,6 +3305,7 @@ export interface components {
              *     household's only member.
              */
             restored: boolean;
+            safety?: null | components["schemas"]["SafetyBody"];
             /** @description Progress or result of the latest scrub. */
             scrub: components["schemas"]["ScrubBody"];
             /**
@@ -4181,13 +4231,36 @@ export interface components {
             /** @description A tiny placeholder image, base64; empty if there is none. */
             thumbhash: string;
         };
+        /** @description How many of the photos outside the trash are safe. Each file counts. */
+        SafetyBody: {
+            /**
+             * Format: int64
+             * @description Without a known copy (`is:lost`).
+             */
+            lost: number;
+            /**
+             * Format: int64
+             * @description With a verified copy, but not safe (`is:only-copy`).
+             */
+            one_copy: number;
+            /**
+             * Format: int64
+             * @description The sum of `safe`, `one_copy` and `lost`.
+             */
+            photos: number;
+            /**
+             * Format: int64
+             * @description With verified copies on two devices, or on a device and in a bucket on another file system (`is:safe`).
+             */
+            safe: number;
+        };
         /** @description A message and its values. */
         SaidBody: {
             /**
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, safe, only-copy, lost, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -4856,6 +4929,8 @@ export type JobStatus = components['schemas']['JobStatus'];
 export type KeepBody = components['schemas']['KeepBody'];
 export type KnownPhotos = components['schemas']['KnownPhotos'];
 export type LabelChange = components['schemas']['LabelChange'];
+export type LateChangesAnswer = components['schemas']['LateChangesAnswer'];
+export type LateChangesBody = components['schemas']['LateChangesBody'];
 export type LedgerStatus = components['schemas']['LedgerStatus'];
 export type LetIn = components['schemas']['LetIn'];
 export type LinkBody = components['schemas']['LinkBody'];
@@ -4926,6 +5001,7 @@ export type Replica = components['schemas']['Replica'];
 export type RoleBody = components['schemas']['RoleBody'];
 export type RotateBody = components['schemas']['RotateBody'];
 export type Row = components['schemas']['Row'];
+export type SafetyBody = components['schemas']['SafetyBody'];
 export type SaidBody = components['schemas']['SaidBody'];
 export type SavedSearch = components['schemas']['SavedSearch'];
 export type ScopeBody = components['schemas']['ScopeBody'];
@@ -5533,7 +5609,13 @@ export interface operations {
     };
     remove_device: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description The device is gone for good. If no majority is in reach, this device continues as the only voter instead of
+                 *     waiting for one.
+                 */
+                gone?: boolean;
+            };
             header?: never;
             path: {
                 /**
@@ -5638,6 +5720,50 @@ export interface operations {
             403: components["responses"]["Problem"];
             404: components["responses"]["Problem"];
             409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    settle_late_changes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The device's id, hex
+                 * @example 5d41402abc4b2a76b9719d911017c592
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "accept": true
+                 *     }
+                 */
+                "application/json": components["schemas"]["LateChangesAnswer"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];

@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
-use kinfolio_chain::Height;
 use serde::{Deserialize, Serialize};
 
 use crate::label::{LabelKind, LabelRename};
+use crate::merge::Seen;
 use crate::merge::{Author, Stamp};
 use crate::photo_id::PhotoId;
 use crate::settings::{SEARCH_CHARS_MAX, SettingsError};
@@ -121,7 +121,7 @@ pub(crate) struct AlbumLog(Vec<Entry>);
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct Entry {
     by: Stamp,
-    base: Height,
+    seen: Seen,
     album: String,
     setting: AlbumSetting,
 }
@@ -133,7 +133,7 @@ impl Entry {
     /// The album's current name; `None` if it was removed.
     fn album(&self, renames: &Renames) -> Option<String> {
         self.by
-            .name_now(self.base, LabelKind::Albums, &self.album, renames)
+            .name_now(&self.seen, LabelKind::Albums, &self.album, renames)
     }
 
     fn replaces(&self, other: &Entry, renames: &Renames) -> bool {
@@ -160,7 +160,7 @@ impl AlbumLog {
         for (album, setting) in settings {
             let entry = Entry {
                 by: author.stamp,
-                base: author.base,
+                seen: author.seen.clone(),
                 album,
                 setting,
             };

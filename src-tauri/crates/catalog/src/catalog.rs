@@ -13,13 +13,16 @@ mod household;
 mod import_order;
 mod items;
 mod labels;
+mod layers;
 mod listing;
 mod pending;
 mod replay;
+mod rights;
 mod row;
 mod snapshot;
 mod state;
 mod tables;
+mod update;
 mod upload_notes;
 mod view;
 mod writing;
@@ -32,22 +35,20 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use kinfolio_chain::{Block, Height};
-use redb::{Database, DatabaseError, Durability, ReadableDatabase, StorageError};
+use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 
 use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
-pub use copies::{CopyCounts, CopyLocations, Held, Leftovers};
+pub use copies::{CopyLocations, Leftovers, RecordedCopies, Safety};
 pub use snapshot::Snapshot;
-pub use view::{Revision, View};
+pub use update::Update;
+pub use view::{Cursor, Revision, View};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";
 /// Size of the page cache. The system caches the file too, so a larger one gains little.
 const CACHE_BYTES: usize = 24 << 20;
-/// Maximum number of edits or calls that a crash can undo, and that must be replayed afterwards.
-const EDITS_UNSYNCED_MAX: u64 = 10_000;
-const CALLS_UNSYNCED_MAX: u64 = 64;
 
 /// The catalogue of a library; clones share it. Readers never wait for the writer.
 #[derive(Clone)]
@@ -228,61 +229,16 @@ impl Catalog {
         &self.inner.path
     }
 
-    /// Applies the next blocks in one transaction. Edits that this version cannot read are counted
-    /// ([`Snapshot::unknown_edits`]) and skipped.
+    /// Applies the next blocks in one transaction, and drops the pending edits. Edits that this version cannot read are
+    /// counted ([`Snapshot::unknown_edits`]) and skipped.
     ///
     /// # Errors
     /// [`CatalogError::Gap`] unless the heights are consecutive, [`CatalogError::Rebuild`] if the blocks belong to
     /// another chain. After an error, nothing was applied.
     pub fn apply(&self, blocks: &[Block]) -> Result<Applied, CatalogError> {
-        let inner = &*self.inner;
-        let mut transaction = inner.database.begin_write()?;
-        let mut next = inner.next.load(Ordering::Acquire);
-        let mut writing =
-            writing::Writing::open(&transaction, inner.supports, &inner.photos_changed)?;
-        if let Some(first) = blocks.first()
-            && first.height() == next
-            && !writing.is_continued_by(first)?
-        {
-            return Err(CatalogError::Rebuild {
-                path: inner.path.clone(),
-                why: format!("its last block, below {next}, is not the one in the chain"),
-            });
-        }
-        for block in blocks {
-            if block.height() != next {
-                let found = block.height();
-                return Err(CatalogError::Gap {
-                    expected: next,
-                    found,
-                });
-            }
-            writing.block(block)?;
-            next += 1;
-        }
-        let changed = writing.finish(next)?;
-
-        // An edit of many photos takes as long to replay as many edits.
-        let edits: u64 = blocks.iter().map(Block::edit_count).sum();
-        let edits = edits.max(changed.len() as u64);
-        let edits_unsynced = inner.edits_unsynced.load(Ordering::Relaxed) + edits;
-        let calls_unsynced = inner.calls_unsynced.load(Ordering::Relaxed) + 1;
-        let sync = edits_unsynced > EDITS_UNSYNCED_MAX || calls_unsynced > CALLS_UNSYNCED_MAX;
-        if sync {
-            transaction.set_quick_repair(true);
-        } else {
-            transaction.set_durability(Durability::None)?;
-        }
-        transaction.commit()?;
-        inner.next.store(next, Ordering::Release);
-        let lost = |unsynced| if sync { 0 } else { unsynced };
-        inner
-            .edits_unsynced
-            .store(lost(edits_unsynced), Ordering::Relaxed);
-        inner
-            .calls_unsynced
-            .store(lost(calls_unsynced), Ordering::Relaxed);
-        Ok(Applied { changed })
+        let mut update = self.update()?;
+        update.blocks(blocks)?;
+        update.commit()
     }
 
     /// Deletes all data, so that the chain can be replayed from the founding block.
@@ -319,12 +275,12 @@ impl Catalog {
         Snapshot::new(self.inner.database.begin_read()?)
     }
 
-    /// A snapshot to which pending edits can be added; it has none yet.
+    /// A snapshot with the pending edits on top.
     ///
     /// # Errors
     /// If the file cannot be read.
     pub fn view(&self) -> Result<View, CatalogError> {
-        Ok(View::of(self.snapshot()?))
+        View::of(self.snapshot()?)
     }
 }
 

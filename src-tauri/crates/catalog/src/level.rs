@@ -44,8 +44,11 @@ impl FeatureLevel {
     pub const PHONES: Self = Self(2);
     /// [`Change::faces`](crate::Change::faces), birthdays and the switches of recognition are supported.
     pub const RECOGNITION: Self = Self(2);
+    /// An edit can name pending edits that its author had seen, and no rule depends on where a block ends.
+    pub const SEEN_PENDING: Self = Self(3);
+
     /// The highest level that this version supports.
-    pub const NEWEST: Self = Self(2);
+    pub const NEWEST: Self = Self(3);
 }
 
 /// The household's feature level, with the data that determines it.

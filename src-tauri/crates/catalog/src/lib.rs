@@ -28,7 +28,7 @@ pub use kinfolio_metadata::{
 
 pub use catalog::{
     Applied, CHECKPOINT_FORMAT, Catalog, CatalogError, CheckpointError, CheckpointReceiver,
-    CopyCounts, CopyLocations, Held, Leftovers, Revision, Snapshot, View,
+    CopyLocations, Cursor, Leftovers, RecordedCopies, Revision, Safety, Snapshot, Update, View,
 };
 pub use field::{FieldError, FieldType};
 pub use item::Role;
@@ -36,7 +36,7 @@ pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
 pub use payload::{
     ActionName, Change, ChangeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded, labels,
-    photos_added,
+    library_edits, photos_added,
 };
 pub use photo::{
     Action, ActionKind, Conflict, Field, FieldValue, HistoryEntry, HistoryEvent, LabelCount,

@@ -1,6 +1,6 @@
 //! Merges the edits of one photo. The functions are pure and give the same result on every device.
 //!
-//! Edits arrive in chain order, each with the height that its author had seen. Labels are observed-remove sets; all
+//! Edits arrive in chain order, each with what its author had seen. Labels are observed-remove sets; all
 //! other values are last-writer-wins registers, which also keep replaced values that the later writer had not seen.
 //! This module does not depend on blocks, tables, files or clocks.
 
@@ -28,10 +28,10 @@ use register::Entry;
 pub(crate) use register::Register;
 use trash::RecentWork;
 
-/// The height of edits that are not in a block yet. It is above every block, so only their own device has seen them.
-pub(crate) const PENDING: Height = Height::MAX;
+/// The height of the first pending batch. The others follow it, and no chain ever reaches it.
+pub(crate) const PENDING: Height = 1 << 40;
 
-/// An edit's id and height.
+/// An edit's id and position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Stamp {
     device: [u8; 16],
@@ -39,6 +39,7 @@ pub(crate) struct Stamp {
     nonce: u64,
     seq: u64,
     pub(crate) height: Height,
+    pub(crate) index: u32,
 }
 
 impl Stamp {
@@ -49,7 +50,13 @@ impl Stamp {
             nonce: edit.incarnation.nonce,
             seq: edit.seq,
             height,
+            index: 0,
         }
+    }
+
+    /// The same edit with this index in its block.
+    pub(crate) fn at(self, index: u32) -> Stamp {
+        Stamp { index, ..self }
     }
 
     pub(crate) fn edit(&self) -> EditId {
@@ -65,47 +72,61 @@ impl Stamp {
 
     /// The block that contains the edit; `None` while it is pending.
     pub(crate) fn block(&self) -> Option<Height> {
-        (self.height != PENDING).then_some(self.height)
+        (self.height < PENDING).then_some(self.height)
     }
 
-    /// Whether the author of this edit, who had seen the chain up to `base`, had seen another edit.
-    pub(crate) fn has_seen(&self, base: Height, other: &Stamp) -> bool {
-        other.height <= base || other.is_own_past_of(self)
+    /// Whether the author of this edit, who had seen `seen`, had seen another edit.
+    pub(crate) fn has_seen(&self, seen: &Seen, other: &Stamp) -> bool {
+        let edit = other.edit();
+        other.height <= seen.height
+            || edit != self.edit() && edit.is_at_or_before(&self.edit())
+            || seen
+                .pending
+                .iter()
+                .any(|last| edit.is_at_or_before(&last.edit()))
     }
 
     /// The name that a label in this edit has after the renames that its author had not seen; `None` if it was removed.
     pub(crate) fn name_now(
         &self,
-        base: Height,
+        seen: &Seen,
         list: LabelKind,
         name: &str,
         renames: &crate::album::Renames,
     ) -> Option<String> {
         let mut name = name;
         for (by, rename) in renames {
-            if rename.list == list && rename.from == name && !self.has_seen(base, by) {
+            if rename.list == list && rename.from == name && !self.has_seen(seen, by) {
                 name = rename.to.as_deref()?;
             }
         }
         Some(name.to_owned())
     }
+}
 
-    /// Whether this is an earlier edit of the device that wrote `later`. Two incarnations with the same counter are a
-    /// clone and its original, which do not know each other's edits.
-    fn is_own_past_of(&self, later: &Stamp) -> bool {
-        self.device == later.device
-            && (self.counter < later.counter
-                || (self.counter == later.counter
-                    && self.nonce == later.nonce
-                    && self.seq < later.seq))
+/// What the author of an edit had seen, besides its own earlier edits.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Seen {
+    /// The chain up to this height.
+    pub(crate) height: Height,
+    /// The edits of other devices up to these, which were pending then.
+    pending: Vec<Stamp>,
+}
+
+impl Seen {
+    pub(crate) fn new(height: Height, pending: &[EditId]) -> Seen {
+        Seen {
+            height: height.min(PENDING - 1),
+            pending: pending.iter().map(|&edit| Stamp::new(edit, 0)).collect(),
+        }
     }
 }
 
 /// The author of an edit, and what it had seen when it wrote the edit.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Author {
     pub(crate) stamp: Stamp,
-    pub(crate) base: Height,
+    pub(crate) seen: Seen,
     /// The feature level whose rules apply to the edit.
     pub(crate) level: FeatureLevel,
 }
@@ -119,7 +140,7 @@ impl Author {
 
     /// Whether the author had seen another edit.
     pub(crate) fn has_seen(&self, stamp: &Stamp) -> bool {
-        self.stamp.has_seen(self.base, stamp)
+        self.stamp.has_seen(&self.seen, stamp)
     }
 }
 

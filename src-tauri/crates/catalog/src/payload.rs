@@ -9,6 +9,7 @@ mod wire;
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use kinfolio_chain::{Batch, Summary};
 use kinfolio_chain::{Block, DeviceId, Height, Payload};
 use kinfolio_metadata::Metadata;
 
@@ -201,11 +202,19 @@ pub struct DecodedEdit {
 /// The originals that a block adds, each with the device that added it. Skips edits that only a newer version can
 /// read.
 pub fn photos_added(block: &Block) -> impl Iterator<Item = (DeviceId, Box<PhotoAdded>)> + '_ {
-    block.edits().filter_map(|edit| match &edit.payload {
-        Payload::Opaque(bytes) => match LibraryEdit::decode(bytes) {
-            Ok(LibraryEdit::PhotoAdded(photo)) => Some((edit.id.device, photo)),
-            Ok(_) | Err(_) => None,
-        },
+    block.batches().iter().flat_map(|batch| {
+        let device = Summary::of(batch).range.author.device;
+        library_edits(batch).filter_map(move |edit| match edit {
+            LibraryEdit::PhotoAdded(photo) => Some((device, photo)),
+            _ => None,
+        })
+    })
+}
+
+/// The edits of a batch that this version can read.
+pub fn library_edits(batch: &Batch) -> impl Iterator<Item = LibraryEdit> + '_ {
+    batch.payloads.iter().filter_map(|payload| match payload {
+        Payload::Opaque(bytes) => LibraryEdit::decode(bytes).ok(),
         _ => None,
     })
 }

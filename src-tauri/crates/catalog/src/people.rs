@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::album::Renames;
 use crate::label::LabelKind;
+use crate::merge::Seen;
 use crate::merge::{Author, Stamp};
 use crate::settings::SettingsError;
 
@@ -105,7 +106,7 @@ impl fmt::Display for Birthday {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Entry<T> {
     by: Stamp,
-    base: Height,
+    seen: Seen,
     value: T,
 }
 
@@ -113,14 +114,14 @@ impl<T> Entry<T> {
     fn new(author: &Author, value: T) -> Self {
         Self {
             by: author.stamp,
-            base: author.base,
+            seen: author.seen.clone(),
             value,
         }
     }
 
     fn name_now(&self, name: &str, renames: &Renames) -> Option<String> {
         self.by
-            .name_now(self.base, LabelKind::People, name, renames)
+            .name_now(&self.seen, LabelKind::People, name, renames)
     }
 }
 

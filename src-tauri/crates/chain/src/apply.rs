@@ -1,6 +1,7 @@
 //! Decides which block may follow, and computes the state of the chain after it. Pure: the same
 //! blocks give the same [`ChainState`] on every device.
 
+mod adoption;
 mod checkpoint;
 mod epoch;
 mod founding;

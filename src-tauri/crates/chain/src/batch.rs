@@ -6,6 +6,7 @@ use crate::edit::{Edit, EditId, Payload, decode_owner, encode_owner, leaf};
 use crate::hash::sha256;
 use crate::id::{EpochId, Height, HouseholdId, Owner};
 use crate::merkle;
+use crate::note::Note;
 use crate::wire::{Reader, WireError, Writer};
 
 /// Maximum number of edits in one batch.
@@ -144,15 +145,12 @@ impl Batch {
 
     /// The id of the edit at `index`.
     pub fn id_at(&self, index: usize) -> EditId {
-        let Owner {
-            device,
-            incarnation,
-        } = self.author;
-        EditId {
-            device,
-            incarnation,
-            seq: self.first_seq.saturating_add(index as u64),
-        }
+        EditId::new(self.author, self.first_seq.saturating_add(index as u64))
+    }
+
+    /// The note at its end, if it has one.
+    pub fn note(&self) -> Option<Note> {
+        Note::of(self.payloads.last()?)
     }
 
     fn ids(&self) -> impl Iterator<Item = EditId> + '_ {

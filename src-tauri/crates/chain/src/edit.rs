@@ -33,6 +33,52 @@ pub struct EditId {
     pub seq: u64,
 }
 
+impl EditId {
+    /// The edit of this author with this number.
+    pub fn new(author: Owner, seq: u64) -> Self {
+        Self {
+            device: author.device,
+            incarnation: author.incarnation,
+            seq,
+        }
+    }
+
+    /// The author and its incarnation.
+    pub fn author(&self) -> Owner {
+        Owner {
+            device: self.device,
+            incarnation: self.incarnation,
+        }
+    }
+
+    /// Whether this is `later`, or an earlier edit of its device. Two incarnations with the same counter are a clone
+    /// and its original, which do not know each other's edits.
+    pub fn is_at_or_before(&self, later: &Self) -> bool {
+        self.device == later.device
+            && (self.incarnation.counter < later.incarnation.counter
+                || self.incarnation == later.incarnation && self.seq <= later.seq)
+    }
+
+    pub(crate) fn encode_list(ids: &[Self], to: &mut Writer) {
+        to.len(ids.len());
+        for id in ids {
+            encode_owner(&id.author(), to);
+            to.u64(id.seq);
+        }
+    }
+
+    pub(crate) fn decode_list(from: &mut Reader, max: usize) -> Result<Vec<Self>, WireError> {
+        (0..from.len("a list of edits", max, 40)?)
+            .map(|_| {
+                Ok(Self::new(
+                    decode_owner(from)?,
+                    from.u64("an edit's number")?,
+                ))
+            })
+            .collect()
+    }
+}
+
 impl fmt::Display for EditId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(

@@ -7,6 +7,7 @@
 pub mod apply;
 pub mod batch;
 pub mod block;
+pub mod bundle;
 pub mod config;
 pub mod edit;
 pub mod excerpt;
@@ -14,10 +15,12 @@ mod hash;
 pub mod history;
 pub mod id;
 pub mod merkle;
+mod note;
 pub mod proof;
 pub mod recovery;
 pub mod register;
 pub mod store;
+mod summary;
 pub mod wire;
 
 pub use apply::{
@@ -25,6 +28,7 @@ pub use apply::{
 };
 pub use batch::Batch;
 pub use block::{Block, Header};
+pub use bundle::{Bundle, BundleError};
 pub use config::{Configuration, Member, Role};
 pub use edit::{
     Change, Edit, EditId, Epoch, EpochAuthor, Founding, Membership, Payload, Task, TaskLimit,
@@ -35,8 +39,10 @@ pub use id::{
     BlockHash, ConfigHash, DeviceId, EditsRoot, EpochId, Height, HistoryRoot, HouseholdId,
     Incarnation, InvitationId, Owner, StateRoot,
 };
+pub use note::Note;
 pub use recovery::{KeyError, RecoveryKey};
 pub use register::{Register, RegisterError, RegisterKey};
+pub use summary::{EditRange, Summary};
 
 #[cfg(test)]
 mod tests;

@@ -30,6 +30,7 @@ use crate::id::{DeviceId, Height, Incarnation};
 pub use end::{EndObserver, LogEnd};
 pub use fault::StoreError;
 pub use missing_votes::MissingVotes;
+pub use pending::StoredBatch;
 pub use record::{Ballot, Record};
 
 /// The log of one device.
@@ -60,12 +61,16 @@ pub trait Store {
     /// If the block cannot be read or is damaged.
     fn block(&self, height: Height) -> Result<Option<Block>, StoreError>;
 
-    /// Stores edits of this device that no block contains yet, separately from the log. They are
-    /// durable when this returns.
+    /// Stores edits that no block contains yet, separately from the log, and whether they came from a
+    /// bundle. They are durable when this returns.
     ///
     /// # Errors
     /// If the disk is full or fails.
-    fn set_aside(&mut self, batches: &[Batch]) -> Result<(), StoreError>;
+    fn set_aside(
+        &mut self,
+        batches: &[Batch],
+        is_carried: bool,
+    ) -> Result<Vec<Arc<StoredBatch>>, StoreError>;
 
     /// Removes the pending edits that `chain` contains now.
     ///
@@ -73,8 +78,8 @@ pub trait Store {
     /// If the disk fails. Some edits may then be stored longer than necessary.
     fn settle(&mut self, chain: &ChainState) -> Result<(), StoreError>;
 
-    /// The pending edits in the order in which they were stored.
-    fn pending(&self) -> &[Batch];
+    /// The pending edits in the order in which they were stored. Some may be settled already.
+    fn pending(&self) -> Vec<Arc<StoredBatch>>;
 
     /// Ends the log for a clean exit. The seal contains the length and the checksum of the log.
     ///

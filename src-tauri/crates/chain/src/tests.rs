@@ -4,6 +4,7 @@ mod checkpoint;
 mod epoch;
 mod membership;
 mod newer;
+mod pending;
 mod proof;
 mod salvage;
 mod tasks;

@@ -20,6 +20,7 @@ pub mod names;
 pub mod phones;
 pub mod photo;
 pub mod recognition;
+pub mod safety;
 pub mod said;
 pub mod search;
 pub mod tasks;

@@ -138,6 +138,8 @@ fn photo_metrics(all: &mut Metrics, status: &ledger::Status, library: &Library) 
     all.count("imports_total", "Imports.", jobs.len() as u64);
     all.count("originals_to_download", "Originals that this device keeps but does not have yet.", status.coming);
     all.count("originals_lost", "Originals that no device and no backup is known to hold.", status.lost);
+    all.count("photos_safe", "Photos with verified copies on two disks.", status.safety.map(|safety| safety.safe));
+    all.count("photos_one_copy", "Photos with a copy, but not safe.", status.safety.map(|safety| safety.one_copy));
     all.flag("scrub_running", "Whether this device is checking its originals.", scrub.running);
     let finished = scrub.finished_ms.map(|ms| ms as f64 / 1000.0);
     all.real("scrub_finished_timestamp_seconds", "When the latest check ended.", finished);

@@ -125,6 +125,7 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(household::choose_setting))
         .routes(routes!(household::change_device, household::remove_device))
         .routes(routes!(household::recover))
+        .routes(routes!(household::settle_late_changes))
         .routes(routes!(household::follow))
         .routes(routes!(household::invitations, household::invite))
         .routes(routes!(household::withdraw))

@@ -12,6 +12,7 @@ use kinfolio_library::{Library, LibraryError};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use crate::ids;
 use crate::request::User;
 use crate::{Refusal, account, assets};
 
@@ -77,8 +78,16 @@ pub(crate) async fn stream(
                     page.photos.iter().enumerate().map(|(at, photo)| {
                         line(kind, height(at), &assets::about(sender.id, photo))
                     });
+                // The app forgets these, and then backs them up again.
+                let lost = page.lost.iter().map(|sha1| {
+                    line(
+                        "AssetDeleteV1",
+                        since,
+                        &json!({ "assetId": ids::of_asset(sha1) }),
+                    )
+                });
                 Ok(Some((
-                    lines.collect::<String>(),
+                    lost.chain(lines).collect::<String>(),
                     page.more.then_some((kind, page.height)),
                 )))
             }

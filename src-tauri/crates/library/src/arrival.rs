@@ -129,7 +129,7 @@ pub(crate) async fn added_again(
 ) -> Result<ExistingPhoto, LibraryError> {
     let here = library.device();
     let look = library.read(move |view| {
-        let copy_locations = view.snapshot().copy_locations(&[id], here)?;
+        let copy_locations = view.copy_locations(&[id], here)?;
         let lost = |(_, known): &(_, CopyLocations)| !known.held && !known.held_elsewhere;
         Ok(ExistingPhoto {
             trashed: view.photo(&id)?.is_some_and(|photo| photo.trashed),

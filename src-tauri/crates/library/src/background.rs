@@ -69,6 +69,8 @@ pub(crate) enum Change {
     Settings,
     /// The ledger has new blocks.
     Ledger,
+    /// The ledger has other pending edits.
+    Pending,
     /// The library shows something new.
     Catalogue,
     /// A device came, went or changed.
@@ -88,6 +90,7 @@ impl Change {
         match self {
             Self::Settings => self.of(library.agreed()),
             Self::Ledger => self.of(library.node().watch()),
+            Self::Pending => self.of(library.node().watch_pending()),
             Self::Catalogue => self.of(library.watch_shown()),
             Self::Household => self.of(library.node().watch_household()),
             Self::BackupDisk => self.of(library.bucket().disk_changes()),

@@ -16,11 +16,11 @@ use kinfolio_photos::playback;
 pub use crate::days::Day;
 pub use kinfolio_photos::{PREVIEW_REVISION, PreviewSize};
 
-use crate::bucket;
 use crate::days;
 use crate::error::LibraryError;
 use crate::exchange;
 use crate::library::Library;
+use crate::safety::Places;
 
 /// A value together with the ledger height that it shows.
 #[derive(Clone, Debug)]
@@ -175,17 +175,19 @@ pub struct Replica {
 /// The catalogue cannot be read.
 pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>, LibraryError> {
     let here = library.device();
-    let members = library.node().status().members;
-    let devices: Vec<_> = members.into_iter().map(|member| member.id).collect();
-    let said = move |catalog: &View| Ok(catalog.snapshot().holders(&id, &devices)?);
-    let holders = library.read(said).await?.value;
+    let places = Places::of(library);
+    let copies = library
+        .read(move |view| places.copies(view, &id))
+        .await?
+        .value;
     let stored = is_stored(library, id);
-    let mut replicas: Vec<_> = holders
+    let mut replicas: Vec<_> = copies
+        .devices
         .into_iter()
-        .filter(|(device, _)| stored || *device != here)
         .map(|(device, verified_ms)| Replica {
             device: Some(device),
-            verified_ms: Some(verified_ms),
+            // The import of a pending photo has no time yet.
+            verified_ms: Some(verified_ms).filter(|&ms| ms != 0),
         })
         .collect();
     if stored && replicas.iter().all(|one| one.device != Some(here)) {
@@ -195,7 +197,11 @@ pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>, Li
             verified_ms: None,
         });
     }
-    let in_bucket = bucket::verified_ms(library, id).await?;
+    let in_bucket = copies
+        .backups
+        .iter()
+        .map(|(_, verified_ms)| *verified_ms)
+        .max();
     replicas.extend(in_bucket.map(|verified_ms| Replica {
         device: None,
         verified_ms: Some(verified_ms),

@@ -9,6 +9,7 @@
 //! else continues.
 
 mod branches;
+mod bundles;
 mod checking;
 mod checkpoint_manifest;
 mod checkpoints;
@@ -17,9 +18,12 @@ mod disks;
 mod diverged;
 mod ledger;
 mod link;
+mod local;
+mod moving;
 mod new_blocks;
 mod numbered;
 mod original_check;
+mod previews;
 mod purging;
 mod segment_position;
 mod segments;
@@ -44,14 +48,18 @@ pub(crate) use branches::{
     Entry, Part, What, create as create_epoch, entries as epochs, entries_at as epochs_at,
     newest as newest_branch,
 };
+pub use bundles::{LateChanges, settle_late_changes};
+pub(crate) use bundles::{take_before_removal, take_for_restore};
 pub(crate) use checkpoint_manifest::{CheckpointManifest, last_manifest, read_manifest};
 pub(crate) use checkpoints::may_claim;
 pub use disks::{Disk, DiskError, Refused, add_disk};
-pub(crate) use disks::{KnownHousehold, disk_of, mark_of};
+pub(crate) use disks::{KnownHousehold, address_of, disk_of, mark_of};
 pub(crate) use diverged::gone_on;
 pub use link::Status;
 pub(crate) use link::{Link, Work, connect, longest_pause};
+pub(crate) use local::{FoundFolder, LocalFile};
 pub(crate) use original_check::{holds_now, lacks};
+pub(crate) use previews::fetch as fetch_previews;
 pub(crate) use segment_position::last_segment;
 pub use segments::SegmentError;
 pub(crate) use segments::{check as check_segment, has as has_segment, read as read_segment};
@@ -61,12 +69,17 @@ pub(crate) use voting::prepare as prepare_to_vote;
 /// unchecked.
 const ASK: Duration = Duration::from_secs(5);
 
+/// How long closing waits for the bucket.
+const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
+
 /// Starts to store originals, ledger and checkpoints in the bucket, whenever one is set. Also
 /// downloads new blocks of the ledger from there while no quorum is reachable. Runs in the
 /// background until the library closes. A long-running process needs this, a short command does
 /// not.
 pub fn start(library: &Library) {
     background::start(library, storing::Storing::default());
+    background::start(library, bundles::Carrying::default());
+    background::start(library, moving::Moving::default());
     background::start(library, purging::Purging);
     background::start(library, checking::Checking);
     background::start(library, ledger::Ledger::default());
@@ -76,6 +89,26 @@ pub fn start(library: &Library) {
     background::start(library, diverged::Diverged::default());
 }
 
+/// Stores the last changes while the library closes. The PC may stay off for weeks.
+pub(crate) async fn finish(library: &Library) {
+    let is_behind = status(library).is_some_and(|status| status.blocks_behind > Some(0));
+    if is_behind && library.may_record() && library.bucket().connected_name().is_some() {
+        let flush = async {
+            bundles::flush(library, &*library.bucket().open().await?.ok()?)
+                .await
+                .ok()
+        };
+        if !matches!(
+            tokio::time::timeout(FINISH_TIME_MAX, flush).await,
+            Ok(Some(()))
+        ) {
+            tracing::warn!(
+                "the last changes are not in the backup; they are stored after the next start"
+            );
+        }
+    }
+}
+
 /// The status of the bucket on this device. `None` if none is set.
 pub fn status(library: &Library) -> Option<Status> {
     let status = library.bucket().status()?;
@@ -83,12 +116,26 @@ pub fn status(library: &Library) -> Option<Status> {
     let counts = library.copy_counts().borrow();
     let name = library.bucket().name();
     let counted = name.and_then(|name| counts.as_ref()?.bucket(&name));
+    let backed_up = status
+        .backed_up
+        .filter(|(height, _)| height + 1 == blocks)
+        .map_or(0, |(_, batches)| batches);
+    let changes_behind = library
+        .node()
+        .watch_pending()
+        .borrow()
+        .saturating_sub(backed_up) as u64;
+    let address = status.bucket.as_deref().unwrap_or_default();
     Some(Status {
+        changes_behind,
+        is_on_own_disk: library.bucket().is_on_own_disk(address) == Some(true),
         votes: library.node().bucket_voter().is_some(),
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
         // The count may be a moment old. Originals that arrived since must be stored, too.
         waiting: counted.map(|counted| counted.waiting.max(status.waiting.unwrap_or(0))),
-        blocks_behind: status.blocks.map(|held| blocks.saturating_sub(held)),
+        blocks_behind: status
+            .blocks
+            .map(|held| blocks.saturating_sub(held) + changes_behind.min(1)),
         disks: disks::disks(library, counts.as_ref()),
         ..status
     })
@@ -119,19 +166,14 @@ pub(crate) fn request_check(library: &Library) {
     }
 }
 
-/// When the bucket's copy of an original was last verified, in Unix milliseconds. `None` if the
-/// household has not stored it in the bucket that is set here. If disks alternate there, a copy on
-/// any of them counts.
-///
-/// # Errors
-/// The catalogue cannot be read.
-pub async fn verified_ms(library: &Library, id: PhotoId) -> Result<Option<i64>, LibraryError> {
-    let Some(place) = library.bucket().address() else {
-        return Ok(None);
-    };
-    let stored = stored(library, id).await?.into_iter();
-    let there = stored.filter(|(bucket, _)| disks::address_of(bucket) == place);
-    Ok(there.map(|(_, verified_ms)| verified_ms).max())
+/// Has the backup checked. Each of its disks is checked when it is next connected.
+pub(crate) fn request_scrub(library: &Library) -> Result<(), LibraryError> {
+    if let Some(address) = library.bucket().address() {
+        for name in library.shown().view().stored_at(&address)?.keys() {
+            checking::request_check(library, name);
+        }
+    }
+    Ok(())
 }
 
 /// Whether the household has stored an original in the bucket with this name.
@@ -145,7 +187,7 @@ pub(crate) async fn is_stored(
 }
 
 async fn stored(library: &Library, id: PhotoId) -> Result<Vec<(String, i64)>, LibraryError> {
-    let stored = library.read(move |catalog| Ok(catalog.snapshot().stored(&id)?));
+    let stored = library.read(move |catalog| Ok(catalog.stored(&id)?));
     Ok(stored.await?.value)
 }
 
@@ -187,7 +229,8 @@ pub(crate) async fn fetch(
         return Ok(None);
     };
     let object = original_check::object(library, id).await?;
-    match open_at(&*bucket?, object, size, offset).await {
+    let bucket = bucket?;
+    match open_at(&bucket, object, size, offset).await {
         Ok(bytes) => {
             let here = library.clone();
             let bytes = bytes.inspect_err(move |error| {
@@ -199,7 +242,7 @@ pub(crate) async fn fetch(
         }
         Err(BucketError::Missing { .. }) => {
             library.suspect_copies().bucket(id);
-            Ok(None)
+            moving::fetch_elsewhere(library, &bucket, id, size, offset).await
         }
         Err(error) => {
             if let BucketError::Damaged { .. } = error {
@@ -225,9 +268,12 @@ pub(crate) async fn fetch_from_origin(
         return Ok(None);
     };
     let object = original_check::object(library, id).await?;
-    match open_at(bucket?, object, size, offset).await {
+    let bucket = bucket?;
+    match open_at(bucket, object, size, offset).await {
         Ok(bytes) => Ok(Some(bytes.map_err(std::io::Error::other).boxed())),
-        Err(BucketError::Missing { .. }) => Ok(None),
+        Err(BucketError::Missing { .. }) => {
+            moving::fetch_elsewhere(library, bucket, id, size, offset).await
+        }
         Err(error) => Err(LibraryError::Bucket(error)),
     }
 }

@@ -5,15 +5,17 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use kinfolio_catalog::{Held, Placement};
+use kinfolio_catalog::{Placement, Revision};
 use kinfolio_node::DeviceId;
 use tokio::time::sleep;
 
 use crate::background::{Change, Errors, Next, Worker};
+use crate::bucket::address_of;
 use crate::error::LibraryError;
 use crate::exchange;
 use crate::household;
 use crate::library::Library;
+use crate::safety::{Copies, Places, SafetyCounts};
 
 /// Time between measurements of the free disk space.
 const MEASURE_EVERY: Duration = Duration::from_secs(10);
@@ -32,8 +34,11 @@ const REST_PER_COUNT: u32 = 20;
 /// How long a request waits for the first count.
 const FIRST_WAIT_MAX: Duration = Duration::from_millis(300);
 
+/// A request waits for a new count if the last one took less than this.
+const QUICK: Duration = Duration::from_millis(50);
+
 /// How many originals each place is known to hold.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct CopyCounts {
     /// On each device.
     devices: BTreeMap<DeviceId, Held>,
@@ -43,10 +48,27 @@ pub(crate) struct CopyCounts {
     pub(crate) disks: BTreeMap<String, u64>,
     /// Neither on a device nor in the bucket.
     lost: u64,
+    pub(crate) safety: SafetyCounts,
+    /// What was counted, and how long that took.
+    of: Subject,
+    took: Duration,
+}
+
+/// The revision, the bucket's name, whether that is on this disk, and on a restored device the number of downloads.
+type Subject = (Revision, Option<String>, Option<bool>, u64);
+
+/// Number of originals on one device.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Held {
+    pub(crate) originals: u64,
+    /// Those that are neither on another device nor in the bucket.
+    pub(crate) sole: u64,
+    /// Those with exactly one other copy.
+    pub(crate) paired: u64,
 }
 
 /// How many of the originals a bucket is known to hold, and how many not.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct InBucket {
     /// Those recorded as stored there.
     pub(crate) stored: u64,
@@ -55,6 +77,24 @@ pub(crate) struct InBucket {
 }
 
 impl CopyCounts {
+    fn add(&mut self, copies: Copies) {
+        self.lost += u64::from(copies.count() == 0);
+        for (device, _) in &copies.devices {
+            let held = self.devices.entry(*device).or_default();
+            held.originals += 1;
+            held.sole += u64::from(copies.count() == 1);
+            held.paired += u64::from(copies.count() == 2);
+        }
+        match &mut self.bucket {
+            Some((name, bucket)) if copies.in_backup(name).is_some() => bucket.stored += 1,
+            Some((_, bucket)) => bucket.waiting += 1,
+            None => {}
+        }
+        for (name, _) in copies.backups {
+            *self.disks.entry(name).or_default() += 1;
+        }
+    }
+
     /// The number of originals on a device. `None` if it was not a member when they were counted.
     pub(crate) fn on(&self, device: DeviceId) -> Option<Held> {
         self.devices.get(&device).copied()
@@ -89,6 +129,35 @@ pub(crate) async fn wait_for_first(library: &Library) {
     let _ = tokio::time::timeout(FIRST_WAIT_MAX, begun).await;
 }
 
+/// Makes sure that the counts do not reassure anyone about photos that came after them. A small library is counted
+/// again. In a large one, these photos have one copy until the next count.
+pub(crate) async fn refresh(library: &Library) -> Result<(), LibraryError> {
+    let took = library
+        .copy_counts()
+        .borrow()
+        .as_ref()
+        .map(|counts| counts.took);
+    if took.is_some_and(|took| took < QUICK) {
+        return count(library).await.map(drop);
+    }
+    let (photos, trashed) = library
+        .read(|view| Ok((view.count()?, view.count_trashed()?)))
+        .await?
+        .value;
+    library.copy_counts().send_modify(|counts| {
+        let Some(CopyCounts { safety, bucket, .. }) = counts else {
+            return;
+        };
+        safety.one_copy += photos.saturating_sub(safety.photos());
+        if let Some((_, bucket)) = bucket {
+            bucket.waiting = bucket
+                .waiting
+                .max((photos + trashed).saturating_sub(bucket.stored));
+        }
+    });
+    Ok(())
+}
+
 /// Measures the free disk space.
 pub(crate) struct Measuring;
 
@@ -111,11 +180,7 @@ impl Worker for Measuring {
 }
 
 /// Counts the originals.
-#[derive(Default)]
-pub(crate) struct Counting {
-    /// The height and the bucket of the latest count.
-    counted: Option<(Option<u64>, Option<String>)>,
-}
+pub(crate) struct Counting;
 
 impl Worker for Counting {
     const ERRORS: Errors = Errors::Log("cannot count the originals");
@@ -124,42 +189,75 @@ impl Worker for Counting {
 
     async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
         library.after_first_photos().await;
-        let height = library.watch_shown().borrow().height;
-        let bucket = library.bucket().name();
-        let wanted = Some((height, bucket.clone()));
-        if self.counted != wanted {
-            let began = Instant::now();
-            let counts = count(library, bucket).await?;
-            library.copy_counts().send_replace(Some(counts));
-            self.counted = wanted;
-            sleep(REST_MIN.max(began.elapsed() * REST_PER_COUNT)).await;
+        if let Some(took) = count(library).await? {
+            sleep(REST_MIN.max(took * REST_PER_COUNT)).await;
         }
-        Ok(Next::Change)
+        // The downloads of a restored device change nothing in the catalogue.
+        Ok(if library.node().is_restored() {
+            Next::Within(MEASURE_EVERY)
+        } else {
+            Next::Change
+        })
     }
 }
 
-async fn count(library: &Library, bucket: Option<String>) -> Result<CopyCounts, LibraryError> {
-    let members = household::status(library).members;
-    let devices: Vec<_> = members.iter().map(|member| member.id).collect();
-    let place = library.bucket().address();
-    let counted = library.read(move |catalog| {
-        let counts = catalog
-            .snapshot()
-            .count_copies(&devices, bucket.as_deref())?;
-        let in_bucket = InBucket {
-            stored: counts.stored,
-            waiting: counts.originals.saturating_sub(counts.stored),
+/// Counts the originals if anything has changed. Returns how long that took.
+async fn count(library: &Library) -> Result<Option<Duration>, LibraryError> {
+    let (name, address) = (
+        library.bucket().name(),
+        library.bucket().address().unwrap_or_default(),
+    );
+    let downloaded = if library.node().is_restored() {
+        library.download_progress().borrow().here
+    } else {
+        0
+    };
+    let of = (
+        library.shown().view().revision(),
+        name.clone(),
+        library.bucket().is_on_own_disk(&address),
+        downloaded,
+    );
+    if library
+        .copy_counts()
+        .borrow()
+        .as_ref()
+        .is_some_and(|counts| counts.of == of)
+    {
+        return Ok(None);
+    }
+    let (places, status) = (Places::of(library), household::status(library));
+    let counted = library.read(move |view| {
+        let began = Instant::now();
+        let mut counts = CopyCounts {
+            of,
+            devices: status
+                .members
+                .iter()
+                .map(|member| (member.id, Held::default()))
+                .collect(),
+            bucket: name.map(|name| (name, InBucket::default())),
+            ..CopyCounts::default()
         };
-        let disks = match place.filter(|place| place.starts_with("file:")) {
-            Some(place) => catalog.snapshot().stored_at(&place)?,
-            None => BTreeMap::new(),
-        };
-        Ok(CopyCounts {
-            disks,
-            devices: counts.devices.into_iter().collect(),
-            bucket: bucket.map(|bucket| (bucket, in_bucket)),
-            lost: counts.lost,
-        })
+        places.visit(view, |_, is_trashed, copies| {
+            if !is_trashed {
+                counts.safety.add(&copies, status.device.id);
+            }
+            counts.add(copies);
+        })?;
+        counts
+            .disks
+            .retain(|name, _| address.starts_with("file:") && address_of(name) == address);
+        counts.took = began.elapsed();
+        Ok(counts)
     });
-    Ok(counted.await?.value)
+    let counts = counted.await?.value;
+    let took = counts.took;
+    library.copy_counts().send_modify(|known| {
+        // A count that began later may have ended first.
+        if known.as_ref().is_none_or(|known| known.of.0 <= counts.of.0) {
+            *known = Some(counts);
+        }
+    });
+    Ok(Some(took))
 }

@@ -13,7 +13,6 @@ use kinfolio_node::Receipt;
 
 use crate::changing;
 use crate::error::LibraryError;
-use crate::event::{Event, PHOTOS_NAMED_MAX};
 use crate::features;
 use crate::fields;
 use crate::items::{self, Items};
@@ -21,6 +20,7 @@ use crate::labels;
 use crate::library::Library;
 use crate::pictures;
 use crate::query;
+use crate::shown;
 use kinfolio_common::now_ms;
 
 /// Most photos that a request may list, and that always change in one block.
@@ -229,29 +229,16 @@ pub(crate) async fn send(library: &Library, payloads: Vec<Bytes>) -> Result<Sent
             first,
         });
     }
-    show_pending(library).await?;
+    match shown::update(library).await {
+        // It is on disk, and will be shown after the next start.
+        Ok(()) | Err(LibraryError::Closing) => {}
+        Err(error) => return Err(error.of_change(true)),
+    }
     Ok(Sent {
         settled: CommitState::Pending,
         height: library.height(),
         first,
     })
-}
-
-/// Shows every edit that is pending now. Edits that have entered a block in the meantime are shown
-/// through that block, and this waits for it.
-pub(crate) async fn show_pending(library: &Library) -> Result<(), LibraryError> {
-    let after = library.shown().last_pending();
-    let waiting = library.node().waiting(after).await;
-    let waiting = waiting.map_err(|error| library.submit_error(error))?;
-    let here = library.clone();
-    let show = move || here.shown().wait(here.catalog(), waiting);
-    let changed = library.blocking(show).await?;
-    let height = library.notify_shown();
-    if !changed.is_empty() {
-        let ids = (changed.len() <= PHOTOS_NAMED_MAX).then_some(changed);
-        library.tell(Event::Photos { height, ids });
-    }
-    Ok(())
 }
 
 /// The context of a new action at the current time. Its edits are undone together.

@@ -32,7 +32,10 @@ pub(crate) use video::fetch as video;
 
 use std::time::Duration;
 
+use bytes::{Bytes, BytesMut};
+use futures_util::StreamExt;
 use kinfolio_catalog::PhotoId;
+use kinfolio_node::OpenedFile;
 use kinfolio_node::{DeviceId, FileKind, FileRef, MemberStatus, Role};
 
 use crate::library::Library;
@@ -53,7 +56,7 @@ fn others(library: &Library) -> impl Iterator<Item = MemberStatus> {
 }
 
 /// The reachable other devices. `first` comes before all others.
-fn within_reach(library: &Library, first: Option<DeviceId>) -> Vec<DeviceId> {
+pub(crate) fn within_reach(library: &Library, first: Option<DeviceId>) -> Vec<DeviceId> {
     let reachable = others(library).filter(|one| one.reachable);
     let mut devices: Vec<_> = reachable.map(|one| one.id).collect();
     devices.sort_by_key(|&device| Some(device) != first);
@@ -68,4 +71,18 @@ fn out_of_reach(library: &Library) -> Vec<String> {
     }
     let away = others(library).filter(|one| !one.reachable);
     away.map(|one| one.name).collect()
+}
+
+/// All bytes of a small file. `None` if the download fails or is too large.
+pub(crate) async fn read_whole(mut opened: OpenedFile, bytes_max: u64) -> Option<Bytes> {
+    if opened.size > bytes_max {
+        return None;
+    }
+    let size = usize::try_from(opened.size).ok()?;
+    let mut bytes = BytesMut::with_capacity(size);
+    while bytes.len() < size {
+        let next = tokio::time::timeout(PIECE_TIME_MAX, opened.pieces.next());
+        bytes.extend_from_slice(&next.await.ok()??.ok()?);
+    }
+    (bytes.len() == size).then(|| bytes.freeze())
 }

@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
 use kinfolio_node::MemberStatus;
+use kinfolio_node::Role;
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;
@@ -31,7 +32,7 @@ impl Features {
 pub(crate) async fn features(library: &Library) -> Result<Features, LibraryError> {
     let here = library.clone();
     let read = move || {
-        let snapshot = here.catalog().snapshot()?;
+        let snapshot = here.shown().view();
         Ok(Features {
             level: snapshot.levels()?.level(),
             newer_edits: snapshot.newer_edits()?,
@@ -54,7 +55,7 @@ pub(crate) async fn announce(library: &Library) -> Result<(), LibraryError> {
     }
     let here = library.clone();
     let known = move || {
-        let levels = here.catalog().snapshot()?.levels()?;
+        let levels = here.shown().view().levels()?;
         Ok(levels.announced_by(here.device()) == Some(FeatureLevel::NEWEST))
     };
     if !library.blocking(known).await? {
@@ -91,7 +92,11 @@ impl Worker for Announcing {
     const CHANGES: &'static [Change] = &[Change::Household];
 
     async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
-        if !library.belongs() || !library.node().status().quorum {
+        // Of three voters that never meet, two learn only through the backup that the third one is updated.
+        let status = library.node().status();
+        let voters = status.members.iter().filter(|one| one.role == Role::Voter);
+        let is_awaited = voters.count() > 2 && library.bucket().address().is_some();
+        if !library.belongs() || !status.quorum && !is_awaited {
             return Ok(Next::Change);
         }
         announce(library).await?;

@@ -4,66 +4,69 @@
 use std::time::Duration;
 
 use kinfolio_catalog::{Catalog, PhotoId, Span};
+use kinfolio_node::Batch;
 use kinfolio_node::{Block, Node};
 use tokio::sync::watch;
+use tokio::time::timeout;
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::checkpoint;
-use crate::edit;
 use crate::error::LibraryError;
 use crate::event::{Event, PHOTOS_NAMED_MAX};
 use crate::follow_progress::Followed;
 use crate::library::Library;
+use crate::shown;
 
 /// Most blocks applied in one transaction.
 const BLOCKS_PER_STEP: usize = 64;
 
+/// No further blocks or batches are read into memory once a step has this many bytes.
+pub(crate) const BYTES_PER_STEP: usize = 8 << 20;
+
+/// How long the next block may take while many pending edits are being decided.
+const DRAIN_PAUSE_MAX: Duration = Duration::from_secs(2);
+
 /// Pause after an error before the next attempt.
 const RETRY_PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(1));
 
-/// Applies all blocks that `catalog` does not have yet, and passes each step to `took`. Returns
+/// Applies all blocks that `catalog` does not have yet, and calls `took` after each step. Returns
 /// the photos that changed, up to one more than an event names.
 pub(crate) fn catch_up(
     node: &Node,
     catalog: &Catalog,
-    took: impl Fn(&[Block]) -> Result<(), LibraryError>,
+    took: impl Fn() -> Result<(), LibraryError>,
 ) -> Result<Vec<PhotoId>, LibraryError> {
     let mut changed = Vec::new();
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
-        let blocks = node
-            .blocks(next, BLOCKS_PER_STEP)
-            .map_err(LibraryError::Node)?;
+        let blocks = next_blocks(node, next, node.tip().height)?;
         if blocks.is_empty() {
             return Ok(changed);
         }
         changed.extend(catalog.apply(&blocks)?.changed);
         changed.truncate(PHOTOS_NAMED_MAX + 1);
-        took(&blocks)?;
+        took()?;
     }
 }
 
-/// Shows all blocks that the chain has so far. Returns the photos that changed, as [`catch_up`] does.
-pub(crate) async fn show_blocks(library: &Library) -> Result<Vec<PhotoId>, LibraryError> {
-    let here = library.clone();
-    let caught_up = library.blocking(move || {
-        let (catalog, shown) = (here.catalog(), here.shown());
-        if here.node().has_new_history() {
-            tracing::warn!(
-                "rebuilding the catalogue and the index, because this device now follows another epoch"
-            );
-            catalog.begin_again()?;
-            here.index().begin_again()?;
-            shown.replace_catalog(catalog)?;
-            here.node()
-                .acknowledge_new_history()
-                .map_err(LibraryError::Node)?;
+/// The first of the blocks from `from` to `to`, as many as one step takes.
+pub(crate) fn next_blocks(node: &Node, from: u64, to: u64) -> Result<Vec<Block>, LibraryError> {
+    let (mut blocks, mut bytes) = (Vec::new(), 0);
+    for height in (from..=to).take(BLOCKS_PER_STEP) {
+        let Some(block) = node.block(height).map_err(LibraryError::Node)? else {
+            break;
+        };
+        bytes += block
+            .batches()
+            .iter()
+            .map(Batch::encoded_len)
+            .sum::<usize>();
+        blocks.push(block);
+        if bytes >= BYTES_PER_STEP {
+            break;
         }
-        let changed = catch_up(here.node(), catalog, |blocks| shown.took(catalog, blocks))?;
-        here.follow_settings()?;
-        Ok(changed)
-    });
-    caught_up.await
+    }
+    Ok(blocks)
 }
 
 /// Keeps the catalogue at the chain's tip.
@@ -71,7 +74,7 @@ pub(crate) struct CatalogFollower;
 
 impl Worker for CatalogFollower {
     const ERRORS: Errors = Errors::Log("cannot update the catalogue from the ledger");
-    const CHANGES: &'static [Change] = &[Change::Ledger];
+    const CHANGES: &'static [Change] = &[Change::Ledger, Change::Pending];
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
     const NEEDS_PROOF: bool = false;
 
@@ -80,22 +83,24 @@ impl Worker for CatalogFollower {
         if !checkpoint::prove(library).await.inspect_err(blocked)? {
             return Ok(Next::Done);
         }
-        let (before, tip) = (library.height(), library.node().tip().hash);
-        let changed = show_blocks(library).await.inspect_err(blocked)?;
-        let height = library.notify_shown();
-        if library.shown().asked_early()
-            && let Err(error) = edit::show_pending(library).await
-        {
-            tracing::error!(%error, "cannot read the pending edits from the ledger");
-        }
-        if before != height {
-            library.tell(Event::Block { height, tip });
-        }
-        if !changed.is_empty() {
-            let ids = (changed.len() <= PHOTOS_NAMED_MAX).then_some(changed);
-            library.tell(Event::Photos { height, ids });
-        }
+        wait_while_draining(library).await;
+        shown::update(library).await.inspect_err(blocked)?;
         Ok(Next::Change)
+    }
+}
+
+/// After each block, all edits that are still pending are applied again. So while block after block takes them away,
+/// the view stays as it is. It shows the same photos.
+async fn wait_while_draining(library: &Library) {
+    let mut pending = library.node().watch_pending();
+    let mut before = library.shown().view().pending_batches();
+    loop {
+        let left = *pending.borrow_and_update() as u64;
+        if left == 0 || left >= before || timeout(DRAIN_PAUSE_MAX, pending.changed()).await.is_err()
+        {
+            return;
+        }
+        before = left;
     }
 }
 

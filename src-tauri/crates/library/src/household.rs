@@ -15,6 +15,7 @@ use kinfolio_node::{
     is_same_name,
 };
 
+use crate::bucket;
 use crate::clock;
 use crate::edit::CommitState;
 use crate::error::LibraryError;
@@ -24,7 +25,7 @@ use crate::library::{Library, node_error};
 use crate::rebuilding::Reporter;
 
 pub use kinfolio_catalog::{Placement, Settings, SettingsChange, Span};
-pub use recovery::{follow, recover};
+pub use recovery::{follow, recover, remove_gone};
 pub use settings::{change_settings, choose, conflicts, settings};
 pub use voter::set_bucket_voter;
 
@@ -255,13 +256,15 @@ pub async fn set_role(
     change(library, wanted).await
 }
 
-/// Removes a device permanently. Its key is rejected from that block on, and entries that it has
-/// not sent by then never enter the ledger.
+/// Removes a device permanently. Its key is rejected from that block on. Its pending edits that are
+/// here or in the backup are adopted.
 ///
 /// # Errors
 /// There is no such device, it is the last voter, or the ledger cannot write.
 pub async fn remove(library: &Library, device: DeviceId) -> Result<CommitState, LibraryError> {
-    member(&library.node().status(), device)?;
+    if !member(&library.node().status(), device)?.reachable {
+        bucket::take_before_removal(library, device).await;
+    }
     let wanted = |status: &Status| {
         let Some(leaving) = status.members.iter().find(|one| one.id == device) else {
             return Ok(None);

@@ -17,6 +17,7 @@ use crate::features::{self, Features};
 use crate::household;
 use crate::library::Library;
 use crate::rebuilding;
+use crate::safety::{self, SafetyCounts};
 use crate::scrub;
 
 /// Blocks read from disk at a time, so that a long list needs little memory.
@@ -55,6 +56,8 @@ pub struct Status {
     /// Originals that neither a device nor the bucket is known to hold. `None` until they are
     /// counted.
     pub lost: Option<u64>,
+    /// How many photos are safe. `None` until they are counted.
+    pub safety: Option<SafetyCounts>,
 }
 
 /// This device's view of the household's ledger.
@@ -63,6 +66,7 @@ pub struct Status {
 /// The catalogue cannot be read.
 pub async fn status(library: &Library) -> Result<Status, LibraryError> {
     copy_counts::wait_for_first(library).await;
+    copy_counts::refresh(library).await?;
     let photos = library.read(|catalog| Ok(catalog.count()?)).await?.value;
     Ok(Status {
         node: library.node().status(),
@@ -77,6 +81,7 @@ pub async fn status(library: &Library) -> Result<Status, LibraryError> {
         features: features::features(library).await?,
         unknown_settings: library.settings().unknown.clone(),
         coming: library.download_progress().borrow().missing,
+        safety: safety::counts(library),
         lost: library
             .copy_counts()
             .borrow()

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{Catalog, Revision};
 use kinfolio_common::files;
+use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{DeviceId, NetworkOptions, Node, SubmitError};
 use kinfolio_photos::{ConvertedVideos, ImportError, OriginalError, OriginalStore, PreviewStore};
 use kinfolio_search::Index;
@@ -159,6 +160,7 @@ impl Library {
         self.inner.closing.cancel();
         self.inner.tasks.close();
         self.inner.tasks.wait().await;
+        crate::bucket::finish(self).await;
         self.inner.works.close();
         if timeout(WORK_TIME, self.inner.works.wait()).await.is_err() {
             tracing::warn!("the library was closed while files were still being read or written");
@@ -192,6 +194,15 @@ impl Library {
         let status = self.inner.node.status();
         let mut members = status.members.iter();
         members.any(|one| one.id == status.device.id)
+    }
+
+    /// Whether background work may write to the ledger. That needs no majority.
+    pub(crate) fn may_record(&self) -> bool {
+        self.belongs()
+            && matches!(
+                self.inner.node.status().standing,
+                VotingStatus::Good | VotingStatus::Healing
+            )
     }
 
     /// The height that the catalogue shows.
@@ -319,7 +330,10 @@ impl Library {
 
     /// Loads the household's settings from the catalogue.
     pub(crate) fn follow_settings(&self) -> Result<(), LibraryError> {
-        let settings = self.inner.catalog.snapshot()?.settings()?;
+        let view = self.shown().view();
+        // A backup that was set up here is used at once. It is needed most when there is no majority.
+        let (mut settings, pending) = (view.snapshot().settings()?, view.settings()?);
+        (settings.bucket, settings.bucket_encrypted) = (pending.bucket, pending.bucket_encrypted);
         let agreed = &self.inner.agreed;
         agreed.send_if_modified(|before| std::mem::replace(before, settings.clone()) != settings);
         Ok(())

@@ -8,13 +8,13 @@
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, View};
-use kinfolio_node::{DeviceId, MemberStatus, Role};
+use kinfolio_node::{MemberStatus, Role};
 
 use crate::edit::{CommitState, Done, PHOTOS_PER_PAYLOAD, Selection, edit_context, resolve, send};
 use crate::error::LibraryError;
-use crate::household;
 use crate::items::Items;
 use crate::library::Library;
+use crate::safety::Places;
 
 /// Purges every photo of `selection`, or none: everything is checked first. Photos that somebody
 /// restores from the trash in the meantime stay.
@@ -91,7 +91,7 @@ async fn last_copies_of(
     library: &Library,
     mut photos: Vec<PhotoId>,
 ) -> Result<Vec<PhotoId>, LibraryError> {
-    let holders = Holders::of(library);
+    let places = Places::of(library);
     let look = move |catalog: &View| {
         for &id in &photos {
             if !catalog.photo(&id)?.is_some_and(|photo| photo.trashed) {
@@ -99,8 +99,8 @@ async fn last_copies_of(
             }
         }
         let mut failed = None;
-        photos.retain(|id| match holders.copies(catalog, id) {
-            Ok(copies) => copies < 2,
+        photos.retain(|id| match places.copies(catalog, id) {
+            Ok(copies) => copies.count() < 2,
             Err(error) => {
                 failed.get_or_insert(error);
                 false
@@ -109,29 +109,4 @@ async fn last_copies_of(
         failed.map_or(Ok(photos), Err)
     };
     Ok(library.read(look).await?.value)
-}
-
-/// The possible holders of an original.
-pub(crate) struct Holders {
-    devices: Vec<DeviceId>,
-    bucket: Option<String>,
-}
-
-impl Holders {
-    pub(crate) fn of(library: &Library) -> Self {
-        let members = library.node().status().members.into_iter();
-        let bucket = household::settings(library).bucket;
-        Self {
-            devices: members.map(|member| member.id).collect(),
-            bucket: bucket.or_else(|| library.bucket().name()),
-        }
-    }
-
-    /// The number of known good copies of an original.
-    pub(crate) fn copies(&self, catalog: &View, id: &PhotoId) -> Result<usize, LibraryError> {
-        let catalog = catalog.snapshot();
-        let mut stored = catalog.stored(id)?.into_iter();
-        let in_bucket = stored.any(|(one, _)| Some(one) == self.bucket);
-        Ok(catalog.holders(id, &self.devices)?.len() + usize::from(in_bucket))
-    }
 }

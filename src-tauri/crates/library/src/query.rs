@@ -12,6 +12,7 @@ use crate::household::settings;
 use crate::library::Library;
 use crate::messages;
 use crate::recognition;
+use crate::safety;
 
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
@@ -59,6 +60,7 @@ pub async fn search(library: &Library, wanted: Wanted) -> Result<Found, LibraryE
     if wanted.of_items {
         query = query.of_items();
     }
+    let query = safety::resolve(library, query).await?;
     let query = recognition::search::with_findings(library, query, &wanted.query).await?;
     library.wait_for_initial_index().await?;
     let here = library.clone();
@@ -209,8 +211,12 @@ pub(crate) async fn all(
     text: &str,
     of_items: bool,
 ) -> Result<Vec<PhotoId>, LibraryError> {
-    let mut query =
-        recognition::search::with_findings(library, parse(library, text)?, text).await?;
+    let mut query = recognition::search::with_findings(
+        library,
+        safety::resolve(library, parse(library, text)?).await?,
+        text,
+    )
+    .await?;
     if of_items {
         query = query.of_items();
     }

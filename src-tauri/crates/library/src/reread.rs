@@ -117,7 +117,7 @@ pub(crate) fn mine(
     mut ids: Vec<PhotoId>,
     ahead: &[DeviceId],
 ) -> Result<Vec<PhotoId>, LibraryError> {
-    ids.retain(|id| !view.is_pending(id));
+    ids.retain(|id| view.is_pending(id).is_ok_and(|is_pending| !is_pending));
     if ahead.is_empty() {
         return Ok(ids);
     }

@@ -15,10 +15,13 @@ mod origin;
 use std::path::Path;
 
 use kinfolio_bucket::{Bucket, Contents};
+use kinfolio_catalog::Cursor;
 use kinfolio_catalog::PhotoId;
+use kinfolio_node::Node;
 use kinfolio_node::{IDENTITY_FOLDER, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
 
+use crate::bucket::{FoundFolder, LocalFile, take_for_restore};
 use crate::bucket::{Part, connect, epochs, has_segment, newest_branch, read_segment};
 use crate::checkpoint::{CheckpointVerification, mark_unproven};
 use crate::device_settings::DeviceSettings;
@@ -28,7 +31,7 @@ use crate::layout::Layout;
 use crate::library::{Library, node_error, write_durably};
 pub(crate) use continuation::ContinuationCheck;
 use origin::Noted;
-pub(crate) use origin::SourceBucket;
+pub(crate) use origin::{SourceBucket, open_existing};
 
 /// The result of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +46,8 @@ pub struct Restored {
     /// Descriptions of other branches of the household's history in the bucket that were not
     /// restored.
     pub others: Vec<String>,
+    /// Why pending changes in the bucket were left out, if any were.
+    pub left_out: Vec<String>,
 }
 
 /// The download progress of a restored library's originals.
@@ -175,6 +180,7 @@ pub async fn restore(
         name: origin::name(&bucket).await?,
     };
     noted.write(&layout)?;
+    let left_out = take_pending(root, &bucket).await?;
     made.catalog.sync()?;
     if made.is_given {
         mark_unproven(&layout, ledger.tip.height)?;
@@ -187,17 +193,55 @@ pub async fn restore(
         from_checkpoint: made.is_given,
         as_of_ms,
         others,
+        left_out,
     })
 }
 
-/// The time of the newest entry in the local ledger, in Unix milliseconds.
+/// Adds the pending edits in the bucket to the new ledger. They are adopted with this device's first change.
+async fn take_pending(root: &Path, bucket: &Bucket) -> Result<Vec<String>, LibraryError> {
+    if bucket.is_folder() {
+        // The household may know the folder by the path that it had on another PC.
+        let found = FoundFolder {
+            setting: String::new(),
+            address: bucket.to_string(),
+            is_on_own_disk: true,
+        };
+        LocalFile::read(root).change(|local| local.folder = Some(found))?;
+    }
+    let path = root.to_owned();
+    let node = tokio::task::spawn_blocking(move || Node::open(&path))
+        .await
+        .map_err(|_| LibraryError::Closing)?;
+    let node = node.map_err(|error| node_error(root, error))?;
+    let left_out = take_for_restore(&node, bucket).await;
+    node.close()
+        .await
+        .map_err(|error| node_error(root, error))?;
+    left_out
+}
+
+/// The time of the newest entry in the local ledger, pending or decided, in Unix milliseconds.
 ///
 /// # Errors
 /// The ledger cannot be read.
 pub fn as_of_ms(library: &Library) -> Result<Option<i64>, LibraryError> {
     let tip = library.node().tip().height;
     let last = library.node().block(tip).map_err(LibraryError::Node)?;
-    Ok(last.map(|last| last.header().timestamp_ms))
+    let mut newest = last.map(|last| last.header().timestamp_ms);
+    let view = library.shown().view();
+    if let Some(id) = view
+        .pending_changes(Cursor::default(), usize::MAX)?
+        .0
+        .last()
+    {
+        newest = newest.max(
+            view.history(id)?
+                .iter()
+                .filter_map(|entry| entry.written_ms)
+                .max(),
+        );
+    }
+    Ok(newest)
 }
 
 /// Waits until the download of each original of a restored library was tried, or until something
@@ -210,8 +254,8 @@ pub async fn originals(
     library: &Library,
     progress: impl Fn(u64, u64),
 ) -> Result<Originals, LibraryError> {
-    let counted = library.read(|catalog| Ok(catalog.snapshot().count_copies(&[], None)?));
-    let all = counted.await?.value.originals;
+    let counted = library.read(|view| Ok(view.count()? + view.count_trashed()?));
+    let all = counted.await?.value;
     let mut coming = library.download_progress().subscribe();
     let mut proving = library.proving().subscribe();
     let closing = library.closing();

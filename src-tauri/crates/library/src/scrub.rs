@@ -12,11 +12,13 @@ mod pass;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use kinfolio_catalog::Cursor;
 use kinfolio_catalog::{Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
 use kinfolio_photos::{PreviewSize, original_check};
 
 use crate::background::{self, Errors, Next, Worker};
 use crate::browse;
+use crate::bucket;
 use crate::edit::send;
 use crate::error::LibraryError;
 use crate::exchange;
@@ -68,6 +70,10 @@ impl Worker for Pass {
 
 /// Starts or continues a pass and runs it to its end.
 async fn go_on(library: &Library, pass: &mut Pass) -> Result<(), LibraryError> {
+    let here = library.clone();
+    library
+        .blocking(move || bucket::request_scrub(&here))
+        .await?;
     pass.begin(library.height());
     while pass.looked_at < pass.height {
         let (here, from) = (library.clone(), pass.looked_at + 1);
@@ -85,11 +91,15 @@ async fn go_on(library: &Library, pass: &mut Pass) -> Result<(), LibraryError> {
         for block in &blocks {
             let added: BTreeSet<_> = photos_added(block).map(|(_, photo)| photo.id).collect();
             for id in added {
-                look_at(library, pass, id, block.height()).await?;
+                look_at(library, pass, id, Some(block.height())).await?;
             }
         }
         pass.looked_at += blocks.len() as u64;
         pass.keep(library)?;
+    }
+    let pending = library.read(|view| Ok(view.pending_changes(Cursor::default(), usize::MAX)?.0));
+    for id in pending.await?.value {
+        look_at(library, pass, id, None).await?;
     }
     if library.belongs() {
         record_present(library, pass).await?;
@@ -106,15 +116,15 @@ async fn go_on(library: &Library, pass: &mut Pass) -> Result<(), LibraryError> {
 }
 
 /// Hashes one original, checks its previews, and repairs what is damaged or missing. This happens
-/// at the block that first added the original, even if it was added again later.
+/// at the block that first added the original, even if it was added again later. A pending one has no block.
 async fn look_at(
     library: &Library,
     pass: &mut Pass,
     id: PhotoId,
-    height: Height,
+    height: Option<Height>,
 ) -> Result<(), LibraryError> {
     let found = library.read(move |catalog| Ok(catalog.photo(&id)?)).await?;
-    let found = found.value.filter(|photo| photo.block == Some(height));
+    let found = found.value.filter(|photo| photo.block == height);
     let Some(photo) = found.filter(|photo| !photo.purged) else {
         return Ok(());
     };
@@ -195,6 +205,8 @@ async fn record_present(library: &Library, pass: &Pass) -> Result<(), LibraryErr
         let is_here = browse::is_stored(library, id) && !missing.contains(&id);
         match (partial, is_here) {
             (true, true) => here.push(id),
+            // The record of the pass covers only blocks, and replaces all earlier ones.
+            (false, true) if copy_locations.added_ms.is_none() => here.push(id),
             (true, false) if copy_locations.held => gone.push(id),
             // A file may have been deleted since it was checked.
             (false, false) => gone.push(id),
@@ -202,12 +214,10 @@ async fn record_present(library: &Library, pass: &Pass) -> Result<(), LibraryErr
         }
     }
     match partial {
-        false => record(library, 0, pass.height, &gone).await,
-        true => {
-            record_missing(library, pass.height, &gone).await?;
-            exchange::record_copies(library, &here, &[]).await.map(drop)
-        }
+        false => record(library, 0, pass.height, &gone).await?,
+        true => record_missing(library, pass.height, &gone).await?,
     }
+    exchange::record_copies(library, &here, &[]).await.map(drop)
 }
 
 /// Records in the ledger that this device does not hold these originals after all.

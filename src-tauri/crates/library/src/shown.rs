@@ -1,55 +1,32 @@
-//! What this library shows: the catalogue plus this device's pending edits, each exactly once, in
-//! whatever order the reports about them arrive.
-//!
-//! A pending edit is added when the ledger has acknowledged it as pending, or when the library is
-//! opened. It is removed in the same revision in which the catalogue includes its block. This
-//! module does not know why there was no quorum, or what an edit contains.
+//! What this library shows: the chain plus the pending edits on this device's disk, each exactly once. An edit stops
+//! being pending in the same revision in which its block appears.
 
-use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use kinfolio_catalog::{Catalog, Edit, EditId, PhotoId, View};
-use kinfolio_node::{Block, DeviceId, Incarnation, Payload, Waiting};
+use kinfolio_catalog::{PhotoId, Update, View};
+use kinfolio_node::{Batch, Positions, Waiting};
 use parking_lot::{Mutex, RwLock};
+use tokio::runtime::Handle;
 
 use crate::error::LibraryError;
+use crate::event::{Event, PHOTOS_NAMED_MAX};
+use crate::follow::{BYTES_PER_STEP, catch_up, next_blocks};
+use crate::library::Library;
 
-/// If new edits have more bytes than this, readers keep the current revision until the next one is
-/// complete. For fewer bytes, waiting is cheaper than a copy.
-const BYTES_IN_PLACE_MAX: usize = 64 << 10;
-
-/// The revision that readers get, and the pending edits in it.
+/// The revision that readers get.
 pub(crate) struct Shown {
-    device: DeviceId,
     view: RwLock<View>,
-    pending: Mutex<Pending>,
-}
-
-#[derive(Default)]
-struct Pending {
-    /// The pending edits that are shown, in the order in which they were written.
-    edits: BTreeMap<EditId, Edit>,
-    /// For each incarnation of this device, the number after its last edit that arrived in a block
-    /// since the library was opened. Edits with lower numbers are no longer pending, even if a late
-    /// report says so.
-    taken: BTreeMap<Incarnation, u64>,
-    /// Whether the ledger was asked for pending edits before it could know them.
-    asked_early: bool,
-    /// Whether the catalogue is from another device, created before this device wrote anything.
-    /// Then it contains none of the pending edits, however short the chain is.
-    given: bool,
+    /// Held while the next revision is made.
+    updating: Mutex<()>,
+    lacks_pending: AtomicBool,
 }
 
 impl Shown {
-    /// Shows only the catalogue. `given`: whether another device provided it.
-    pub(crate) fn new(device: DeviceId, view: View, given: bool) -> Self {
-        let pending = Pending {
-            given,
-            ..Pending::default()
-        };
+    pub(crate) fn new(view: View) -> Self {
         Self {
-            device,
             view: RwLock::new(view),
-            pending: Mutex::new(pending),
+            updating: Mutex::new(()),
+            lacks_pending: AtomicBool::new(false),
         }
     }
 
@@ -58,116 +35,136 @@ impl Shown {
         self.view.read().clone()
     }
 
-    /// The last pending edit that is shown.
-    pub(crate) fn last_pending(&self) -> Option<EditId> {
-        let pending = self.pending.lock();
-        pending.edits.keys().next_back().copied()
+    /// Whether there may be pending edits that cannot be shown yet.
+    pub(crate) fn lacks_pending(&self) -> bool {
+        self.lacks_pending.load(Ordering::Acquire)
     }
+}
 
-    /// Whether this edit is shown as pending.
-    pub(crate) fn is_pending(&self, edit: &EditId) -> bool {
-        self.pending.lock().edits.contains_key(edit)
-    }
-
-    /// Adds pending edits, unless their block has already arrived. Returns the photos that changed.
-    pub(crate) fn wait(
-        &self,
-        catalog: &Catalog,
-        waiting: Waiting,
-    ) -> Result<Vec<PhotoId>, LibraryError> {
-        let mut pending = self.pending.lock();
-        // A ledger under repair is shorter than its catalogue for a while, and does not know what
-        // the catalogue already contains.
-        pending.asked_early = !pending.given && catalog.height() > Some(waiting.height);
-        if pending.asked_early {
-            return Ok(Vec::new());
-        }
-        let last = pending.edits.keys().next_back().copied();
-        let mut new = Vec::new();
-        for edit in waiting.edits {
-            let taken = pending.taken.get(&edit.id.incarnation).copied();
-            let is_library = matches!(edit.payload, Payload::Opaque(_));
-            if is_library
-                && edit.id.seq >= taken.unwrap_or(0)
-                && !pending.edits.contains_key(&edit.id)
-            {
-                pending.edits.insert(edit.id, edit.clone());
-                new.push(edit);
+/// Shows everything that the ledger has now, and tells those who wait for it.
+pub(crate) async fn update(library: &Library) -> Result<(), LibraryError> {
+    let here = library.clone();
+    // All of it runs to its end, even if the caller leaves.
+    library
+        .blocking(move || {
+            let _alone = here.shown().updating.lock();
+            let before = here.height();
+            let changed = advance(&here)?;
+            here.follow_settings()?;
+            let height = here.notify_shown();
+            if before != height {
+                here.tell(Event::Block {
+                    height,
+                    tip: here.node().tip().hash,
+                });
             }
-        }
-        if new.is_empty() {
-            return Ok(Vec::new());
-        }
-        let in_order = new.iter().all(|edit| Some(edit.id) > last);
-        let size = |edit: &Edit| match &edit.payload {
-            Payload::Opaque(bytes) => bytes.len(),
-            _ => 0,
-        };
-        if in_order && new.iter().map(size).sum::<usize>() > BYTES_IN_PLACE_MAX {
-            let mut next = self.view();
-            let changed = next.write(&new)?;
-            self.put(next);
-            return Ok(changed);
-        }
-        if in_order {
-            let mut view = self.view.write();
-            return Ok(view.write(&new)?);
-        }
-        // This edit was written before others that are already shown, which build on it.
-        let next = self.on(catalog, &pending)?;
-        let changed = next.pending_since(self.view().revision()).collect();
-        self.put(next);
-        Ok(changed)
-    }
+            if !changed.is_empty() {
+                let ids = (changed.len() <= PHOTOS_NAMED_MAX).then_some(changed);
+                here.tell(Event::Photos { height, ids });
+            }
+            Ok(())
+        })
+        .await
+}
 
-    /// Whether the ledger must be asked again for pending edits.
-    pub(crate) fn asked_early(&self) -> bool {
-        self.pending.lock().asked_early
+/// Returns the photos that changed, or at least one more than an event names.
+fn advance(library: &Library) -> Result<Vec<PhotoId>, LibraryError> {
+    let (node, catalog, shown) = (library.node(), library.catalog(), library.shown());
+    // A catalogue from another device stays at its height until it is verified, and has none of the pending edits.
+    let is_given = library.proving().borrow().is_some();
+    if !is_given && node.has_new_history() {
+        tracing::warn!(
+            "rebuilding the catalogue and the index, because this device now follows another epoch"
+        );
+        shown.lacks_pending.store(true, Ordering::Release);
+        catalog.begin_again()?;
+        library.index().begin_again()?;
+        publish(library)?;
+        node.acknowledge_new_history().map_err(LibraryError::Node)?;
     }
-
-    /// Notes that the catalogue now includes these blocks.
-    pub(crate) fn took(&self, catalog: &Catalog, blocks: &[Block]) -> Result<(), LibraryError> {
-        let mut pending = self.pending.lock();
-        pending.given = false;
-        // The edit that begins an epoch is not numbered with its author's other edits.
-        let blocks = blocks.iter().filter(|block| block.epoch().is_none());
-        let batches = blocks.flat_map(Block::batches);
-        for batch in batches.filter(|batch| batch.author.device == self.device) {
-            let taken = pending.taken.entry(batch.author.incarnation).or_default();
-            *taken = batch.next_seq().max(*taken);
+    let view = shown.view();
+    if !is_given && view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
+        drop(view);
+        shown.lacks_pending.store(false, Ordering::Release);
+        return catch_up(node, catalog, || publish(library));
+    }
+    let waiting = |from| {
+        Handle::current()
+            .block_on(node.waiting(from))
+            .map_err(|error| library.submit_error(error))
+    };
+    let new = waiting(view.pending_positions()?)?;
+    // A ledger under repair is shorter than its catalogue for a while, and does not know what that already contains.
+    if !is_given && view.height() > Some(new.height) {
+        shown.lacks_pending.store(true, Ordering::Release);
+        return Ok(Vec::new());
+    }
+    let only_adds = view.height() == Some(new.height)
+        && view.pending_batches() + new.batches.len() as u64 == new.total as u64;
+    if (is_given || only_adds) && new.batches.is_empty() {
+        shown.lacks_pending.store(false, Ordering::Release);
+        return Ok(Vec::new());
+    }
+    let mut update = catalog.update()?;
+    let fits = |batches: &[Batch]| Ok(is_given || view.can_append(batches)?);
+    if !((is_given || only_adds) && append(library, &mut update, &new, fits)?) {
+        let all = waiting(Positions::new())?;
+        update.drop_pending()?;
+        while update.next_height() <= all.height {
+            let blocks = next_blocks(node, update.next_height(), all.height)?;
+            if blocks.is_empty() {
+                // The ledger was just replaced, and the next update starts from that.
+                return Ok(Vec::new());
+            }
+            update.blocks(&blocks)?;
         }
-        let Pending { edits, taken, .. } = &mut *pending;
-        edits.retain(|id, _| {
-            let taken = taken.get(&id.incarnation);
-            taken.is_none_or(|taken| id.seq >= *taken)
-        });
-        let next = self.on(catalog, &pending)?;
-        self.put(next);
-        Ok(())
+        append(library, &mut update, &all, |_| Ok(true))?;
     }
+    let changed = update.commit()?.changed;
+    publish(library)?;
+    shown.lacks_pending.store(false, Ordering::Release);
+    Ok(changed)
+}
 
-    /// Notes that the catalogue is being rebuilt. The pending edits must be requested again, and
-    /// edits from earlier blocks may be pending again.
-    pub(crate) fn replace_catalog(&self, catalog: &Catalog) -> Result<(), LibraryError> {
-        let mut pending = self.pending.lock();
-        *pending = Pending {
-            asked_early: true,
-            ..Pending::default()
-        };
-        let next = self.on(catalog, &pending)?;
-        self.put(next);
-        Ok(())
+/// Applies pending batches while they fit. Returns whether all did.
+fn append(
+    library: &Library,
+    update: &mut Update<'_>,
+    waiting: &Waiting,
+    fits: impl Fn(&[Batch]) -> Result<bool, LibraryError>,
+) -> Result<bool, LibraryError> {
+    let node = library.node();
+    let mut stored = waiting.batches.iter().peekable();
+    while stored.peek().is_some() {
+        let (mut step, mut bytes) = (Vec::new(), 0);
+        while let Some(batch) = stored.next_if(|_| bytes < BYTES_PER_STEP) {
+            bytes += batch.summary.bytes;
+            step.push(
+                batch
+                    .read()
+                    .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))?,
+            );
+        }
+        if library.closing().is_cancelled() && stored.peek().is_some() {
+            return Err(LibraryError::Closing);
+        }
+        if !fits(&step)? {
+            return Ok(false);
+        }
+        update.pending(library.device(), &step)?;
     }
+    Ok(true)
+}
 
-    /// The next revision: the catalogue's current state plus the pending edits.
-    fn on(&self, catalog: &Catalog, pending: &Pending) -> Result<View, LibraryError> {
-        let edits: Vec<_> = pending.edits.values().cloned().collect();
-        Ok(self.view().next(catalog, &edits)?)
+/// Makes the catalogue's state the next revision. The ledger hears of it first, so that no edit of a pending photo is
+/// written without naming it.
+fn publish(library: &Library) -> Result<(), LibraryError> {
+    let next = library.shown().view().next(library.catalog())?;
+    if next.pending_batches() > 0 {
+        Handle::current().block_on(library.node().set_shown_edits(next.last_pending_edits()?));
     }
-
-    fn put(&self, next: View) {
-        *self.view.write() = next;
-    }
+    *library.shown().view.write() = next;
+    Ok(())
 }
 
 #[cfg(test)]

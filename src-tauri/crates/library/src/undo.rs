@@ -16,7 +16,7 @@ use crate::copy_counts::CopyCounts;
 use crate::edit::{CommitState, edit_context, send};
 use crate::error::LibraryError;
 use crate::library::Library;
-use crate::purge::Holders;
+use crate::safety::Places;
 
 /// Largest number of names listed of photos without an original.
 const NAMED_MAX: usize = 5;
@@ -106,7 +106,7 @@ pub struct Consequences {
 /// [`LibraryError::NothingToUndo`], or a catalogue that cannot be read.
 pub async fn consequences(library: &Library) -> Result<Consequences, LibraryError> {
     let device = library.device();
-    let holders = Holders::of(library);
+    let places = Places::of(library);
     // Usually the count shows that no original is lost. Then only purged ones must be searched for.
     let lost = library
         .copy_counts()
@@ -124,12 +124,8 @@ pub async fn consequences(library: &Library) -> Result<Consequences, LibraryErro
         };
         for id in view.trashed_by(foreseen.action.name)? {
             let purged = !view.contains_unpurged(&id)?;
-            let is_lost = || {
-                Ok::<_, LibraryError>(
-                    !view.is_pending_photo(&id)? && holders.copies(view, &id)? == 0,
-                )
-            };
-            if !purged && (lost == Some(0) || !is_lost()?) {
+
+            if !purged && (lost == Some(0) || !places.is_lost(view, &id)?) {
                 continue;
             }
             let Some(photo) = view.photo(&id)?.filter(|photo| photo.trashed) else {

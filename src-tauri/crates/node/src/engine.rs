@@ -18,8 +18,10 @@ mod invariants;
 mod missing_votes;
 mod outgoing;
 mod peers;
+mod pending;
 mod receive;
 mod removal;
+mod select;
 mod silence;
 
 use std::collections::BTreeSet;
@@ -47,6 +49,7 @@ pub use event::{Action, Clock, Counts, Event, VotingStatus};
 use missing_votes::{Witnesses, trusted_members};
 use outgoing::Outgoing;
 use peers::Peers;
+pub use pending::{Holding, Intake, Waiting};
 pub use silence::Heard;
 
 /// How long edits wait for a quorum before they are stored as pending.
@@ -60,6 +63,9 @@ const TELL_TIP: Micros = 250_000;
 
 /// Maximum payload bytes in one batch.
 pub(crate) const BATCH_BYTES_MAX: usize = 4 << 20;
+
+/// Maximum number of submitted edits in one batch. That leaves room for its note, and for that of an adopted copy.
+pub(crate) const SUBMITTED_EDITS_MAX: usize = kinfolio_chain::batch::BATCH_EDITS_MAX - 2;
 
 /// The ledger from opening to closing or failure.
 #[derive(Debug)]
@@ -118,12 +124,7 @@ impl<S: Store> Engine<S> {
         recovered: Recovered,
         trusted: &Configuration,
     ) -> Result<Self, NodeError> {
-        let device = device_id(&key.verifying_key());
-        let incarnation = recovered.next_incarnation(device, nonce);
-        let me = Owner {
-            device,
-            incarnation,
-        };
+        let me = next_owner(&key, nonce, &store, &recovered);
         let replica = Replica::new(proposer(me), nonce);
         Self::open_as(clock, key, me, replica, store, recovered, trusted)
     }
@@ -142,12 +143,7 @@ impl<S: Store> Engine<S> {
         trusted: &Configuration,
         mutant: Option<kinfolio_consensus::Mutant>,
     ) -> Result<Self, NodeError> {
-        let device = device_id(&key.verifying_key());
-        let incarnation = recovered.next_incarnation(device, nonce);
-        let me = Owner {
-            device,
-            incarnation,
-        };
+        let me = next_owner(&key, nonce, &store, &recovered);
         let replica = Replica::with_mutant(proposer(me), nonce, mutant);
         Self::open_as(clock, key, me, replica, store, recovered, trusted)
     }
@@ -302,7 +298,7 @@ impl<S: Store> Engine<S> {
         self.start_epoch_alone(clock)?;
         let oldest = self.mempool.oldest_own();
         self.own.overdue = oldest.is_some_and(|since| since + QUORUM_WAIT <= clock.now);
-        self.gossip(clock.now);
+        self.gossip(clock.now)?;
         self.fetch(clock.now);
         Ok(std::mem::take(&mut self.actions))
     }
@@ -400,9 +396,10 @@ impl<S: Store> Engine<S> {
         self.mempool.own_edits()
     }
 
-    /// Whether no more edits may be submitted until some are decided.
+    /// Whether so many edits of this device are only in memory that streams of entries should pause. That ends within
+    /// a second, when they are decided or stored.
     pub fn is_full(&self) -> bool {
-        self.mempool.is_full()
+        self.mempool.is_full(self.me.device)
     }
 
     /// Whether it asks for a vote as soon as it has caught up.
@@ -432,14 +429,7 @@ impl<S: Store> Engine<S> {
     }
 
     fn resume(&mut self, clock: Clock, recovered: Recovered) -> Result<(), NodeError> {
-        self.store.settle(&self.state)?;
-        for batch in self.store.pending().to_vec() {
-            if self.may_enter(&batch)
-                && let Some(batch) = self.revise_pending(batch)
-            {
-                self.mempool.take_up(clock.now, batch);
-            }
-        }
+        self.resume_pending(clock)?;
         let promised = recovered.promised.map(ballot_in);
         let accepted = recovered
             .accepted
@@ -457,5 +447,24 @@ impl<S: Store> Engine<S> {
             ..next
         };
         self.drive(clock, Input::Begin(begin))
+    }
+}
+
+/// This device in an incarnation above all that its logs know.
+fn next_owner(key: &SigningKey, nonce: u64, store: &impl Store, recovered: &Recovered) -> Owner {
+    let device = device_id(&key.verifying_key());
+    let mut incarnation = recovered.next_incarnation(device, nonce);
+    let authors = store
+        .pending()
+        .into_iter()
+        .map(|batch| batch.summary.range.author);
+    for author in authors.filter(|author| author.device == device) {
+        incarnation.counter = incarnation
+            .counter
+            .max(author.incarnation.counter.saturating_add(1));
+    }
+    Owner {
+        device,
+        incarnation,
     }
 }

@@ -15,6 +15,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use kinfolio_chain::EditId;
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{EndObserver, StoreError};
 use kinfolio_chain::{DeviceId, Height, Incarnation, Role};
@@ -32,6 +33,7 @@ use crate::network::{IncomingEntries, Network, NetworkEvent};
 use crate::node::TaskAnswer;
 use crate::published::Published;
 use crate::voting::{BucketChannel, BucketEvent};
+pub(crate) use pending::PendingRequest;
 use recovery::Repair;
 use request::Waiter;
 pub(crate) use request::{Request, TaskReply};
@@ -65,6 +67,8 @@ pub(crate) struct EventLoop {
     reached: (Height, Instant),
     /// After how long a silent voter stops counting. `None`: never.
     prune_after: Option<Micros>,
+    /// The last pending edit of each device that users see here.
+    shown_edits: Vec<EditId>,
     /// What was last saved about when the others were heard from, and when it was saved.
     heard: (BTreeMap<DeviceId, Heard>, Instant),
     /// Why the engine was dropped, if it helps to open the ledger again or to rebuild it.
@@ -130,6 +134,7 @@ impl EventLoop {
             counts: Counts::default(),
             reached: (0, began),
             prune_after: None,
+            shown_edits: Vec::new(),
             heard: (heard, began),
             repair: None,
             replaced: None,
@@ -166,7 +171,7 @@ impl EventLoop {
         let wake_at = self.engine.as_ref().and_then(Engine::wake_at);
         let wake_at = wake_at.map(|at| self.began + Duration::from_micros(at));
         let wake_at = wake_at.or(self.repair.is_some().then(Instant::now));
-        // While too many edits wait, callers must wait before they can submit more.
+        // Only streams of entries ever wait for room. Each request has a caller who holds its edits anyway.
         let open = self.engine.as_ref().is_none_or(|engine| !engine.is_full());
         tokio::select! {
             biased;
@@ -177,7 +182,7 @@ impl EventLoop {
                 NetworkEvent::Found(contact) => Wakeup::Found(contact),
             },
             word = self.bucket_channel.next() => Wakeup::Bucket(word),
-            request = self.requests.recv(), if open => Wakeup::Request(request),
+            request = self.requests.recv() => Wakeup::Request(request),
             () = sleep_until(wake_at) => Wakeup::Time,
         }
     }
@@ -206,10 +211,9 @@ impl EventLoop {
                 self.linked(event);
                 continue;
             }
-            if self.engine.as_ref().is_some_and(Engine::is_full) {
-                break;
-            }
-            if let Some(brought) = self.network.try_next_entry() {
+            if !self.engine.as_ref().is_some_and(Engine::is_full)
+                && let Some(brought) = self.network.try_next_entry()
+            {
                 self.brought(brought);
                 continue;
             }
@@ -284,7 +288,7 @@ impl EventLoop {
             Request::Task { task, reply } => self.update_task(task, reply),
             Request::Look { task, reply } => self.look(&task, reply),
             Request::List { reply } => self.list(reply),
-            Request::Waiting { after, reply } => self.notify_waiting(after, reply),
+            Request::Pending(request) => self.on_pending(request),
             Request::Read { reply } => {
                 let ticket = self.ticket(Waiter::Read(reply));
                 self.take(Event::Read { ticket });
@@ -343,6 +347,7 @@ impl EventLoop {
     /// Carries out the results of the turn. Messages go first, so that they travel while the disk
     /// syncs; then the sync. The tip is published before its watchers are notified.
     fn end_turn(&mut self) {
+        self.restart_if_behind();
         self.recover();
         let mut actions = Vec::new();
         self.attempt(|engine, clock| {
@@ -424,7 +429,7 @@ impl EventLoop {
                     replies.answer(id, Ok(receipt));
                 }
                 Some(Waiter::Task(reply)) => drop(reply.send(Ok(TaskAnswer::of(&receipt)))),
-                Some(Waiter::Read(_) | Waiter::Recovery(_)) | None => {}
+                Some(Waiter::Read(_) | Waiter::Recovery(_) | Waiter::Carry(_)) | None => {}
             },
             Action::EpochStart { ticket, begun } => self.begun(ticket, begun),
             Action::Readable { ticket, height } => {

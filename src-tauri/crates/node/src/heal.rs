@@ -231,7 +231,12 @@ pub fn cut_at_fork(
             batch.payloads,
         )
     });
-    salvage.pending = shared.into_iter().chain(again).collect();
+    // Edits of this device may build on the carried ones, so those are adopted.
+    let carried = salvage
+        .carried
+        .extract_if(.., |batch| batch.branch > branch.number);
+    let adopted = carried.map(|batch| batch.adopt(key, branch, batch.base.min(fork)));
+    salvage.pending = shared.into_iter().chain(again).chain(adopted).collect();
     Ok(salvage)
 }
 

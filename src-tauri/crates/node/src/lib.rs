@@ -4,6 +4,7 @@
 //! The node does not know what an edit means, or what a photo is. To follow the chain, watch the
 //! tip and read the blocks.
 
+mod bundling;
 mod contacts;
 mod discovery;
 mod disk;
@@ -25,19 +26,23 @@ mod published;
 mod restoring;
 mod voting;
 
+pub use bundling::BundlePlan;
+pub use engine::{Holding, Intake, Waiting};
 pub use error::{NodeError, SubmitError};
 pub use folder_marks::expect_writable_record;
 pub use founding::Founder;
 pub use heal::cut_at_fork;
 pub use identity::{device, last_height, new_bucket, recovery_key, save_shown_height};
 pub use invitation::{Admission, Invitation, ParseInvitationError};
+pub use kinfolio_chain::bundle::BUNDLE_BYTES_MAX;
 pub use kinfolio_chain::config::{is_legible, is_same_name};
 pub use kinfolio_chain::proof::{ConsistencyProof, InclusionProof};
 pub use kinfolio_chain::store::verify::{Fault, Report, verify};
 pub use kinfolio_chain::{
-    Block, BlockHash, Change, DeviceId, Edit, EditId, EpochAuthor, EpochId, EpochStart, Excerpt,
-    ExcerptError, Height, HouseholdId, Incarnation, InvitationId, KeyError, Member, Payload,
-    RecoveryKey, Role, TaskClaim, TaskLimit, TaskName, TaskOutcome, TaskState, Term,
+    Batch, Block, BlockHash, Bundle, BundleError, Change, DeviceId, Edit, EditId, EditRange,
+    EpochAuthor, EpochId, EpochStart, Excerpt, ExcerptError, Height, HouseholdId, Incarnation,
+    InvitationId, KeyError, Member, Owner, Payload, RecoveryKey, Role, TaskClaim, TaskLimit,
+    TaskName, TaskOutcome, TaskState, Term,
 };
 pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,
@@ -45,11 +50,9 @@ pub use kinfolio_transport::{
     FileRefused, Files, INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile,
     ParseAddressError, Token as EntryToken,
 };
-pub use mempool::{EditState, Receipt, Ticket};
+pub use mempool::{EditState, Positions, Receipt, Ticket};
 pub use network::NetworkOptions;
-pub use node::{
-    Answer, NewEpoch, Node, PermissionError, Recovered, RestorePermission, TaskAnswer, Waiting,
-};
+pub use node::{Answer, NewEpoch, Node, PermissionError, Recovered, RestorePermission, TaskAnswer};
 pub use pairing::{
     INVITATION_TIME_MAX, InvitationState, InvitationStatus, Joined, Newcomer, Progress, checkpoint,
 };

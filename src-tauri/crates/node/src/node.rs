@@ -6,7 +6,6 @@ use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 use bytes::Bytes;
-use kinfolio_chain::batch::BATCH_EDITS_MAX;
 use kinfolio_chain::edit::PAYLOAD_BYTES_MAX;
 use kinfolio_chain::proof::{ConsistencyProof, InclusionProof};
 use kinfolio_chain::store::StoreError;
@@ -15,6 +14,7 @@ use kinfolio_common::now_ms;
 use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::disk::Disk;
+use crate::engine::SUBMITTED_EDITS_MAX;
 use crate::engine::{BATCH_BYTES_MAX, Clock};
 use crate::error::{NodeError, SubmitError};
 use crate::event_loop::{EventLoop, Request};
@@ -36,7 +36,7 @@ mod tasks;
 
 pub use epoch::{Answer, NewEpoch, PermissionError, Recovered, RestorePermission};
 use files::FileLinks;
-pub use pending::Waiting;
+
 pub use tasks::TaskAnswer;
 
 /// Maximum number of requests in the queue of the event loop. Above it, callers wait.
@@ -184,8 +184,8 @@ impl Node {
     /// Appends edits together: either all of them enter one block, or none does.
     ///
     /// Returns when a quorum has stored them durably. After a second without a quorum it returns
-    /// when this device has stored them durably as pending. Waits while too many edits are waiting
-    /// already.
+    /// when this device has stored them durably as pending. It does not wait for a quorum that is out
+    /// of reach and has already left earlier edits pending.
     ///
     /// # Errors
     /// If the batch is empty or too large (a payload at most 1 MiB, all at most 4 MiB), or the
@@ -193,13 +193,13 @@ impl Node {
     pub async fn submit(&self, payloads: Vec<Bytes>) -> Result<Receipt, SubmitError> {
         let bytes = payloads.iter().map(Bytes::len).sum();
         let edits = payloads.len();
-        let fits = (1..=BATCH_EDITS_MAX).contains(&edits)
+        let fits = (1..=SUBMITTED_EDITS_MAX).contains(&edits)
             && bytes <= BATCH_BYTES_MAX
             && payloads
                 .iter()
                 .all(|payload| payload.len() <= PAYLOAD_BYTES_MAX);
         if !fits {
-            let (edits_max, bytes_max) = (BATCH_EDITS_MAX, BATCH_BYTES_MAX);
+            let (edits_max, bytes_max) = (SUBMITTED_EDITS_MAX, BATCH_BYTES_MAX);
             return Err(SubmitError::Size {
                 edits,
                 bytes,

@@ -102,6 +102,7 @@ pub(crate) struct Published {
     edits: AtomicU64,
     pending: AtomicU64,
     tip: watch::Sender<Tip>,
+    pub(crate) stored_batches: watch::Sender<usize>,
     reader: RwLock<BlockReader>,
     pub(crate) prover: Prover,
     household_now: RwLock<Now>,
@@ -173,6 +174,7 @@ impl Published {
             edits: AtomicU64::new(0),
             pending: AtomicU64::new(0),
             tip: watch::Sender::new(tip_of(engine)),
+            stored_batches: watch::Sender::new(0),
             reader: RwLock::new(reader),
             prover: Prover::default(),
             household_now: RwLock::new(now),
@@ -192,6 +194,9 @@ impl Published {
         let tip = tip_of(engine);
         self.tip
             .send_if_modified(|before| std::mem::replace(before, tip) != tip);
+        let stored = engine.stored_batches();
+        self.stored_batches
+            .send_if_modified(|before| std::mem::replace(before, stored) != stored);
         let mut now = self.write();
         let state = engine.state();
         if now.config_hash != state.config_hash() {

@@ -102,7 +102,9 @@ impl Compiler<'_> {
                 let rectangle = *rectangle;
                 self.place(&rectangle, move |lat, lon| rectangle.holds(lat, lon))
             }
-            Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) => Filter::NOTHING,
+            Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) | Node::Safety(_) => {
+                Filter::NOTHING
+            }
             Node::Photos(photos) => self.any_term(photos.iter().map(|id| self.fields.id_term(id))),
             Node::Ranked(photos) => {
                 let tier = |(rank, id): (u16, _)| {

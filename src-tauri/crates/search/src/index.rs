@@ -13,18 +13,18 @@ use std::io;
 use std::panic::{self, AssertUnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
+use kinfolio_catalog::Cursor;
 use kinfolio_catalog::{CatalogError, Height, View};
 use kinfolio_common::files::is_disk_full;
 use parking_lot::Mutex;
+use tantivy::IndexWriter;
 use tantivy::collector::Collector;
 use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenWriteError};
 use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
 use tantivy::{IndexReader, ReloadPolicy, Searcher, TantivyError};
 
-use self::follow::Writer;
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
 use crate::filter::Filter;
@@ -54,9 +54,9 @@ struct Inner {
     fields: Fields,
     reader: IndexReader,
     briefs: SegmentRows,
-    writer: Mutex<Writer>,
-    /// The height plus one, so that 0 means an empty index.
-    next: AtomicU64,
+    writer: Mutex<IndexWriter>,
+    /// How far the catalogue is indexed.
+    cursor: Mutex<Cursor>,
     /// The photos that the running update has done, and has to do.
     progress: Mutex<Option<(u64, u64)>>,
     /// For files, and for items.
@@ -137,7 +137,7 @@ impl Index {
         let Opened {
             index,
             reader,
-            next,
+            cursor,
         } = opened;
         let options = IndexWriterOptions::builder()
             .num_worker_threads(1)
@@ -155,7 +155,7 @@ impl Index {
         // Delete incomplete files of a killed process or a full disk, because new files can get the same names.
         writer.garbage_collect_files().wait()?;
         let briefs = SegmentRows::default();
-        let pending = follow::marked(&fields, &reader, &briefs)?;
+
         let mut merging = LogMergePolicy::default();
         merging.set_max_docs_before_merge(MERGED_PHOTOS_MAX);
         merging.set_del_docs_ratio_before_merge(0.3);
@@ -165,8 +165,8 @@ impl Index {
                 fields,
                 reader,
                 briefs,
-                writer: Mutex::new(Writer::new(writer, pending)),
-                next: AtomicU64::new(next),
+                writer: Mutex::new(writer),
+                cursor: Mutex::new(cursor),
                 progress: Mutex::default(),
                 alike: Mutex::default(),
             }),
@@ -175,7 +175,11 @@ impl Index {
 
     /// The height up to which searches are complete; `None` before the founding block.
     pub fn height(&self) -> Option<Height> {
-        self.inner.next.load(Ordering::Acquire).checked_sub(1)
+        self.cursor().height
+    }
+
+    fn cursor(&self) -> Cursor {
+        *self.inner.cursor.lock()
     }
 
     /// Returns the photos that match a query. `cursor` is the previous page's [`next`](Page::next). The limit is at
@@ -301,14 +305,10 @@ impl Index {
     }
 }
 
-fn next_of(height: Option<Height>) -> u64 {
-    height.map_or(0, |height| height.saturating_add(1))
-}
-
 struct Opened {
     index: tantivy::Index,
     reader: IndexReader,
-    next: u64,
+    cursor: Cursor,
 }
 
 /// Opens or creates an index, including all files in its last commit.
@@ -334,11 +334,11 @@ fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
         .reload_policy(ReloadPolicy::Manual)
         .try_into()?;
     let meta = index.load_metas()?;
-    let next = match &meta.payload {
-        None if meta.segments.is_empty() => 0,
+    let cursor = match &meta.payload {
+        None if meta.segments.is_empty() => Cursor::default(),
         payload => payload
             .as_deref()
-            .and_then(next_in_payload)
+            .and_then(cursor_in_payload)
             .ok_or_else(|| {
                 TantivyError::InvalidArgument("its last commit has another version".to_owned())
             })?,
@@ -346,18 +346,35 @@ fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
     Ok(Opened {
         index,
         reader,
-        next,
+        cursor,
     })
 }
 
-fn next_in_payload(payload: &str) -> Option<u64> {
-    let mut words = payload.split(' ');
-    let ours = words.next() == Some(PAYLOAD) && words.next()?.parse() == Ok(FORMAT);
-    words
-        .next()?
-        .parse()
-        .ok()
-        .filter(|_| ours && words.next().is_none())
+/// What a commit says about itself: the height plus one, and the position of the last pending batch if there is one.
+fn payload(cursor: Cursor) -> String {
+    let next = cursor.height.map_or(0, |height| height + 1);
+    let pending = cursor
+        .pending
+        .map(|(position, mark)| format!(" {position} {mark}"));
+    format!("{PAYLOAD} {FORMAT} {next}{}", pending.unwrap_or_default())
+}
+
+fn cursor_in_payload(payload: &str) -> Option<Cursor> {
+    let numbers = payload
+        .strip_prefix(&format!("{PAYLOAD} {FORMAT} "))?
+        .split(' ');
+    let numbers: Vec<u64> = numbers
+        .map(|number| number.parse().ok())
+        .collect::<Option<_>>()?;
+    let (next, pending) = match numbers[..] {
+        [next] => (next, None),
+        [next, position, mark] => (next, Some((position, mark))),
+        _ => return None,
+    };
+    Some(Cursor {
+        height: next.checked_sub(1),
+        pending,
+    })
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ pub mod messages;
 mod parser;
 mod phrases;
 mod recognised;
+mod safety;
 mod taken;
 mod value;
 
@@ -15,6 +16,7 @@ use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
 use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::Safety;
 use kinfolio_messages::Message;
 
 use crate::geo::{Circle, Rectangle};
@@ -110,6 +112,8 @@ pub(crate) enum Node {
     Like(PhotoId),
     /// Pictures that fit a description.
     About(String),
+    /// Photos whose originals are this safe.
+    Safety(Safety),
     /// These photos.
     Photos(Vec<PhotoId>),
     /// These photos, the most relevant first.

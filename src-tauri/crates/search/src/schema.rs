@@ -17,7 +17,7 @@ use crate::words::{self, WordCache, Words};
 use crate::{calendar, cameras, fold, geo, own};
 
 /// Version of the schema and of [`fold`]. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 11;
+pub(crate) const FORMAT: u64 = 12;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";

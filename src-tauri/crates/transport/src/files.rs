@@ -38,6 +38,10 @@ pub enum FileKind {
     Secrets,
     /// What was recognised in all photos.
     Findings,
+    /// The ranges of the pending edits that the device has.
+    BundleList,
+    /// Pending edits. The id is their author, and the offset is the number of the first.
+    Bundle,
 }
 
 /// An open file at some offset.

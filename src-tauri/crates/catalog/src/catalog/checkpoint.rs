@@ -82,7 +82,7 @@ impl Snapshot {
         giver.put(&self.next.to_be_bytes());
         macro_rules! give {
             ($number:literal, $table:ident) => {
-                if !giver.table(&self.transaction, $number, tables::$table)? {
+                if !giver.table(&self.transaction.transaction, $number, tables::$table)? {
                     return Ok(());
                 }
             };

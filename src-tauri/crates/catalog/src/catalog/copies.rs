@@ -1,22 +1,40 @@
 //! Locations of originals, as devices have reported them: results of their scrubs, later downloads, dropped
 //! originals, and the content of the bucket.
 
-mod count;
-
 use std::collections::BTreeMap;
 
 use kinfolio_chain::{DeviceId, Height};
-use redb::{ReadOnlyTable, ReadableTable};
 
+use super::layers::{ReadTable, ReadableTable};
+use super::row;
 use super::row::PhotoRow;
 use super::{CatalogError, Snapshot, household, tables};
+use crate::photo::HistoryEvent;
 use crate::photo_id::PhotoId;
 use kinfolio_metadata::WallTime;
 
-pub use count::{CopyCounts, Held};
-
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
+
+/// The copies of an original that devices have verified, each with the time of that in Unix milliseconds.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RecordedCopies {
+    /// On devices.
+    pub devices: Vec<(DeviceId, i64)>,
+    /// In buckets, by name.
+    pub buckets: Vec<(String, i64)>,
+}
+
+/// How well an original is protected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Safety {
+    /// It has verified copies on two devices, or on a device and in a backup on another file system.
+    Safe,
+    /// One broken disk or lost backup would be its end.
+    OneCopy,
+    /// No copy is known.
+    Lost,
+}
 
 /// The details that decide whether a device keeps an original, and its other locations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,8 +43,8 @@ pub struct CopyLocations {
     pub favorite: bool,
     /// When it was taken.
     pub taken_at: WallTime,
-    /// The time of the block that added it, in unix milliseconds.
-    pub added_ms: i64,
+    /// The time of the block that added it, in Unix milliseconds. `None` while it is pending.
+    pub added_ms: Option<i64>,
     /// Whether its original was deleted on all devices.
     pub purged: bool,
     /// Whether the requested device is known to hold it.
@@ -54,10 +72,10 @@ pub(super) struct Copies<V, A, H, S> {
 
 /// The same tables, opened for reading.
 type Read = Copies<
-    ReadOnlyTable<(Device, u64), (u64, i64)>,
-    ReadOnlyTable<(Device, Id), ()>,
-    ReadOnlyTable<(Device, Id), i64>,
-    ReadOnlyTable<(Id, &'static str), i64>,
+    ReadTable<(Device, u64), (u64, i64)>,
+    ReadTable<(Device, Id), ()>,
+    ReadTable<(Device, Id), i64>,
+    ReadTable<(Id, &'static str), i64>,
 >;
 
 impl<V, A, H, S> Copies<V, A, H, S>
@@ -98,6 +116,25 @@ where
         Ok(reported.or(added).max(held))
     }
 
+    fn of(
+        &self,
+        id: &PhotoId,
+        photo: &PhotoRow,
+        devices: &[DeviceId],
+    ) -> Result<RecordedCopies, CatalogError> {
+        let mut copies = RecordedCopies {
+            devices: Vec::new(),
+            buckets: stored_in(&self.stored, id)?,
+        };
+        for &device in devices {
+            copies.devices.extend(
+                self.on(device, id, photo)?
+                    .map(|verified_ms| (device, verified_ms)),
+            );
+        }
+        Ok(copies)
+    }
+
     /// Whether a member other than `device`, or the bucket, is known to hold the original.
     pub(super) fn elsewhere(
         &self,
@@ -107,15 +144,12 @@ where
         members: &[DeviceId],
         bucket: Option<&str>,
     ) -> Result<bool, CatalogError> {
-        for &other in members {
-            if other != device && self.on(other, id, photo)?.is_some() {
-                return Ok(true);
-            }
-        }
-        match bucket {
-            Some(bucket) => Ok(self.stored.get((&id.0, bucket))?.is_some()),
-            None => Ok(false),
-        }
+        let copies = self.of(id, photo, members)?;
+        Ok(copies.devices.iter().any(|(other, _)| *other != device)
+            || copies
+                .buckets
+                .iter()
+                .any(|(name, _)| Some(name.as_str()) == bucket))
     }
 }
 
@@ -181,16 +215,57 @@ impl Snapshot {
         id: &PhotoId,
         devices: &[DeviceId],
     ) -> Result<Vec<(DeviceId, i64)>, CatalogError> {
-        let Some(photo) = self.row(id)? else {
-            return Ok(Vec::new());
-        };
-        let copies = self.copies()?;
-        let mut holders = Vec::new();
-        for &device in devices {
-            let hashed_ms = copies.on(device, id, &photo)?;
-            holders.extend(hashed_ms.map(|hashed_ms| (device, hashed_ms)));
+        Ok(self.recorded_copies(id, devices)?.devices)
+    }
+
+    /// The copies of an original on these devices and in all buckets. There are none if it is unknown or purged.
+    pub fn recorded_copies(
+        &self,
+        id: &PhotoId,
+        devices: &[DeviceId],
+    ) -> Result<RecordedCopies, CatalogError> {
+        match self.row(id)? {
+            Some(photo) => self.copies()?.of(id, &photo, devices),
+            None => Ok(RecordedCopies::default()),
         }
-        Ok(holders)
+    }
+
+    /// Visits every original that is not purged, with whether it is in the trash and with its
+    /// [`recorded_copies`](Self::recorded_copies).
+    pub fn visit_copies(
+        &self,
+        devices: &[DeviceId],
+        mut visit: impl FnMut(PhotoId, bool, RecordedCopies),
+    ) -> Result<(), CatalogError> {
+        let copies = self.copies()?;
+        for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
+            let (id, photo) = row?;
+            let (id, photo) = (
+                PhotoId(*id.value()),
+                row::decode::<PhotoRow>(photo.value(), "photos")?,
+            );
+            if photo.purged.is_none() {
+                visit(
+                    id,
+                    photo.annotations.trashed(),
+                    copies.of(&id, &photo, devices)?,
+                );
+            }
+        }
+        Ok(())
+    }
+
+    /// The earlier generations of an original that a bucket may still hold.
+    pub fn earlier_generations(&self, id: &PhotoId) -> Result<Vec<Height>, CatalogError> {
+        let mut purges: Vec<_> = self
+            .history(id)?
+            .into_iter()
+            .filter(|entry| entry.what == HistoryEvent::Purged)
+            .filter_map(|entry| entry.height)
+            .collect();
+        purges.insert(0, 0);
+        purges.pop();
+        Ok(purges)
     }
 
     /// The details that decide whether `device` keeps these originals, and their other locations. In the order of the
@@ -212,7 +287,7 @@ impl Snapshot {
             let copy_locations = CopyLocations {
                 favorite: photo.annotations.favorite(),
                 taken_at: photo.taken_at(),
-                added_ms: photo.added_ms.unwrap_or(0),
+                added_ms: photo.added_ms,
                 purged: photo.purged.is_some(),
                 held: copies.on(device, id, &photo)?.is_some(),
                 held_elsewhere: copies.elsewhere(device, id, &photo, &members, bucket)?,

@@ -2,6 +2,7 @@
 
 use kinfolio_chain::EditId;
 
+use super::layers::ReadableTable;
 use super::row::{self, HistoryRow};
 use super::snapshot::{Snapshot, entry};
 use super::state::EditPosition;

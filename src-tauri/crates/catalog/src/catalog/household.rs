@@ -1,7 +1,6 @@
 //! Reads of the household's settings and feature levels.
 
-use redb::ReadableTable;
-
+use super::layers::ReadableTable;
 use super::{CatalogError, Snapshot, row, tables};
 use crate::album::AlbumLog;
 use crate::level::{FeatureLevel, Levels};

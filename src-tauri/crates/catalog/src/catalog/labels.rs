@@ -7,12 +7,13 @@ use std::collections::BTreeSet;
 use std::ops::Bound;
 
 use kinfolio_chain::Height;
-use redb::{ReadableTable, Table, WriteTransaction};
 
+use super::layers::{ReadableTable, Table, Writer};
 use super::row::{self, PhotoRow, RelabelRow};
 use super::state::{EditPosition, Moved};
 use super::{CatalogError, Snapshot, tables};
 use crate::label::{LabelKind, LabelRename};
+use crate::merge::Stamp;
 use crate::photo::LabelCount;
 use crate::photo_id::PhotoId;
 
@@ -29,7 +30,7 @@ pub(super) struct Labels<'t> {
 }
 
 impl<'t> Labels<'t> {
-    pub(super) fn open(transaction: &'t WriteTransaction) -> Result<Labels<'t>, CatalogError> {
+    pub(super) fn open(transaction: Writer<'t>) -> Result<Labels<'t>, CatalogError> {
         Ok(Labels {
             counts: transaction.open_table(tables::LABELS)?,
             made: transaction.open_table(tables::MADE)?,
@@ -85,11 +86,10 @@ impl<'t> Labels<'t> {
         made: bool,
     ) -> Result<bool, CatalogError> {
         let key = (list.number(), label);
-        let before = match made {
+        Ok(match made {
             true => self.made.insert(key, ())?,
             false => self.made.remove(key)?,
-        };
-        Ok(before.is_some())
+        })
     }
 
     pub(super) fn put_relabel(
@@ -153,21 +153,9 @@ impl Snapshot {
         Ok(labels)
     }
 
-    pub(super) fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
+    /// The photos with a label that `moved` affects, including the trash.
+    pub fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
         labelled(&self.transaction.open_table(tables::LABELLED)?, moved)
-    }
-
-    pub(super) fn made(&self, moved: &LabelRename) -> Result<Vec<String>, CatalogError> {
-        made(&self.transaction.open_table(tables::MADE)?, moved)
-    }
-
-    pub(super) fn is_made(&self, list: LabelKind, label: &str) -> Result<bool, CatalogError> {
-        let made = self.transaction.open_table(tables::MADE)?;
-        Ok(made.get((list.number(), label))?.is_some())
-    }
-
-    pub(super) fn relabel(&self, at: EditPosition) -> Result<Option<RelabelRow>, CatalogError> {
-        relabel(&self.transaction.open_table(tables::RELABELS)?, at)
     }
 
     /// The photos whose labels the edit at this position changed.
@@ -175,8 +163,13 @@ impl Snapshot {
         relabelled(&self.transaction.open_table(tables::RELABELLED)?, at)
     }
 
-    pub(super) fn moves_above(&self, height: Height) -> Result<Vec<Moved>, CatalogError> {
-        moves_above(&self.transaction.open_table(tables::RELABELS)?, height)
+    /// The renames and removals of labels that were not undone, in order.
+    pub(super) fn renames(&self) -> Result<Vec<(Stamp, LabelRename)>, CatalogError> {
+        let moves = moves_above(&self.transaction.open_table(tables::RELABELS)?, 0)?;
+        Ok(moves
+            .into_iter()
+            .map(|(_, by, rename)| (by, rename))
+            .collect())
     }
 }
 

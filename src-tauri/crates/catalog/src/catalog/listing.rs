@@ -45,26 +45,13 @@ impl Listing<'_> {
 /// Differences of the counts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counts {
-    pub(super) photos: i64,
     pub(super) days: BTreeMap<Day, i64>,
     pub(super) labels: BTreeMap<(LabelKind, String), i64>,
 }
 
 impl Counts {
-    /// Adds other differences to these.
-    pub(super) fn join(&mut self, other: Counts) {
-        self.photos += other.photos;
-        for (day, by) in other.days {
-            *self.days.entry(day).or_default() += by;
-        }
-        for (label, by) in other.labels {
-            *self.labels.entry(label).or_default() += by;
-        }
-    }
-
     /// Adds a photo to the counts (1) or removes it (-1).
     pub(super) fn add(&mut self, listing: &Listing<'_>, by: i64) {
-        self.photos += by;
         *self.days.entry(listing.day()).or_default() += by;
         for &(list, label) in &listing.labels {
             *self.labels.entry((list, label.to_owned())).or_default() += by;

@@ -1,7 +1,7 @@
-//! Applies edits to photos in sequence, on any state.
+//! Applies edits to photos in sequence.
 //!
 //! Changed photos are kept in a working set, which goes to the state when it is full and at the end. This module does
-//! not depend on blocks, tables or counts.
+//! not depend on blocks or counts.
 
 mod labels;
 mod originals;
@@ -12,9 +12,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::CatalogError;
 use super::import_order::in_import_order;
+use super::rights::Rights;
 use super::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
-use super::state::{EditPosition, ReplayState, Verified};
+use super::state::{EditPosition, Verified};
+use super::writing::Tables;
 use crate::level::FeatureLevel;
+use crate::merge::PENDING;
 use crate::merge::{Author, Names};
 use crate::payload::{Change, DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded};
 use crate::photo_id::PhotoId;
@@ -25,8 +28,8 @@ use crate::upload_note::UploadNote;
 pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 20_000 };
 
 /// A state, with the photos that are being changed.
-pub(super) struct Replay<G> {
-    pub(super) state: G,
+pub(super) struct Replay<'t> {
+    pub(super) state: Tables<'t>,
     working: BTreeMap<PhotoId, Working>,
     /// Number of history rows since the working set was last stored.
     remembered: usize,
@@ -36,6 +39,8 @@ pub(super) struct Replay<G> {
     pub(super) unknown: u64,
     /// Number of edits with content that only a newer version can read.
     pub(super) newer: u64,
+    /// Whether an edit could affect photos that it does not name.
+    pub(super) was_wide: bool,
 }
 
 /// A photo in the working set.
@@ -47,32 +52,20 @@ pub(super) struct Working {
 /// An edit's position, author and context.
 pub(super) struct EditOrigin {
     pub(super) author: Author,
-    pub(super) index: u32,
+    pub(super) rights: Rights,
     /// Milliseconds since 1970; `None` while it is pending.
     pub(super) block_time_ms: Option<i64>,
     pub(super) context: EditContext,
 }
 
 impl EditOrigin {
-    fn on(&self, context: EditContext, level: FeatureLevel) -> EditOrigin {
-        let author = Author {
-            level,
-            ..self.author
-        };
-        EditOrigin {
-            author,
-            context,
-            ..*self
-        }
-    }
-
     fn at(&self) -> EditPosition {
-        (self.author.stamp.height, self.index)
+        (self.author.stamp.height, self.author.stamp.index)
     }
 }
 
-impl<G: ReplayState> Replay<G> {
-    pub(super) fn on(state: G) -> Replay<G> {
+impl<'t> Replay<'t> {
+    pub(super) fn on(state: Tables<'t>) -> Self {
         Replay {
             state,
             working: BTreeMap::new(),
@@ -80,11 +73,12 @@ impl<G: ReplayState> Replay<G> {
             stored: Vec::new(),
             unknown: 0,
             newer: 0,
+            was_wide: false,
         }
     }
 
     /// Applies an edit of the library; skips records of other programs.
-    pub(super) fn edit(&mut self, place: &EditOrigin, payload: &[u8]) -> Result<(), CatalogError> {
+    pub(super) fn edit(&mut self, place: EditOrigin, payload: &[u8]) -> Result<(), CatalogError> {
         let DecodedEdit {
             edit,
             context,
@@ -99,7 +93,11 @@ impl<G: ReplayState> Replay<G> {
             }
         };
         self.newer += u64::from(says_more);
-        let place = &place.on(context, self.state.level()?);
+        let place = &EditOrigin { context, ..place };
+        let Some(edit) = place.rights.allow(edit) else {
+            return Ok(());
+        };
+        self.was_wide |= super::pending::reach(&edit).is_none();
         match edit {
             LibraryEdit::PhotoAdded(photo) => self.add(place, &photo, payload),
             // Devices with older versions do not know these edits either.
@@ -127,7 +125,7 @@ impl<G: ReplayState> Replay<G> {
                     from,
                     // If the author checked blocks of an abandoned branch, the result does not apply to blocks of
                     // this one.
-                    height: height.min(place.author.base),
+                    height: height.min(place.author.seen.height),
                     verified_ms,
                     missing,
                     more,
@@ -163,13 +161,14 @@ impl<G: ReplayState> Replay<G> {
             LibraryEdit::Settings(change) => self.state.put_settings(&place.author, change),
             LibraryEdit::Supports(level) => {
                 let device = place.author.stamp.edit().device;
-                self.state.put_supported(device, level)
+                self.state.put_supported(device, level);
+                Ok(())
             }
         }
     }
 
     /// The state and the changed photos, each once and sorted.
-    pub(super) fn finish(mut self) -> Result<(G, Vec<PhotoId>), CatalogError> {
+    pub(super) fn finish(mut self) -> Result<(Tables<'t>, Vec<PhotoId>), CatalogError> {
         self.store()?;
         self.stored.sort_unstable();
         self.stored.dedup();
@@ -225,7 +224,9 @@ impl<G: ReplayState> Replay<G> {
                 working.now.added_ms = place.block_time_ms;
                 working.now.import = photo.import;
                 working.now.purged = None;
-                working.now.generation = purged.unwrap_or(0);
+                // A pending purge has no height yet, and has deleted nothing.
+                let decided = purged.filter(|&height| height < PENDING);
+                working.now.generation = decided.unwrap_or(working.now.generation);
                 working.now.annotations.restore_purged(&place.author);
                 let annotations = &mut working.now.annotations;
                 annotations.import_again(&place.author, &brought, &names);
@@ -235,6 +236,9 @@ impl<G: ReplayState> Replay<G> {
             }
             Some(working) => {
                 let annotations = &mut working.now.annotations;
+                if place.rights == Rights::Adopted {
+                    annotations.restore_if_seen_in_trash(&place.author);
+                }
                 let before = annotations.import_again(&place.author, &brought, &names);
                 working.now.changed = stamp.height;
                 HistoryKind::AddedAgain(before)
@@ -301,6 +305,8 @@ impl<G: ReplayState> Replay<G> {
             self.remember(place, id, what)?;
         }
         self.unknown += u64::from(orphaned);
+        // The edit that adds the photo may still turn up.
+        self.was_wide |= orphaned;
         self.step(place, None)
     }
 
@@ -337,7 +343,7 @@ impl<G: ReplayState> Replay<G> {
             what,
         };
         self.remembered += 1;
-        self.state.put_history(id, place.at(), row)
+        self.state.put_history(id, place.at(), &row)
     }
 
     /// The photo in the working set, read from the state on first use.

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::ops::Bound;
 
 use kinfolio_chain::{BlockHash, DeviceId, EditId, Height};
-use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
+use redb::ReadTransaction;
 
+use super::layers::ReadableTable;
+use super::layers::Reader;
 use super::row::{self, HistoryKind, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
 use super::{Catalog, CatalogError, hash, tables};
@@ -19,8 +21,9 @@ use crate::photo_id::{ActionId, ImportId, PhotoId};
 use kinfolio_metadata::{Metadata, YearMonth};
 
 /// The catalogue at one height. All methods fail only if the file cannot be read.
+#[derive(Clone)]
 pub struct Snapshot {
-    pub(super) transaction: ReadTransaction,
+    pub(super) transaction: Reader,
     /// The height plus one.
     pub(super) next: Height,
 }
@@ -28,6 +31,10 @@ pub struct Snapshot {
 impl Snapshot {
     pub(super) fn new(transaction: ReadTransaction) -> Result<Snapshot, CatalogError> {
         let (_, next) = tables::format_and_next(&transaction)?.ok_or(CatalogError::Row("meta"))?;
+        let transaction = Reader {
+            transaction: transaction.into(),
+            has_pending: false,
+        };
         Ok(Snapshot { transaction, next })
     }
 
@@ -112,10 +119,10 @@ impl Snapshot {
         Ok(None)
     }
 
-    /// The result of an undo in the chain.
-    pub(super) fn undone_by(&self, undo: &EditId) -> Result<Option<Undone>, CatalogError> {
+    /// The result of an undo; `None` if it is unknown.
+    pub fn undone_by(&self, undo: &EditId) -> Result<Option<Undone>, CatalogError> {
         let undone = self.transaction.open_table(tables::UNDONE)?;
-        let row = undone.get(tables::undo_key(undo))?;
+        let row = undone.get(tables::edit_key(undo))?;
         row.map(|row| row::decode(row.value(), "undone"))
             .transpose()
     }
@@ -166,13 +173,13 @@ impl Snapshot {
     }
 
     /// The record written when a photo was added; `None` if the photo is unknown.
-    pub fn added(&self, id: &PhotoId) -> Result<Option<Box<PhotoAdded>>, CatalogError> {
+    pub fn added(&self, id: &PhotoId) -> Result<Option<PhotoAdded>, CatalogError> {
         let Some(row) = self.row(id)? else {
             return Ok(None);
         };
         let words = self.payload(row.facts)?.ok_or(CatalogError::Row("edits"))?;
         match LibraryEdit::decode(&words) {
-            Ok(LibraryEdit::PhotoAdded(photo)) => Ok(Some(photo)),
+            Ok(LibraryEdit::PhotoAdded(photo)) => Ok(Some(*photo)),
             _ => Err(CatalogError::Row("edits")),
         }
     }
@@ -246,7 +253,7 @@ impl Snapshot {
 
     /// SHA-256 of the whole state, which is equal on all devices that applied the same blocks. Reads every row.
     pub fn state_hash(&self) -> Result<[u8; 32], CatalogError> {
-        hash::state_hash(&self.transaction)
+        hash::state_hash(&self.transaction.transaction)
     }
 }
 
@@ -372,11 +379,7 @@ fn reread_metadata(words: &[u8]) -> Result<Metadata, CatalogError> {
 
 /// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
 /// file again.
-pub(super) fn record(
-    facts: &[u8],
-    reread: Option<&[u8]>,
-    row: &PhotoRow,
-) -> Result<Photo, CatalogError> {
+fn record(facts: &[u8], reread: Option<&[u8]>, row: &PhotoRow) -> Result<Photo, CatalogError> {
     let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
         return Err(CatalogError::Row("edits"));
     };
@@ -422,7 +425,7 @@ pub(super) fn record(
         added_by: row.added.edit().device,
         block: row.added.block(),
         added_ms: row.added_ms,
-        changed: (row.changed != PENDING).then_some(row.changed),
-        pending: false,
+        changed: (row.changed < PENDING).then_some(row.changed),
+        pending: row.changed >= PENDING,
     })
 }

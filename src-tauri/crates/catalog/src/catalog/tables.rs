@@ -4,15 +4,16 @@
 //! if a key starts with a hash. Only [`PHOTOS`] needs such a key.
 
 use kinfolio_chain::{BlockHash, EditId, Height};
-use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
+use redb::{ReadTransaction, ReadableTable, TableDefinition, TableError, WriteTransaction};
 
 use super::CatalogError;
+use super::layers::{self, ReadableTable as _};
 use super::listing::Day;
 use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 23;
+pub(super) const FORMAT: u64 = 24;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -99,6 +100,9 @@ pub(super) const PART_LABELS: TableDefinition<'_, (u8, &str), u64> =
 /// The keys and values of [`super::upload_notes`].
 pub(super) const UPLOAD_NOTES: TableDefinition<'_, &[u8], &[u8]> =
     TableDefinition::new("upload_notes");
+/// The first edit of each batch that was applied as an adopted copy.
+pub(super) const ADOPTED: TableDefinition<'_, (Device, u64, u64, u64), ()> =
+    TableDefinition::new("adopted");
 /// The numbers listed below.
 pub(super) const META: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
 
@@ -156,7 +160,8 @@ macro_rules! for_each_table {
         $visit!(29, PART_DAYS);
         $visit!(30, PART_LABELS);
         $visit!(31, UPLOAD_NOTES);
-        $visit!(32, META);
+        $visit!(32, ADOPTED);
+        $visit!(33, META);
     };
 }
 pub(super) use for_each_table;
@@ -193,6 +198,7 @@ pub(super) fn clear(transaction: &WriteTransaction) -> Result<(), CatalogError> 
         };
     }
     for_each_table!(delete);
+    super::pending::clear(transaction)?;
     create(transaction)
 }
 
@@ -226,8 +232,8 @@ pub(super) fn added(bytes: &[u8]) -> Result<Option<PhotoId>, CatalogError> {
     Ok(Some(PhotoId(id)))
 }
 
-/// The key of an undo in [`UNDONE`].
-pub(super) fn undo_key(edit: &EditId) -> (&[u8; 16], u64, u64, u64) {
+/// The key of an edit in [`UNDONE`] and [`ADOPTED`].
+pub(super) fn edit_key(edit: &EditId) -> (&[u8; 16], u64, u64, u64) {
     let generation = edit.incarnation;
     (
         &edit.device.0,
@@ -239,7 +245,7 @@ pub(super) fn undo_key(edit: &EditId) -> (&[u8; 16], u64, u64, u64) {
 
 /// Changes a count, and removes it at zero.
 pub(super) fn adjust<'k, K: redb::Key + 'static>(
-    table: &mut Table<'_, K, u64>,
+    table: &mut layers::Table<'_, K, u64>,
     key: impl std::borrow::Borrow<K::SelfType<'k>>,
     by: i64,
 ) -> Result<(), CatalogError> {

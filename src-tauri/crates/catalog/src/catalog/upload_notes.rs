@@ -1,9 +1,10 @@
-//! Stores notes about uploads as rows of one table, and answers questions about them. Pending notes lie on top.
+//! Stores notes about uploads as rows of one table, and answers questions about them.
 
 use std::collections::BTreeMap;
 
 use kinfolio_chain::Height;
 
+use super::layers::ReadableTable;
 use super::view::View;
 use super::{CatalogError, tables};
 use crate::photo_id::PhotoId;
@@ -72,21 +73,8 @@ fn inbox_file(value: &[u8]) -> Option<InboxFile> {
 
 impl View {
     fn note(&self, key: &[u8]) -> Result<Option<Vec<u8>>, CatalogError> {
-        if let Some(pending) = self.layer.upload_notes.get(key) {
-            return Ok(pending.clone());
-        }
-        let table = self.snapshot.transaction.open_table(tables::UPLOAD_NOTES)?;
+        let table = self.transaction.open_table(tables::UPLOAD_NOTES)?;
         Ok(table.get(key)?.map(|value| value.value().to_vec()))
-    }
-
-    fn pending_notes<'a>(
-        &'a self,
-        prefix: &'a [u8],
-    ) -> impl Iterator<Item = (&'a Vec<u8>, &'a Option<Vec<u8>>)> {
-        self.layer
-            .upload_notes
-            .range(prefix.to_vec()..)
-            .take_while(move |(key, _)| key.starts_with(prefix))
     }
 
     /// Up to `limit` rows whose keys begin with `prefix`.
@@ -95,31 +83,21 @@ impl View {
         prefix: &[u8],
         limit: usize,
     ) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, CatalogError> {
-        let table = self.snapshot.transaction.open_table(tables::UPLOAD_NOTES)?;
+        let table = self.transaction.open_table(tables::UPLOAD_NOTES)?;
         let mut found = BTreeMap::new();
         for row in table.range(prefix..)? {
             let (key, value) = row?;
             if found.len() >= limit || !key.value().starts_with(prefix) {
                 break;
             }
-            if !self.layer.upload_notes.contains_key(key.value()) {
-                found.insert(key.value().to_vec(), value.value().to_vec());
-            }
+            found.insert(key.value().to_vec(), value.value().to_vec());
         }
-        let pending = self
-            .pending_notes(prefix)
-            .filter_map(|(key, value)| Some((key.clone(), value.clone()?)));
-        found.extend(pending.take(limit));
-        Ok(found.into_iter().take(limit).collect())
+        Ok(found)
     }
 
     /// Whether phones may upload. A pending change counts on its device.
     pub fn allows_phones(&self) -> Result<bool, CatalogError> {
-        let is_on = self.layer.phones.map_or_else(
-            || self.snapshot.settings().map(|settings| settings.phones),
-            Ok,
-        )?;
-        Ok(is_on && self.snapshot.levels()?.level() >= crate::FeatureLevel::PHONES)
+        Ok(self.settings()?.phones && self.levels()?.level() >= crate::FeatureLevel::PHONES)
     }
 
     /// The SHA-1 of an original, once it is recorded.
@@ -151,11 +129,20 @@ impl View {
     }
 
     /// The uploads of a sender that are not in the chain yet.
-    pub fn pending_uploads(&self, sender: SenderId) -> Vec<PhotoId> {
-        let prefix = key(RECEIVED, &sender.0, &[]);
-        self.pending_notes(&prefix)
-            .filter_map(|(key, _)| photo_at_end(key))
-            .collect()
+    pub fn pending_uploads(&self, sender: SenderId) -> Result<Vec<PhotoId>, CatalogError> {
+        let Some(table) = self
+            .transaction
+            .open_table(tables::UPLOAD_NOTES)?
+            .into_pending()
+        else {
+            return Ok(Vec::new());
+        };
+        let [first, last] = [0, 255].map(|byte| key(RECEIVED, &sender.0, &[byte; 32]));
+        let mut photos = Vec::new();
+        for row in table.range(&first[..]..=&last[..])? {
+            photos.extend(photo_at_end(row?.0.value()));
+        }
+        Ok(photos)
     }
 
     /// When a sender last uploaded, in Unix milliseconds.

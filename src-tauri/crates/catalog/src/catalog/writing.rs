@@ -1,29 +1,32 @@
-//! Writes blocks to the tables, within one transaction. Counts change by the difference between before and after, so
-//! the result does not depend on how a chain is split into calls.
+//! Writes blocks or pending batches to the tables, within one transaction. Counts change by the difference between
+//! before and after, so the result does not depend on how a chain is split into calls.
 
+mod copies;
 mod household;
 mod items;
 mod photos;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
 
+use kinfolio_chain::Summary;
 use kinfolio_chain::{Batch, Block, DeviceId, EditId, Height, Payload};
-use redb::{ReadableTable, Table, WriteTransaction};
 
-use super::copies::{Copies, read_members, stored_in};
-use super::household::{read_levels, read_settings};
+use super::copies::Copies;
+use super::household::read_levels;
 use super::labels::Labels;
+use super::layers::{ReadableTable, Table, Writer};
 use super::listing::Day;
-use super::replay::{EditOrigin, Replay, Working};
-use super::row::{self, HistoryRow, PhotoRow, RelabelRow};
-use super::state::{EditPosition, Moved, ReplayState, Step, Verified};
+use super::replay::{EditOrigin, Replay};
+use super::rights::Rights;
+use super::row::{self, HistoryRow, PhotoRow};
+use super::state::{EditPosition, Step};
 use super::{CatalogError, tables};
-use crate::label::{LabelKind, LabelRename};
 use crate::level::{FeatureLevel, Levels};
+use crate::merge::Seen;
 use crate::merge::{Author, Stamp};
 use crate::payload::{ActionName, EditContext};
-use crate::{PhotoId, SettingsChange, Undone};
+use crate::{PhotoId, Undone};
 use items::ItemTables;
 pub(super) use items::{found, parts};
 
@@ -43,7 +46,7 @@ pub(super) struct Tables<'t> {
     photos: Table<'t, Id, &'static [u8]>,
     by_time: Table<'t, (i64, Id), &'static [u8]>,
     days: Table<'t, Day, u64>,
-    labels: Labels<'t>,
+    pub(super) labels: Labels<'t>,
     history: Table<'t, (u64, Id, u64, u32), &'static [u8]>,
     /// New rows of `history`. They are written with their photos, in the order of their keys.
     new_history: BTreeMap<(PhotoId, EditPosition), Vec<u8>>,
@@ -64,6 +67,7 @@ pub(super) struct Tables<'t> {
     forks: Table<'t, u32, u64>,
     meta: Table<'t, &'static str, u64>,
     upload_notes: Table<'t, &'static [u8], &'static [u8]>,
+    adopted: Table<'t, (Device, u64, u64, u64), ()>,
     levels: Levels,
     supports: FeatureLevel,
     /// See [`Catalog::photos_changed`](super::Catalog::photos_changed).
@@ -71,14 +75,14 @@ pub(super) struct Tables<'t> {
 }
 
 pub(super) struct Writing<'t> {
-    replay: Replay<Tables<'t>>,
+    replay: Replay<'t>,
     /// The mark of the last block, see `tables::mark`.
     tip: Option<u64>,
 }
 
 impl<'t> Writing<'t> {
     pub(super) fn open(
-        transaction: &'t WriteTransaction,
+        transaction: Writer<'t>,
         supports: FeatureLevel,
         photos_changed: &'t AtomicU64,
     ) -> Result<Writing<'t>, CatalogError> {
@@ -113,6 +117,7 @@ impl<'t> Writing<'t> {
             members: transaction.open_table(tables::MEMBERS)?,
             devices: transaction.open_table(tables::DEVICES)?,
             forks: transaction.open_table(tables::FORKS)?,
+            adopted: transaction.open_table(tables::ADOPTED)?,
             meta: transaction.open_table(tables::META)?,
             upload_notes: transaction.open_table(tables::UPLOAD_NOTES)?,
         });
@@ -130,24 +135,70 @@ impl<'t> Writing<'t> {
         if let Some(membership) = membership {
             self.replay.state.member_changes(&membership.change)?;
         }
-        let state = &self.replay.state;
-        let bases = block.batches().iter().map(|batch| state.base_of(batch));
-        let bases = bases.collect::<Result<Vec<_>, _>>()?;
-        let batches = block.batches().iter().zip(bases);
-        let edits = batches.flat_map(|(batch, base)| batch.edits().map(move |edit| (edit, base)));
-        for (index, (edit, base)) in (0..).zip(edits) {
-            let author = Author {
-                stamp: Stamp::new(edit.id, height),
-                base,
-                level: FeatureLevel::FIRST,
-            };
+        let mut index = 0;
+        for batch in block.batches() {
+            self.batch(
+                batch,
+                (height, index),
+                Some(header.timestamp_ms),
+                Rights::All,
+            )?;
+            index += batch.payloads.len() as u32;
+        }
+        self.replay.state.levels.end_block();
+        Ok(())
+    }
+
+    /// Applies a batch whose first edit has this position. A pending one has no time.
+    pub(super) fn batch(
+        &mut self,
+        batch: &Batch,
+        (height, first_index): EditPosition,
+        block_time_ms: Option<i64>,
+        rights: Rights,
+    ) -> Result<(), CatalogError> {
+        let Summary {
+            range,
+            seen,
+            is_copy,
+            ..
+        } = Summary::of(batch);
+        let state = &mut self.replay.state;
+        let first = range.first();
+        let was_adopted = match is_copy {
+            true => state.adopted.insert(tables::edit_key(&first), ())?,
+            false => state.adopted.get(tables::edit_key(&first))?.is_some(),
+        };
+        let rights = match (is_copy, was_adopted, rights) {
+            (true, true, _) | (false, true, Rights::Carried) => return Ok(()),
+            (true, false, _) => Rights::Adopted,
+            (false, true, _) => Rights::Remainder,
+            (false, false, rights) => rights,
+        };
+        // An author names pending edits only if all voters support that, even if no block says so yet.
+        let needed = if seen.is_empty() {
+            FeatureLevel::FIRST
+        } else {
+            FeatureLevel::SEEN_PENDING
+        };
+        let level = state.levels.level().max(needed).min(state.supports);
+        let seen = Seen::new(state.base_of(batch)?, &seen);
+        for ((index, seq), payload) in (first_index..)
+            .zip(range.start..=range.last().seq.max(range.start))
+            .zip(&batch.payloads)
+        {
+            let stamp = Stamp::new(EditId::new(range.author, seq), height).at(index);
             let place = EditOrigin {
-                author,
-                index,
-                block_time_ms: Some(block.header().timestamp_ms),
+                author: Author {
+                    stamp,
+                    seen: seen.clone(),
+                    level,
+                },
+                rights,
+                block_time_ms,
                 context: EditContext::default(),
             };
-            match &edit.payload {
+            match payload {
                 Payload::Founding(founding) => {
                     self.replay.state.levels.found(&founding.members);
                     for member in &founding.members {
@@ -160,15 +211,19 @@ impl<'t> Writing<'t> {
                 // The block records whether the edit takes effect.
                 Payload::Membership(_) => {}
                 Payload::Task(_) => {}
-                Payload::Opaque(payload) => self.replay.edit(&place, payload)?,
+                Payload::Opaque(payload) => self.replay.edit(place, payload)?,
                 Payload::Newer { .. } => {
                     self.replay.unknown += 1;
                     self.replay.newer += 1;
                 }
             }
         }
-        self.replay.state.levels.end_block();
         Ok(())
+    }
+
+    /// Whether an edit since the last call could affect photos that it does not name.
+    pub(super) fn take_was_wide(&mut self) -> bool {
+        std::mem::take(&mut self.replay.was_wide)
     }
 
     pub(super) fn is_continued_by(&self, block: &Block) -> Result<bool, CatalogError> {
@@ -207,12 +262,9 @@ impl Tables<'_> {
     }
 }
 
-impl ReplayState for Tables<'_> {
-    fn level(&self) -> Result<FeatureLevel, CatalogError> {
-        Ok(self.levels.level().min(self.supports))
-    }
-
-    fn put_upload_note(
+impl Tables<'_> {
+    /// Writes or removes a row of the notes about uploads.
+    pub(super) fn put_upload_note(
         &mut self,
         (key, value): super::upload_notes::Row,
     ) -> Result<(), CatalogError> {
@@ -223,31 +275,35 @@ impl ReplayState for Tables<'_> {
         Ok(())
     }
 
-    fn put_supported(&mut self, device: DeviceId, level: FeatureLevel) -> Result<(), CatalogError> {
+    /// Records which feature level a device supports.
+    pub(super) fn put_supported(&mut self, device: DeviceId, level: FeatureLevel) {
         self.levels.announce(device, level);
-        Ok(())
     }
 
-    fn photo(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
+    /// A photo's row.
+    pub(super) fn photo(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
         let row = self.photos.get(&id.0)?;
         row.map(|row| row::decode(row.value(), "photos"))
             .transpose()
     }
 
-    fn put_photos(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError> {
-        self.write_photos(changed)
-    }
-
-    fn payload(&self, at: EditPosition) -> Result<Option<Vec<u8>>, CatalogError> {
+    /// The payload of the edit at this position.
+    pub(super) fn payload(&self, at: EditPosition) -> Result<Option<Vec<u8>>, CatalogError> {
         Ok(self.edits.get(at)?.map(|raw| raw.value().to_vec()))
     }
 
-    fn put_payload(&mut self, at: EditPosition, raw: &[u8]) -> Result<(), CatalogError> {
+    /// Stores the payload of an edit.
+    pub(super) fn put_payload(&mut self, at: EditPosition, raw: &[u8]) -> Result<(), CatalogError> {
         self.edits.insert(at, raw)?;
         Ok(())
     }
 
-    fn history(&self, id: &PhotoId, at: EditPosition) -> Result<Option<HistoryRow>, CatalogError> {
+    /// The effect of an edit on a photo.
+    pub(super) fn history(
+        &self,
+        id: &PhotoId,
+        at: EditPosition,
+    ) -> Result<Option<HistoryRow>, CatalogError> {
         if let Some(row) = self.new_history.get(&(*id, at)) {
             return row::decode(row, "history").map(Some);
         }
@@ -259,18 +315,24 @@ impl ReplayState for Tables<'_> {
             .transpose()
     }
 
-    fn put_history(
+    /// Records the effect of an edit on a photo.
+    pub(super) fn put_history(
         &mut self,
         id: &PhotoId,
         at: EditPosition,
-        row: HistoryRow,
+        row: &HistoryRow,
     ) -> Result<(), CatalogError> {
-        let row = row::encode(&row, "history")?;
+        let row = row::encode(row, "history")?;
         self.new_history.insert((*id, at), row);
         Ok(())
     }
 
-    fn put_step(&mut self, name: ActionName, (at, added): Step) -> Result<(), CatalogError> {
+    /// Records that an edit belongs to an action.
+    pub(super) fn put_step(
+        &mut self,
+        name: ActionName,
+        (at, added): Step,
+    ) -> Result<(), CatalogError> {
         let ActionName { device, action } = name;
         let all = (&device.0, &action.0, 0, 0)..=(&device.0, &action.0, u64::MAX, u32::MAX);
         let last = self.steps.range(all)?.next_back().transpose()?;
@@ -285,7 +347,8 @@ impl ReplayState for Tables<'_> {
         Ok(())
     }
 
-    fn take_steps(&mut self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
+    /// Removes and returns the edits of an action in chain order, so that none can be undone twice.
+    pub(super) fn take_steps(&mut self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
         let ActionName { device, action } = name;
         let all = (&device.0, &action.0, 0, 0)..=(&device.0, &action.0, u64::MAX, u32::MAX);
         let mut steps = Vec::new();
@@ -303,177 +366,10 @@ impl ReplayState for Tables<'_> {
         Ok(steps)
     }
 
-    fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
-        self.labels.labelled(moved)
-    }
-
-    fn made(&self, moved: &LabelRename) -> Result<Vec<String>, CatalogError> {
-        self.labels.made(moved)
-    }
-
-    fn make(&mut self, list: LabelKind, label: &str, made: bool) -> Result<bool, CatalogError> {
-        self.labels.make(list, label, made)
-    }
-
-    fn put_relabel(
-        &mut self,
-        at: EditPosition,
-        row: RelabelRow,
-        photos: Vec<PhotoId>,
-    ) -> Result<(), CatalogError> {
-        self.labels.put_relabel(at, &row, &photos)
-    }
-
-    fn take_relabel(
-        &mut self,
-        at: EditPosition,
-    ) -> Result<Option<(RelabelRow, Vec<PhotoId>)>, CatalogError> {
-        self.labels.take_relabel(at)
-    }
-
-    fn moves_above(&self, height: Height) -> Result<Vec<Moved>, CatalogError> {
-        self.labels.moves_above(height)
-    }
-
-    fn put_stored(
-        &mut self,
-        bucket: &str,
-        originals: &[PhotoId],
-        verified_ms: i64,
-    ) -> Result<(), CatalogError> {
-        for id in originals {
-            self.copies.stored.insert((&id.0, bucket), verified_ms)?;
-        }
-        Ok(())
-    }
-
-    fn put_leftover(
-        &mut self,
-        bucket: &str,
-        id: &PhotoId,
-        generation: Height,
-        height: Height,
-    ) -> Result<(), CatalogError> {
-        self.leftovers.insert((bucket, &id.0, generation), height)?;
-        Ok(())
-    }
-
-    fn take_leftover(
-        &mut self,
-        bucket: &str,
-        id: &PhotoId,
-        generation: Height,
-        seen: Height,
-    ) -> Result<(), CatalogError> {
-        let key = (bucket, &id.0, generation);
-        let since = self.leftovers.get(key)?.map(|since| since.value());
-        if since.is_some_and(|since| since <= seen) {
-            self.leftovers.remove(key)?;
-        }
-        Ok(())
-    }
-
-    fn take_stored(&mut self, bucket: &str, id: &PhotoId) -> Result<(), CatalogError> {
-        let key = (&id.0, bucket);
-        if self.copies.stored.remove(key)?.is_some() {
-            let before = self.losses.get(key)?.map_or(0, |times| times.value());
-            self.losses.insert(key, before + 1)?;
-        }
-        Ok(())
-    }
-
-    fn put_verified(&mut self, device: DeviceId, found: &Verified) -> Result<(), CatalogError> {
-        let device = &device.0;
-        let copies = &mut self.copies;
-        if found.from == 0 && !found.more {
-            let all = (device, &[0; 32])..=(device, &[255; 32]);
-            copies.absent.retain_in(all.clone(), |_, ()| false)?;
-            copies.held.retain_in(all, |_, _| false)?;
-            copies
-                .verified
-                .retain_in((device, 0)..=(device, u64::MAX), |_, _| false)?;
-        }
-        if !found.more {
-            let row = (found.height, found.verified_ms);
-            copies.verified.insert((device, found.from), row)?;
-        }
-        for id in &found.missing {
-            copies.absent.insert((device, &id.0), ())?;
-        }
-        Ok(())
-    }
-
-    fn put_held(
-        &mut self,
-        device: DeviceId,
-        id: &PhotoId,
-        verified_ms: i64,
-    ) -> Result<(), CatalogError> {
-        self.copies.absent.remove((&device.0, &id.0))?;
-        self.copies.held.insert((&device.0, &id.0), verified_ms)?;
-        Ok(())
-    }
-
-    fn put_dropped(
-        &mut self,
-        device: DeviceId,
-        id: &PhotoId,
-        photo: &PhotoRow,
-    ) -> Result<(), CatalogError> {
-        let members = read_members(&self.members)?;
-        let bucket = read_settings(&self.settings)?.bucket;
-        let bucket = bucket.as_deref();
-        if self.copies.elsewhere(device, id, photo, &members, bucket)? {
-            self.put_lost(device, id)?;
-        }
-        Ok(())
-    }
-
-    fn put_lost(&mut self, device: DeviceId, id: &PhotoId) -> Result<(), CatalogError> {
-        self.copies.held.remove((&device.0, &id.0))?;
-        self.copies.absent.insert((&device.0, &id.0), ())?;
-        Ok(())
-    }
-
-    fn put_purged(
-        &mut self,
-        height: Height,
-        id: &PhotoId,
-        generation: Height,
-    ) -> Result<(), CatalogError> {
-        // The configured bucket may be receiving an upload that is not recorded yet.
-        let mut buckets: Vec<_> = read_settings(&self.settings)?.bucket.into_iter().collect();
-        for (bucket, _) in stored_in(&self.copies.stored, id)? {
-            self.copies.stored.remove((&id.0, bucket.as_str()))?;
-            buckets.push(bucket);
-        }
-        for bucket in buckets {
-            self.put_leftover(&bucket, id, generation, height)?;
-        }
-        for device in read_members(&self.members)? {
-            self.copies.held.remove((&device.0, &id.0))?;
-            self.copies.absent.remove((&device.0, &id.0))?;
-        }
-        self.purged.insert((height, &id.0), ())?;
-        Ok(())
-    }
-
-    fn take_purged(&mut self, height: Height, id: &PhotoId) -> Result<(), CatalogError> {
-        self.purged.remove((height, &id.0))?;
-        Ok(())
-    }
-
-    fn put_settings(
-        &mut self,
-        author: &Author,
-        change: SettingsChange,
-    ) -> Result<(), CatalogError> {
-        self.change_settings(author, change)
-    }
-
-    fn put_undone(&mut self, undo: EditId, undone: Undone) -> Result<(), CatalogError> {
+    /// Records the result of an undo.
+    pub(super) fn put_undone(&mut self, undo: EditId, undone: Undone) -> Result<(), CatalogError> {
         let row = row::encode(&undone, "undone")?;
-        self.undone.insert(tables::undo_key(&undo), &*row)?;
+        self.undone.insert(tables::edit_key(&undo), &*row)?;
         Ok(())
     }
 }

@@ -17,7 +17,7 @@ fn author(device: u8, seq: u64, height: Height, base: Height) -> Author {
     };
     Author {
         stamp: Stamp::new(edit, height),
-        base,
+        seen: super::Seen::new(base, &[]),
         level: FeatureLevel::FIRST,
     }
 }
@@ -50,7 +50,7 @@ fn annotations(edits: &[(Author, Change)]) -> Annotations {
 fn check_captions(edits: &[(Author, &str)], stands: &str, replaced: &[&str]) {
     let edits: Vec<_> = edits
         .iter()
-        .map(|(author, text)| (*author, caption(text)))
+        .map(|(author, text)| (author.clone(), caption(text)))
         .collect();
     let annotations = annotations(&edits);
     assert_eq!(annotations.caption(), stands);
@@ -131,7 +131,11 @@ fn a_clone_does_not_know_its_original() {
     let original = author(1, 0, 1, 0);
     let mut clone = author(1, 1, 2, 0);
     clone.stamp.nonce += 1;
-    check_captions(&[(original, "one"), (clone, "two")], "two", &["one"]);
+    check_captions(
+        &[(original.clone(), "one"), (clone.clone(), "two")],
+        "two",
+        &["one"],
+    );
     let mut reborn = clone;
     reborn.stamp.counter += 1;
     check_captions(&[(original, "one"), (reborn, "two")], "two", &[]);
@@ -252,7 +256,7 @@ fn tag_chains() -> impl Strategy<Value = Vec<(Author, Change)>> {
 /// Whether a tag is present, computed from all edits at once: it has an add that no later remove had seen.
 fn standing(chain: &[(Author, Change)], tag: &str) -> bool {
     let knows = |later: &Author, earlier: &Author| {
-        earlier.stamp.height <= later.base
+        earlier.stamp.height <= later.seen.height
             || (earlier.stamp.device == later.stamp.device && earlier.stamp.seq < later.stamp.seq)
     };
     let names = |tags: &[String]| tags.iter().any(|name| name == tag);

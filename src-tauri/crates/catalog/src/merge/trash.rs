@@ -8,34 +8,40 @@ use super::{Annotations, Author, Effect, Names, PreviousValues, Stamp};
 use crate::level::FeatureLevel;
 use crate::payload::Change;
 
-/// The last edit of a photo, and the last one by another device. This is enough to tell whether a given device has
-/// missed any work on it.
+/// The last edit of a photo by each device, the latest one first.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct RecentWork {
-    last: Option<Stamp>,
-    other: Option<Stamp>,
-}
+pub(super) struct RecentWork(Vec<Stamp>);
 
 impl RecentWork {
     fn note(&mut self, stamp: Stamp) {
-        if self.last.is_some_and(|last| last.device != stamp.device) {
-            self.other = self.last;
-        }
-        self.last = Some(stamp);
-    }
-
-    fn all(&self) -> impl Iterator<Item = Stamp> {
-        [self.last, self.other].into_iter().flatten()
+        self.0.retain(|one| one.device != stamp.device);
+        self.0.insert(0, stamp);
     }
 
     fn unseen_by(&self, author: &Author) -> Option<Stamp> {
-        self.all().find(|stamp| !author.has_seen(stamp))
+        self.checked(author).find(|stamp| !author.has_seen(stamp))
     }
 
-    /// Whether another device worked on the photo in the block of `stamp` or later.
-    fn by_others_since(&self, stamp: &Stamp) -> bool {
-        let mut all = self.all();
-        all.any(|one| one.device != stamp.device && one.height >= stamp.height)
+    /// Whether another device worked on the photo after `stamp`. At lower levels, the whole block counts as after.
+    fn by_others_since(&self, author: &Author, stamp: &Stamp) -> bool {
+        let index = if author.level < FeatureLevel::SEEN_PENDING {
+            0
+        } else {
+            stamp.index
+        };
+        self.checked(author).any(|one| {
+            one.device != stamp.device && (one.height, one.index) >= (stamp.height, index)
+        })
+    }
+
+    /// Lower levels know only the last two devices.
+    fn checked(&self, author: &Author) -> impl Iterator<Item = Stamp> {
+        let count = if author.level < FeatureLevel::SEEN_PENDING {
+            2
+        } else {
+            usize::MAX
+        };
+        self.0.iter().copied().take(count)
     }
 }
 
@@ -138,6 +144,14 @@ impl Annotations {
         }
     }
 
+    /// An author that adds a photo which it has seen in the trash has purged it in between. If that purge was left
+    /// out, the photo still comes back.
+    pub(crate) fn restore_if_seen_in_trash(&mut self, author: &Author) {
+        if !self.is_trashed_unseen_by(author) {
+            self.restore_purged(author);
+        }
+    }
+
     pub(crate) fn trashed(&self) -> bool {
         self.trash.value().copied().unwrap_or(false)
     }
@@ -155,7 +169,8 @@ impl Annotations {
         }
         let was_trashed = self.trashed();
         let trashes = |trash: &Register<bool>| trash.value() == Some(&true);
-        if before.trash.as_ref().is_some_and(trashes) && self.worked.by_others_since(stamp) {
+        if before.trash.as_ref().is_some_and(trashes) && self.worked.by_others_since(author, stamp)
+        {
             before.trash = None;
         }
         let undone = self.take_back(stamp, before, true);
@@ -169,7 +184,7 @@ impl Annotations {
     /// before, or works with it. Returns whether it was moved.
     pub(crate) fn undo_adding(&mut self, author: &Author, added: &Stamp) -> bool {
         let rules = author.level >= FeatureLevel::WORK_KEEPS_PHOTOS;
-        let is_wanted = rules && self.worked.by_others_since(added);
+        let is_wanted = rules && self.worked.by_others_since(author, added);
         let goes = self.trash.is_untouched() && !is_wanted;
         if goes {
             self.trash.write(author, true);

@@ -35,12 +35,17 @@ impl ChainState {
 
     /// The height up to which the author of `batch` had seen this chain.
     pub fn base_of(&self, batch: &Batch) -> Height {
-        let next = self.branches.get(batch.branch as usize + 1);
-        next.map_or(batch.base, |next| batch.base.min(next.fork))
+        self.base_on(batch.branch, batch.base)
+    }
+
+    /// The height up to which an author had seen this chain, if it had seen the branch with this number up to `base`.
+    pub fn base_on(&self, branch: u32, base: Height) -> Height {
+        let next = self.branches.get(branch as usize + 1);
+        next.map_or(base, |next| base.min(next.fork))
     }
 
     /// The branch with this `number` in this chain.
-    pub(super) fn branch_numbered(&self, number: u32) -> Option<Branch> {
+    pub fn branch_numbered(&self, number: u32) -> Option<Branch> {
         let begun = self.branches.get(number as usize)?;
         Some(Branch {
             household: self.branch.household,

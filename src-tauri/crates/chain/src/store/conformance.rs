@@ -13,7 +13,6 @@ use crate::config::{Member, Role};
 use crate::id::{Incarnation, Owner};
 use crate::store::disk::DiskStore;
 use crate::store::memory::MemoryStore;
-use crate::store::pending::PendingLog;
 use crate::store::record::{HEAD_BYTES, TAIL_BYTES};
 use crate::store::verify::{verify, verify_on};
 use crate::store::{Ballot, Record, Recovered, Store, StoreError};
@@ -21,7 +20,7 @@ use crate::{Batch, Block, Founding, Payload, RecoveryKey};
 
 /// A device that writes a chain alone.
 pub(crate) struct Author {
-    key: SigningKey,
+    pub(crate) key: SigningKey,
     owner: Owner,
     seq: u64,
     pub(crate) state: ChainState,
@@ -426,27 +425,6 @@ fn a_missing_segment_is_named() {
 }
 
 #[test]
-fn pending_edits_outlive_a_crash_and_leave_when_the_chain_has_them() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let mut author = Author::new();
-    let mut log = PendingLog::open(folder.path()).expect("opened");
-    let (first, second) = (author.batch(&["a", "b"]), author.batch(&["c"]));
-    log.add(std::slice::from_ref(&first)).expect("added");
-    log.add(std::slice::from_ref(&second)).expect("added");
-    drop(log);
-    let mut log = PendingLog::open(folder.path()).expect("opened");
-    assert_eq!(log.batches(), [first.clone(), second.clone()]);
-    let block = author.block(vec![first]);
-    author.state.apply(&block).expect("the block holds");
-    log.settle(&author.state).expect("settled");
-    assert_eq!(log.batches(), std::slice::from_ref(&second));
-    let block = author.block(vec![second]);
-    author.state.apply(&block).expect("the block holds");
-    log.settle(&author.state).expect("settled");
-    assert_eq!(std::fs::read_dir(folder.path()).expect("listed").count(), 0);
-}
-
-#[test]
 fn no_edit_is_set_aside_in_a_ledger_that_was_replaced() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut author = Author::new();
@@ -457,6 +435,6 @@ fn no_edit_is_set_aside_in_a_ledger_that_was_replaced() {
     author.write(&mut store, 2);
     store.sync().expect("synced");
     std::fs::write(&segment, backup).expect("written");
-    let refused = store.set_aside(&[author.batch(&["a"])]);
+    let refused = store.set_aside(&[author.batch(&["a"])], false);
     assert!(matches!(refused, Err(StoreError::Replaced { .. })));
 }

@@ -21,7 +21,7 @@ use crate::store::disk::reader::Place;
 use crate::store::end::{EndObserver, LogEnd};
 use crate::store::fault::{Damage, StoreError, io};
 use crate::store::files::{self, File, Files, SystemFiles};
-use crate::store::pending::PendingLog;
+use crate::store::pending::{PendingLog, StoredBatch};
 use crate::store::replay::Replay;
 use crate::store::segment::{self, Ending, Segment};
 use crate::store::{Record, Recovered, Store};
@@ -274,17 +274,21 @@ impl Store for DiskStore {
         self.blocks.block(height)
     }
 
-    fn set_aside(&mut self, batches: &[Batch]) -> Result<(), StoreError> {
+    fn set_aside(
+        &mut self,
+        batches: &[Batch],
+        is_carried: bool,
+    ) -> Result<Vec<Arc<StoredBatch>>, StoreError> {
         // The pending log may be a new file, which does not show that the folder was replaced.
         self.segment.expect_untouched()?;
-        self.pending.add(batches)
+        self.pending.add(batches, is_carried)
     }
 
     fn settle(&mut self, chain: &ChainState) -> Result<(), StoreError> {
         self.pending.settle(chain)
     }
 
-    fn pending(&self) -> &[Batch] {
+    fn pending(&self) -> Vec<Arc<StoredBatch>> {
         self.pending.batches()
     }
 

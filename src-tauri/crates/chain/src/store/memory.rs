@@ -8,7 +8,7 @@ use crate::batch::Batch;
 use crate::block::Block;
 use crate::id::Height;
 use crate::store::fault::{Damage, StoreError};
-use crate::store::pending::waits;
+use crate::store::pending::StoredBatch;
 use crate::store::replay::Replay;
 use crate::store::{Record, Recovered, Store};
 
@@ -19,7 +19,7 @@ pub struct MemoryStore {
     synced: usize,
     blocks: BTreeMap<Height, Arc<Block>>,
     replay: Replay,
-    pending: Vec<Batch>,
+    pending: Vec<Arc<StoredBatch>>,
 }
 
 impl MemoryStore {
@@ -75,18 +75,27 @@ impl Store for MemoryStore {
         Ok(self.blocks.get(&height).map(|block| Block::clone(block)))
     }
 
-    fn set_aside(&mut self, batches: &[Batch]) -> Result<(), StoreError> {
-        self.pending.extend_from_slice(batches);
-        Ok(())
+    fn set_aside(
+        &mut self,
+        batches: &[Batch],
+        is_carried: bool,
+    ) -> Result<Vec<Arc<StoredBatch>>, StoreError> {
+        let first = self.pending.len();
+        self.pending.extend(
+            batches
+                .iter()
+                .map(|batch| StoredBatch::in_memory(batch, is_carried)),
+        );
+        Ok(self.pending[first..].to_vec())
     }
 
     fn settle(&mut self, chain: &ChainState) -> Result<(), StoreError> {
-        self.pending.retain(|batch| waits(batch, chain));
+        self.pending.retain(|batch| !batch.is_settled(chain));
         Ok(())
     }
 
-    fn pending(&self) -> &[Batch] {
-        &self.pending
+    fn pending(&self) -> Vec<Arc<StoredBatch>> {
+        self.pending.clone()
     }
 
     fn seal(&mut self) -> Result<(), StoreError> {

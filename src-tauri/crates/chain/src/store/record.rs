@@ -62,6 +62,8 @@ pub enum Record {
     },
     /// Edits of this device that wait for a quorum.
     Pending(Box<Batch>),
+    /// Pending edits that this device took from a bundle.
+    Carried(Box<Batch>),
     /// A block that others decided and on which this device has not voted.
     Learned(Arc<Block>),
     /// The votes of this device that this log lacks from here on.
@@ -86,6 +88,7 @@ impl Record {
             Self::Seal { .. } => 6,
             Self::Learned(_) => 7,
             Self::MissingVotes(_) => 8,
+            Self::Carried(_) => 9,
         }
     }
 
@@ -108,7 +111,7 @@ impl Record {
                 to.u64(*height);
                 to.raw(&hash.0);
             }
-            Self::Pending(batch) => batch.encode(&mut to),
+            Self::Pending(batch) | Self::Carried(batch) => batch.encode(&mut to),
             Self::Learned(block) => to.raw(&block.encode()),
             Self::MissingVotes(missing_votes) => missing_votes.encode(&mut to),
             Self::Seal { length, checksum } => {
@@ -166,6 +169,7 @@ impl Record {
             },
             7 => return Ok(Self::Learned(Arc::new(Block::decode(body.clone())?))),
             8 => return MissingVotes::decode(body).map(Self::MissingVotes),
+            9 => Self::Carried(Box::new(Batch::decode(&mut from)?)),
             value => {
                 return Err(WireError::Unknown {
                     what: "a record's kind",

@@ -108,7 +108,7 @@ impl Replay {
                 return Ok(decided);
             }
             Record::MissingVotes(missing_votes) => self.known.missing_votes = missing_votes.clone(),
-            Record::Pending(_) | Record::Seal { .. } => {}
+            Record::Pending(_) | Record::Carried(_) | Record::Seal { .. } => {}
         }
         Ok(Vec::new())
     }

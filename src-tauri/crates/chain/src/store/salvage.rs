@@ -49,6 +49,8 @@ pub struct Salvage {
     pub missing_votes: MissingVotes,
     /// The pending edits that can be read.
     pub pending: Vec<Batch>,
+    /// The same for those that came from bundles.
+    pub carried: Vec<Batch>,
     /// All corruptions in the order of the log.
     pub corruptions: Vec<StoreError>,
     /// The height above which the household continues on another branch, if it does.
@@ -88,8 +90,10 @@ impl Salvage {
             .incarnation
             .is_some_and(|life| life.counter >= LIVES_LOST_MAX);
         found.missing_votes = tail.missing_votes(is_rebuilt);
-        let (batches, corruption) = pending::readable(files, folder)?;
-        found.pending = batches;
+        let corruption = pending::salvage(files, folder, |batch, is_carried| match is_carried {
+            true => found.carried.push(batch),
+            false => found.pending.push(batch),
+        })?;
         found.corruptions.extend(corruption);
         Ok(found)
     }
@@ -161,8 +165,10 @@ impl Salvage {
             })?;
         }
         written?;
-        if !self.pending.is_empty() {
-            store.set_aside(&self.pending)?;
+        for (batches, is_carried) in [(&self.pending, false), (&self.carried, true)] {
+            if !batches.is_empty() {
+                store.set_aside(batches, is_carried)?;
+            }
         }
         store.seal()
     }
@@ -435,6 +441,7 @@ impl Tail {
             Record::Promise { .. }
             | Record::Incarnation(_)
             | Record::Pending(_)
+            | Record::Carried(_)
             | Record::Seal { .. } => {}
         }
     }

@@ -78,6 +78,14 @@ impl Segment {
         Ok(Self::at_end_of(path, file, content))
     }
 
+    /// Continues a file that is durable up to `length`, and that is never sealed.
+    pub(crate) fn continued(path: &Path, file: Arc<dyn File>, length: u64) -> Self {
+        Self {
+            length,
+            ..Self::at_end_of(path, file, &[])
+        }
+    }
+
     fn at_end_of(path: &Path, file: Arc<dyn File>, content: &[u8]) -> Self {
         Self {
             path: path.to_path_buf(),
@@ -301,14 +309,14 @@ fn check_seal(
 
 /// Whether the end of the file is missing from a page boundary on, as after a crash in which the
 /// file was extended but not all of its pages were written.
-fn torn_by_pages(rest: &[u8], at: usize) -> bool {
+pub(super) fn torn_by_pages(rest: &[u8], at: usize) -> bool {
     let zeros = rest.iter().rev().take_while(|&&byte| byte == 0).count();
     let data_end = at + rest.len() - zeros;
     let boundary = data_end.next_multiple_of(PAGE_BYTES);
     zeros > HEAD_BYTES + TAIL_BYTES && boundary < at + rest.len()
 }
 
-fn file_head(number: u32) -> [u8; FILE_HEAD_BYTES] {
+pub(super) fn file_head(number: u32) -> [u8; FILE_HEAD_BYTES] {
     let mut head = [0; FILE_HEAD_BYTES];
     head[..8].copy_from_slice(MAGIC);
     head[8..12].copy_from_slice(&VERSION.to_le_bytes());

@@ -110,7 +110,7 @@ impl UnsyncedTail {
         cut.map_err(io("could not cut", &self.path))?;
         if !self.edits.is_empty() {
             let folder = self.path.parent().unwrap_or(Path::new("."));
-            PendingLog::open_in(Arc::clone(files), folder)?.add(&self.edits)?;
+            PendingLog::open_in(Arc::clone(files), folder)?.add(&self.edits, false)?;
         }
         Ok(())
     }
@@ -169,6 +169,8 @@ fn unacknowledged(content: &Bytes, offset: usize, highest: Option<Height>) -> Op
                 return None;
             }
             Record::Pending(batch) => edits.push(*batch),
+            // They are still where they came from.
+            Record::Carried(_) => {}
             // The log was closed, or the device followed others: all of it was synced.
             Record::Learned(_) | Record::Seal { .. } => return None,
             _ => {}

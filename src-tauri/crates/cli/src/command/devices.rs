@@ -9,6 +9,7 @@ use kinfolio_http::dto::household::{
     HouseholdChanged, InvitationListed, InvitationState, RecoverBody, RecoveredBody,
 };
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
+use kinfolio_http::dto::safety::LateChangesAnswer;
 use serde::Serialize;
 
 use super::copies::{before_removal, counted_devices};
@@ -32,12 +33,19 @@ pub(crate) enum DevicesCommand {
     Recover,
     /// Follow a device that was recovered, if this one still follows the old ledger
     Follow(DeviceArgs),
+    /// Take the photos and changes that a removed device has left in the backup since
+    Accept(DeviceArgs),
+    /// Stop asking about those
+    Dismiss(DeviceArgs),
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct RemoveArgs {
     #[command(flatten)]
     pub(crate) device: DeviceArgs,
+    /// The device is gone for good: continue without it, even if no majority is left
+    #[arg(long)]
+    pub(crate) gone: bool,
     /// Do not ask for confirmation
     #[arg(long)]
     pub(crate) yes: bool,
@@ -67,7 +75,9 @@ pub(crate) async fn run(
 ) -> Result<ExitCode, Failure> {
     let api = match &args.command {
         // Recovery has to ask every device that can be reached.
-        Some(DevicesCommand::Recover) => Api::open_and_meet(root).await?,
+        Some(DevicesCommand::Recover | DevicesCommand::Remove(RemoveArgs { gone: true, .. })) => {
+            Api::open_and_meet(root).await?
+        }
         _ => Api::open(root).await?,
     };
     let done = match &args.command {
@@ -75,6 +85,8 @@ pub(crate) async fn run(
         Some(DevicesCommand::Remove(args)) => remove(&api, args, output).await,
         Some(DevicesCommand::Recover) => recover(&api, output).await,
         Some(DevicesCommand::Follow(args)) => follow(&api, args, output).await,
+        Some(DevicesCommand::Accept(args)) => settle(&api, args, true, output).await,
+        Some(DevicesCommand::Dismiss(args)) => settle(&api, args, false, output).await,
     };
     api.close().await;
     done.map(|()| ExitCode::SUCCESS)
@@ -95,7 +107,7 @@ async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<(), Fai
     let devices = counted_devices(api).await?;
     let device = named(&devices, &args.device.id)?;
     before_removal(device, output, args.yes).await?;
-    let path = format!("/api/v1/devices/{}", device.id);
+    let path = format!("/api/v1/devices/{}?gone={}", device.id, args.gone);
     let changed: HouseholdChanged = api.delete(&path).await?;
     output.print(&changed, |changed| {
         let name = safe(&device.name);
@@ -104,7 +116,8 @@ async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<(), Fai
                 "{name:?} is removed: its key is refused from now on. To join again it needs an invitation.\n"
             ),
             kinfolio_http::dto::State::Pending => format!(
-                "{name:?} will be removed as soon as a majority of the household's devices can be reached.\n"
+                "{name:?} will be removed as soon as a majority of the household's devices can be reached. If it is gone for good \
+                 and no majority is left, run this command again with --gone.\n"
             ),
         }
     })
@@ -140,6 +153,37 @@ async fn follow(api: &Api, args: &DeviceArgs, output: &Output) -> Result<(), Fai
     output.print(&followed, |_| {
         let name = safe(&device.name);
         format!("This device follows {name:?} as soon as the two can reach each other.\n")
+    })
+}
+
+/// Accepts or dismisses the late changes of a removed device.
+async fn settle(
+    api: &Api,
+    args: &DeviceArgs,
+    accept: bool,
+    output: &Output,
+) -> Result<(), Failure> {
+    let status: LedgerStatus = api.get("/api/v1/ledger").await?;
+    let mut late = status.bucket.into_iter().flat_map(|bucket| bucket.late);
+    let listed = late.find(|late| {
+        late.name == args.id || args.id.len() >= ID_DIGITS_MIN && late.device.starts_with(&args.id)
+    });
+    let id = listed.map_or(args.id.clone(), |late| late.device);
+    if id.len() != status.device.id.len() || !id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        return Err(Failure::WhichDevice(format!(
+            "no changes of a removed device {:?} are waiting: give the whole id that `kinfolio status` has printed",
+            safe(&id)
+        )));
+    }
+    let answer = LateChangesAnswer { accept };
+    let () = api
+        .post(&format!("/api/v1/devices/{id}/late-changes"), &answer)
+        .await?;
+    output.print(&answer, |_| match accept {
+        true => "Its photos and its changes to photos are in the library now.\n".to_owned(),
+        false => format!(
+            "They stay in the backup. To take them after all: kinfolio devices accept {id}\n"
+        ),
     })
 }
 

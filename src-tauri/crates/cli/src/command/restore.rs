@@ -52,6 +52,8 @@ struct RestoredBody {
     trouble: Option<String>,
     /// Other branches of the household's history that were not restored.
     others: Vec<String>,
+    /// Why pending changes in the bucket were left out, if any were.
+    left_out: Vec<String>,
     /// The backup in the household's settings, if it has another address than the one that was restored.
     #[serde(skip_serializing_if = "Option::is_none")]
     configured_bucket: Option<String>,
@@ -75,21 +77,23 @@ pub(crate) async fn run(
     let key = key(&args.key)?;
     let device = args.device.clone().unwrap_or_else(device_name);
     let bar = bar(*output);
-    let (mut from_checkpoint, others) = match restore::is_made_from(root, &args.bucket, &key)? {
-        true => (false, Vec::new()),
-        false => {
-            let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
-            let restored = restore::restore(root, &args.bucket, &key, &device, &show).await;
-            let Restored {
-                household,
-                from_checkpoint,
-                others,
-                ..
-            } = restored?;
-            bar.suspend(|| open_to_use(*output, root, &household));
-            (from_checkpoint, others)
-        }
-    };
+    let (mut from_checkpoint, others, left_out) =
+        match restore::is_made_from(root, &args.bucket, &key)? {
+            true => (false, Vec::new(), Vec::new()),
+            false => {
+                let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
+                let restored = restore::restore(root, &args.bucket, &key, &device, &show).await;
+                let Restored {
+                    household,
+                    from_checkpoint,
+                    others,
+                    left_out,
+                    ..
+                } = restored?;
+                bar.suspend(|| open_to_use(*output, root, &household));
+                (from_checkpoint, others, left_out)
+            }
+        };
     let show = |here, all| {
         bar.set_length(all);
         bar.set_position(here);
@@ -127,16 +131,19 @@ pub(crate) async fn run(
             .collect(),
         trouble: originals.trouble,
         others,
+        left_out,
         configured_bucket: bucket
             .filter(|bucket| bucket.trim_end_matches('/') != args.bucket.trim_end_matches('/')),
         restored,
         seconds: begun.elapsed().as_secs_f64(),
     };
     output.print(&body, describe)?;
-    Ok(match body.missing.is_empty() && body.trouble.is_none() {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::from(PARTLY_DONE),
-    })
+    Ok(
+        match body.missing.is_empty() && body.trouble.is_none() && body.left_out.is_empty() {
+            true => ExitCode::SUCCESS,
+            false => ExitCode::from(PARTLY_DONE),
+        },
+    )
 }
 
 /// Reads the key from a file or stdin. Errors never repeat the content.
@@ -196,6 +203,9 @@ fn describe(body: &RestoredBody) -> String {
         text.push_str(
             "`kinfolio serve`, the app and this command try to download missing originals again.\n",
         );
+    }
+    for why in &body.left_out {
+        let _ = writeln!(text, "Incomplete: {}.", safe(why));
     }
     for other in &body.others {
         let _ = writeln!(

@@ -63,6 +63,7 @@ fn describe(status: &LedgerStatus) -> String {
         grouped(status.pending),
         grouped(status.photos),
     );
+    text.push_str(&safety(status));
     let scrub = &status.scrub;
     let now = if scrub.running { "running" } else { "idle" };
     let last = match &scrub.finished_at {
@@ -141,6 +142,45 @@ fn describe(status: &LedgerStatus) -> String {
     text
 }
 
+/// How many photos are safe, and what to do about the others.
+fn safety(status: &LedgerStatus) -> String {
+    let Some(safety) = status
+        .safety
+        .filter(|safety| safety.photos > 0 && status.standing != "removed")
+    else {
+        return String::new();
+    };
+    let safe = format!(
+        "safety     {} of {} safe",
+        grouped(safety.safe),
+        grouped(safety.photos)
+    );
+    if safety.one_copy == 0 {
+        return safe + "\n";
+    }
+    let place = if status.only_here == Some(safety.one_copy) {
+        "on this device"
+    } else {
+        "in one place"
+    };
+    let remedy = match &status.bucket {
+        None => {
+            "set up a backup with `kinfolio household --bucket FOLDER`, or switch on another device"
+        }
+        Some(bucket) if bucket.on_library_disk => {
+            "the backup is on the library's own disk, so move it to another one"
+        }
+        Some(bucket) if bucket.waiting == Some(0) => {
+            "they need a copy on a device as well as in the backup"
+        }
+        Some(_) => "keep Kinfolio running with the backup connected",
+    };
+    format!(
+        "{safe}; {} only {place} (is:only-copy): {remedy}\n",
+        counted(safety.one_copy, "photo is", "photos are")
+    )
+}
+
 /// Changes and settings that need a newer version of Kinfolio.
 fn versions(status: &LedgerStatus) -> String {
     let mut text = String::new();
@@ -188,6 +228,10 @@ fn in_bucket(bucket: &BucketBody) -> String {
     let ledger = match bucket.blocks_behind {
         None => "ledger not checked yet".to_owned(),
         Some(0) => "ledger up to date".to_owned(),
+        Some(1) if bucket.changes_behind > 0 => format!(
+            "{} not stored yet",
+            counted(bucket.changes_behind, "change", "changes")
+        ),
         Some(behind) => format!("{} behind", counted(behind, "block", "blocks")),
     };
     let mut text = format!(
@@ -203,6 +247,14 @@ fn in_bucket(bucket: &BucketBody) -> String {
         let originals = counted(disk.originals, "original", "originals");
         // Writing to a String cannot fail.
         let _ = writeln!(text, "           disk {}: {originals}, {here}", disk.disk);
+    }
+    for late in &bucket.late {
+        let _ = writeln!(
+            text,
+            "           the removed device {} has left changes here since: if you trust them, run `kinfolio devices accept {}`, otherwise `kinfolio devices dismiss {1}`",
+            safe(&late.name),
+            late.device
+        );
     }
     if let Some(trouble) = &bucket.trouble {
         // Writing to a String cannot fail.

@@ -91,6 +91,7 @@ fn body(schema: &str) -> Option<Value> {
         "FieldChange" => json!({ "type": "choice", "choices": ["Attic", "Cellar"] }),
         "HouseholdChange" => json!({ "scrub_every": "14d" }),
         "SettingChoice" => json!({ "edit": format!("{DEVICE}-1-7") }),
+        "LateChangesAnswer" => json!({ "accept": true }),
         "RecoveryKeyFile" => json!({ "path": "/media/usb/recovery-key.txt" }),
         "ImportBody" => json!({ "paths": ["/media/card/DCIM"], "albums": ["Holidays"] }),
         "InvitationBody" => json!({ "for_minutes": 15 }),

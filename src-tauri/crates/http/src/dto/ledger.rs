@@ -11,6 +11,7 @@ use kinfolio_library::rebuilding::Progress;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
+use super::safety::SafetyBody;
 use super::tasks::BucketBody;
 use super::{State, moment};
 
@@ -52,6 +53,12 @@ pub struct LedgerStatus {
     pub coming: Option<u64>,
     /// Originals that are not known to be on any device or in the bucket; `null` until they are counted.
     pub lost: Option<u64>,
+    /// How many photos are safe; `null` until they are counted.
+    #[serde(default)]
+    pub safety: Option<SafetyBody>,
+    /// How many of the photos in `safety.one_copy` are on this device.
+    #[serde(default)]
+    pub only_here: Option<u64>,
     /// Progress or result of the latest scrub.
     pub scrub: ScrubBody,
     /// The state of the household's bucket, as this device sees it; `null` if none is set.
@@ -386,6 +393,8 @@ impl LedgerStatus {
             photos: status.photos,
             coming: status.coming,
             lost: status.lost,
+            safety: status.safety.map(SafetyBody::from),
+            only_here: status.safety.map(|safety| safety.only_here),
             proving: status.proving.map(|proving| ProvingBody {
                 height: proving.height,
                 of: proving.of,

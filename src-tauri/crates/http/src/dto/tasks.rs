@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::moment;
+use super::safety::LateChangesBody;
 
 /// Tasks that only one device does for the household.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -54,7 +55,17 @@ pub struct BucketBody {
     /// Number of ledger blocks in the bucket, starting with the first one; `null` until it is known.
     pub blocks: Option<u64>,
     /// Number of blocks of this device's chain that are missing in the bucket; `null` until it is known.
+    /// Pending changes that it lacks count as one more, so 0 always means that it has everything.
     pub blocks_behind: Option<u64>,
+    /// Number of pending changes on this device that are missing in the bucket.
+    #[serde(default)]
+    pub changes_behind: u64,
+    /// Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe.
+    #[serde(default)]
+    pub on_library_disk: bool,
+    /// Removed devices whose late changes wait for a person.
+    #[serde(default)]
+    pub late: Vec<LateChangesBody>,
     /// If its address is a folder: what that contains instead of the backup; `null` if it contains the backup.
     #[serde(default)]
     pub refused: Option<RefusedBody>,
@@ -114,6 +125,9 @@ impl From<Status> for BucketBody {
             failed: status.failed,
             blocks: status.blocks,
             blocks_behind: status.blocks_behind,
+            changes_behind: status.changes_behind,
+            on_library_disk: status.is_on_own_disk,
+            late: status.late.into_iter().map(LateChangesBody::from).collect(),
             refused: status.refused.map(Into::into),
             disks: status.disks.into_iter().map(Into::into).collect(),
         }

@@ -24,6 +24,7 @@ use crate::dto::household::{
     SettingConflictBody, placed,
 };
 use crate::dto::ledger::MemberBody;
+use crate::dto::safety::{LateChangesAnswer, RemoveQuery};
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
 
@@ -180,22 +181,57 @@ pub(crate) async fn change_device(
 
 /// Removes a device permanently
 ///
-/// Its key is refused from that block on. It can join again only as a new device.
+/// Its key is refused from that block on. It can join again only as a new device. Its pending changes to photos are
+/// kept, if they are on this device or in the bucket.
 #[utoipa::path(
     delete,
     path = "/api/v1/devices/{id}",
     tag = "household",
-    params(("id" = String, Path, description = "The device's id, hex")),
+    params(("id" = String, Path, description = "The device's id, hex"), RemoveQuery),
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn remove_device(
     State(app): State<Arc<App>>,
     Segment(device): Segment<DeviceId>,
+    extract::Query(query): extract::Query<RemoveQuery>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
-    let settled = household::remove(&app.library, device).await?;
+    let settled = match query.gone {
+        true => household::remove_gone(&app.library, device).await?,
+        false => household::remove(&app.library, device).await?,
+    };
     Ok(Json(HouseholdChanged {
         state: settled.into(),
     }))
+}
+
+/// Accepts or dismisses the late changes of a removed device
+///
+/// These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos, and
+/// nothing else. Dismissed ones stay in the bucket, and can still be accepted.
+#[utoipa::path(
+    post,
+    path = "/api/v1/devices/{id}/late-changes",
+    tag = "household",
+    params(("id" = String, Path, description = "The device's id, hex")),
+    request_body = LateChangesAnswer,
+    responses((status = 204))
+)]
+pub(crate) async fn settle_late_changes(
+    State(app): State<Arc<App>>,
+    Segment(device): Segment<DeviceId>,
+    extract::Json(body): extract::Json<LateChangesAnswer>,
+) -> Result<StatusCode, Problem> {
+    if bucket::settle_late_changes(&app.library, device, body.accept).await? {
+        return Ok(StatusCode::NO_CONTENT);
+    }
+    let detail = format!(
+        "the backup has no late changes of the device {device}: `kinfolio status` lists those that wait"
+    );
+    Err(Problem::new(
+        StatusCode::NOT_FOUND,
+        "no_late_changes",
+        detail,
+    ))
 }
 
 /// Recovers the household after a majority of the voters is permanently lost

@@ -1,20 +1,21 @@
-//! Checks all originals that a backup should hold, if there is a reason for doubt: it had no
-//! marker, it was replaced with an older copy, or an original was missing. Missing originals are
-//! removed from the records in the ledger, so that they are stored again.
+//! Checks all originals that a backup should hold: with each scrub, and if there is a reason for doubt, such as a missing
+//! marker, an older copy or a missing original. Missing and damaged originals are removed from the records in the
+//! ledger, so that they are stored again.
 //!
-//! The progress is saved on disk for each backup. The check continues after a restart, and when the
-//! disk is connected again. It compares only the lengths of the originals. They are hashed when
-//! they are read, and before a device drops its own copy.
+//! The progress is saved on disk for each backup. The check continues after a restart, and when the disk is connected
+//! again. It finds the length of every original in one listing, and hashes a random sample.
 
 use std::fs;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
+use kinfolio_bucket::Inventory;
 use kinfolio_bucket::{Bucket, BucketError, OriginalId};
-use kinfolio_catalog::{Height, LibraryEdit, PhotoId};
+use kinfolio_catalog::Cursor;
+use kinfolio_catalog::{LibraryEdit, PhotoId};
+use kinfolio_common::random;
 
-use super::checkpoints::may_claim;
 use super::link::Work;
 use super::{original_id, segment_position};
 use crate::background::{Change, Errors, Next, Worker};
@@ -28,6 +29,10 @@ const LOOK_MAX: usize = 1024;
 
 /// Originals checked in parallel.
 const AT_ONCE: usize = 8;
+
+/// About this many bytes are hashed in one check of a folder, and of a cloud, which charges for downloads.
+const FOLDER_SAMPLE_BYTES: u64 = 8 << 30;
+const CLOUD_SAMPLE_BYTES: u64 = 256 << 20;
 
 /// Pause while the backup cannot be checked yet.
 const LATER: Duration = Duration::from_secs(10);
@@ -62,21 +67,25 @@ impl Worker for Checking {
         let Ok(noted) = fs::read_to_string(&path) else {
             return Ok(Next::Change);
         };
-        if !bucket.is_marked() || !may_claim(library) {
+        if !bucket.is_marked() || !library.may_record() {
             return Ok(Next::Within(LATER));
         }
-        let mut seen = noted.trim().parse().ok();
+        let inventory = bucket.inventory().await.map_err(LibraryError::Bucket)?;
+        let mut seen = Cursor {
+            height: noted.trim().parse().ok(),
+            pending: None,
+        };
         let mut lost = 0;
         loop {
             let (stored, upto) = stored(library, &name, seen).await?;
-            let missing = missing(&bucket, stored).await?;
+            let missing = missing(&bucket, &inventory, stored).await?;
             lost += missing.len();
             take_back(library, &name, &missing).await?;
             if upto == seen {
                 break;
             }
             seen = upto;
-            let seen = seen.map(|seen| seen.to_string()).unwrap_or_default();
+            let seen = seen.height.map(|seen| seen.to_string()).unwrap_or_default();
             fs::write(&path, seen).map_err(|source| LibraryError::io("write", &path, source))?;
         }
         fs::remove_file(&path).map_err(|source| LibraryError::io("remove", &path, source))?;
@@ -98,21 +107,20 @@ impl Worker for Checking {
 type Stored = (PhotoId, OriginalId, u64);
 
 /// A batch of originals that the ledger lists in this bucket, from photos that changed after a
-/// given height, and the height that the batch reaches.
+/// cursor, and the cursor that the batch reaches.
 async fn stored(
     library: &Library,
     name: &str,
-    seen: Option<Height>,
-) -> Result<(Vec<Stored>, Option<Height>), LibraryError> {
+    seen: Cursor,
+) -> Result<(Vec<Stored>, Cursor), LibraryError> {
     let name = name.to_owned();
     let look = library.read(move |catalog| {
-        let snapshot = catalog.snapshot();
-        let (ids, upto) = snapshot.changed_since(seen, LOOK_MAX)?;
+        let (ids, upto) = catalog.changes(seen, LOOK_MAX)?;
         let mut stored = Vec::new();
         for id in ids {
-            let is_stored = snapshot.stored(&id)?.iter().any(|(one, _)| *one == name);
+            let is_stored = catalog.stored(&id)?.iter().any(|(one, _)| *one == name);
             if is_stored && let Some(photo) = catalog.photo(&id)? {
-                stored.push((id, original_id(id, snapshot.generation(&id)?), photo.size));
+                stored.push((id, original_id(id, catalog.generation(&id)?), photo.size));
             }
         }
         Ok((stored, upto))
@@ -120,16 +128,33 @@ async fn stored(
     Ok(look.await?.value)
 }
 
-/// The originals that are missing or have the wrong length.
-async fn missing(bucket: &Bucket, stored: Vec<Stored>) -> Result<Vec<PhotoId>, LibraryError> {
-    let looks = stored
-        .into_iter()
-        .map(|(id, object, size)| async move { (id, bucket.measure_original(object, size).await) });
+/// The originals that are missing, have the wrong length, or are in the sample and damaged.
+async fn missing(
+    bucket: &Bucket,
+    inventory: &Inventory,
+    stored: Vec<Stored>,
+) -> Result<Vec<PhotoId>, LibraryError> {
+    let budget = if bucket.is_folder() {
+        FOLDER_SAMPLE_BYTES
+    } else {
+        CLOUD_SAMPLE_BYTES
+    };
+    let looks = stored.into_iter().map(|(id, object, size)| async move {
+        let is_sampled =
+            size <= budget && u64::from_le_bytes(random()) % inventory.bytes.max(1) < budget;
+        let found = match inventory.has(object, size) {
+            true if is_sampled => bucket.verify_original(object, size).await,
+            true => Ok(()),
+            // It may have been stored after the listing.
+            false => bucket.measure_original(object, size).await,
+        };
+        (id, found)
+    });
     let mut looks = stream::iter(looks).buffer_unordered(AT_ONCE);
     let mut missing = Vec::new();
     while let Some((id, found)) = looks.next().await {
         match found {
-            Ok(()) => {}
+            Ok(()) | Err(BucketError::Archived { .. }) => {}
             Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => missing.push(id),
             Err(error) => return Err(LibraryError::Bucket(error)),
         }

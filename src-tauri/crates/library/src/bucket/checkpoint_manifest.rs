@@ -127,7 +127,12 @@ mod tests {
         let bytes = manifest.encode();
         assert_eq!(CheckpointManifest::decode(&bytes), Some(manifest));
         let text = String::from_utf8(bytes.to_vec()).unwrap();
-        for (from, to) in [("03", "3"), ("height", "depth"), ("}", ""), ("02", "xx")] {
+        for (from, to) in [
+            ("0303", "303"),
+            ("height", "depth"),
+            ("}", ""),
+            ("02", "xx"),
+        ] {
             let other = text.replacen(from, to, 1);
             assert_eq!(
                 CheckpointManifest::decode(other.as_bytes()),

@@ -155,7 +155,7 @@ pub(crate) fn disk_of(name: &str) -> Option<&str> {
 }
 
 /// The address in a bucket's name.
-pub(super) fn address_of(name: &str) -> &str {
+pub(crate) fn address_of(name: &str) -> &str {
     name.split_once('#').map_or(name, |(address, _)| address)
 }
 
@@ -207,7 +207,7 @@ impl KnownHousehold {
             return Ok(true);
         }
         let (catalog, address) = (self.catalog.clone(), address.to_owned());
-        let look = move || Ok(!catalog.snapshot()?.stored_at(&address)?.is_empty());
+        let look = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
         let looked = tokio::task::spawn_blocking(look).await;
         looked.map_err(|_| LibraryError::Closing)?
     }
@@ -256,18 +256,22 @@ pub(super) async fn marked(library: &Library, bucket: &Bucket) -> Result<Marked,
     if bucket.is_marked() {
         return Ok(Marked::Before);
     }
-    if !may_claim(library) {
+    if !library.may_record() {
         return Ok(Marked::NotYet);
     }
     let address = bucket.to_string();
     // Two PCs may have different disks at the same address.
     let task = format!("mark the first backup disk at {address}");
     let task = TaskName::new(task.as_bytes()).map_err(LibraryError::Task)?;
-    let (token, first) = match claim(library, &task).await? {
-        Turn::Ours(token) => (Some(token), true),
-        // This may be the first disk, with its marker deleted.
-        Turn::Done => (None, segment_position::fits(library, bucket).await?),
-        Turn::Theirs | Turn::Undecided => return Ok(Marked::NotYet),
+    let (token, first) = match may_claim(library) {
+        // If another PC does the same with another disk, each check of a disk corrects the records.
+        false => (None, true),
+        true => match claim(library, &task).await? {
+            Turn::Ours(token) => (Some(token), true),
+            // This may be the first disk, with its marker deleted.
+            Turn::Done => (None, segment_position::fits(library, bucket).await?),
+            Turn::Theirs | Turn::Undecided => return Ok(Marked::NotYet),
+        },
     };
     let name = put_mark(library, bucket, first).await?;
     if let Some(token) = token {

@@ -2,6 +2,8 @@
 //! is first needed, and opening is retried until it succeeds: a disk may be mounted after the
 //! library is opened, and the household may choose another bucket at any time.
 
+mod finding;
+
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -14,8 +16,11 @@ use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::watch;
 
 use super::branches::Part;
+use super::bundles::{Bundles, LateChanges};
+use super::disks::address_of;
 use super::disks::{Disk, KnownHousehold, Refused};
 use super::ledger::Kept;
+use super::local::LocalFile;
 use crate::error::LibraryError;
 use crate::library::node_error;
 
@@ -52,13 +57,22 @@ pub struct Status {
     pub failed: u64,
     /// Number of ledger blocks it holds, counted from the founding block. `None` until known.
     pub blocks: Option<u64>,
-    /// Number of ledger blocks it does not hold yet. `None` until known.
+    /// Number of ledger blocks it does not hold yet. Pending changes that it lacks count as one more.
+    /// `None` until known.
     pub blocks_behind: Option<u64>,
     /// What is in its folder instead of the backup. `None` if the backup is there, or if nothing
     /// is.
     pub refused: Option<Refused>,
     /// The backup disks that alternate in its folder.
     pub disks: Vec<Disk>,
+    /// Number of pending changes on this device that it does not hold yet.
+    pub changes_behind: u64,
+    /// The height, and the number of pending batches, when it last had all of those.
+    pub(crate) backed_up: Option<(u64, usize)>,
+    /// Whether it is a folder on the file system of the library, so that one broken disk ends both.
+    pub is_on_own_disk: bool,
+    /// Changes of removed devices that wait for a person.
+    pub late: Vec<LateChanges>,
 }
 
 /// The kinds of work with the bucket. Each has its own problems.
@@ -78,6 +92,11 @@ pub(crate) enum Work {
     Loss,
     Vote,
     NewBlocks,
+    Bundles,
+    /// It has pending edits that cannot be taken.
+    UnusedBundles,
+    /// Originals are only in an earlier backup.
+    Moving,
     Checkpoints,
     /// Whether its encryption matches the household's setting. Stays until the setting changes.
     Setting,
@@ -94,6 +113,8 @@ pub(crate) struct Link {
     agreed: watch::Receiver<Settings>,
     state: Mutex<State>,
     kept: tokio::sync::Mutex<Kept>,
+    bundles: tokio::sync::Mutex<Bundles>,
+    local: LocalFile,
     /// Changes when some work succeeds again after a failure.
     recovered: watch::Sender<u64>,
     /// Changes when another disk is in place, or when something on the current one must be checked.
@@ -127,6 +148,8 @@ impl Link {
             agreed,
             state: Mutex::default(),
             kept: tokio::sync::Mutex::default(),
+            bundles: tokio::sync::Mutex::default(),
+            local: LocalFile::read(root),
             recovered: watch::Sender::new(0),
             disk_changes: watch::Sender::new(0),
             household: None,
@@ -186,11 +209,7 @@ impl Link {
     }
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>, LibraryError> {
-        let (bucket, wrong) = self.unlocked(url).await?;
-        let bucket = match &self.household {
-            Some(household) if bucket.is_folder() => household.recognise(bucket).await?,
-            _ => bucket,
-        };
+        let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
         let mut state = self.lock();
         // The household may have chosen another bucket in the meantime.
@@ -205,8 +224,11 @@ impl Link {
         if state.name != name {
             let status = &mut state.status;
             (status.blocks, status.waiting, status.lost) = (None, None, 0);
+            status.backed_up = None;
             state.name = name;
         }
+        state.status.bucket = Some(address_of(&bucket.to_string()).to_owned());
+        self.remember_folder(url, &bucket);
         state.status.refused = None;
         state.status.encrypted = bucket.is_encrypted();
         // The bucket is used as it is. The environment variable applies only to new buckets.
@@ -221,7 +243,7 @@ impl Link {
 
     /// The bucket at its address, without a check whether it is the household's.
     pub(super) async fn open_unchecked(&self) -> Result<Bucket, LibraryError> {
-        let url = self.lock().url.clone().ok_or(LibraryError::NoBucket)?;
+        let url = self.address().ok_or(LibraryError::NoBucket)?;
         Ok(self.unlocked(&url).await?.0)
     }
 
@@ -251,6 +273,14 @@ impl Link {
     /// How much of the ledger it is known to hold.
     pub(super) fn kept(&self) -> &tokio::sync::Mutex<Kept> {
         &self.kept
+    }
+
+    pub(super) fn bundles(&self) -> &tokio::sync::Mutex<Bundles> {
+        &self.bundles
+    }
+
+    pub(crate) fn local(&self) -> &LocalFile {
+        &self.local
     }
 
     pub(crate) fn status(&self) -> Option<Status> {
@@ -337,13 +367,20 @@ impl Link {
         if (state.url.as_ref(), state.encrypted) != (url.as_ref(), encrypted) {
             let address = url.as_deref().map(str::parse::<Address>).transpose();
             let trouble = address.as_ref().err().map(ToString::to_string);
+            let found = self
+                .local
+                .get()
+                .folder
+                .filter(|found| Some(&found.setting) == url.as_ref());
             *state = State {
                 url,
                 encrypted,
                 opened: None,
                 name: None,
                 status: Status {
-                    bucket: address.ok().flatten().map(|address| address.to_string()),
+                    bucket: found
+                        .map(|found| found.address)
+                        .or(address.ok().flatten().map(|address| address.to_string())),
                     encrypted: self.should_encrypt(),
                     ..Status::default()
                 },

@@ -39,7 +39,7 @@ pub(super) struct NewBlocks {
 
 impl Worker for NewBlocks {
     const ERRORS: Errors = Errors::Bucket(Work::NewBlocks);
-    const CHANGES: &'static [Change] = &[Change::Household];
+    const CHANGES: &'static [Change] = &[Change::Household, Change::BackupDisk];
     const DELAY: Duration = OTHERS_FIRST;
     const NEEDS_PROOF: bool = false;
 
@@ -54,6 +54,14 @@ impl Worker for NewBlocks {
         self.place = place;
         Ok(if is_new { Next::Now } else { Next::Retry })
     }
+}
+
+/// Downloads the new blocks now, if this device has no quorum.
+pub(super) async fn fetch(library: &Library) -> Result<(), LibraryError> {
+    if is_alone(library) {
+        look(library, &mut None).await?;
+    }
+    Ok(())
 }
 
 /// Whether no reachable group of devices is sure to know everything that was decided, while this

@@ -51,7 +51,7 @@ pub(crate) async fn holds_now(
 
 /// The original's name in the bucket.
 pub(super) async fn object(library: &Library, id: PhotoId) -> Result<OriginalId, LibraryError> {
-    let generation = library.read(move |catalog| Ok(catalog.snapshot().generation(&id)?));
+    let generation = library.read(move |catalog| Ok(catalog.generation(&id)?));
     Ok(original_id(id, generation.await?.value))
 }
 

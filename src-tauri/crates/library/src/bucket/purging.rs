@@ -14,6 +14,7 @@ use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Height, Leftovers, LibraryEdit, PhotoId};
 use kinfolio_node::{TaskName, TaskState};
 
+use super::bundles;
 use super::claim::{Turn, claim, finish, while_held};
 use super::link::Work;
 use super::{original_id, storing};
@@ -57,6 +58,10 @@ impl Worker for Purging {
         }
         // Do not claim work that cannot be done.
         bucket.reach().await.map_err(LibraryError::Bucket)?;
+        // Another device may have imported one of the files again.
+        if !bundles::fetch_all(library, &bucket).await? {
+            return Ok(Next::After(LATER));
+        }
         let task = format!(
             "delete purged originals from {address} (block {})",
             lot.since
@@ -150,13 +155,19 @@ fn is_about_all(error: &LibraryError) -> bool {
     }
 }
 
-/// Deletes one original. Returns false if it is still being uploaded.
+/// Deletes one original. Returns false if it is still being uploaded, or if it was imported again and this is still
+/// the only copy in the bucket.
 async fn delete_one(
     library: &Library,
     bucket: &Bucket,
     address: &str,
     (id, generation): (PhotoId, Height),
 ) -> Result<bool, LibraryError> {
+    let at = address.to_owned();
+    let is_needed = library.read(move |view| Ok(!view.not_stored(&at, &[id])?.is_empty()));
+    if is_needed.await?.value {
+        return Ok(false);
+    }
     let at = address.to_owned();
     let lost = library.read(move |catalog| Ok(catalog.snapshot().times_lost(&at, &id)?));
     let upload = storing::task(id, generation, address, lost.await?.value)?;

@@ -3,7 +3,8 @@
 //! A device claims an original through the ledger, uploads it, reads it back, and records it
 //! together with others. Then the task is done. If the process dies in between, its claim expires,
 //! or the device finds the claim again as its own. A repeated upload finds the original already
-//! there. So a crash costs at most one upload, and storing an original twice does no harm.
+//! there. So a crash costs at most one upload, and storing an original twice does no harm. Without a
+//! majority nothing can be claimed, and each device stores what it has.
 
 use std::fmt::Write;
 use std::io;
@@ -11,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
+use kinfolio_bucket::Put;
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{LibraryEdit, PhotoId};
 use kinfolio_node::{Height, TaskName};
@@ -21,7 +23,9 @@ use super::disks::{Marked, marked};
 use super::link::Work;
 use super::original_id;
 use super::upload_queue::UploadQueue;
+use super::{bundles, may_claim, previews};
 use crate::background::{Change, Errors, Next, Worker};
+use crate::edit::PHOTOS_PER_PAYLOAD;
 use crate::edit::send;
 use crate::error::LibraryError;
 use crate::exchange;
@@ -41,8 +45,8 @@ const RECORD_EVERY: Duration = Duration::from_secs(2);
 /// Pause when another device has a task. It may have been switched off, and then its claim lapses.
 const TAKEN_PAUSE: Duration = Duration::from_secs(20);
 
-/// Pause when it is not decided yet which device has a task.
-const UNDECIDED_PAUSE: Duration = Duration::from_secs(5);
+/// Pause before postponed originals are looked at again.
+const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
 
 /// Stores missing originals in the bucket.
 #[derive(Default)]
@@ -50,11 +54,13 @@ pub(super) struct Storing {
     /// The bucket that they wait for.
     address: Option<String>,
     waiting: UploadQueue,
+    /// How many originals the downloads had found or brought here at the last round.
+    downloaded: u64,
 }
 
 impl Worker for Storing {
     const ERRORS: Errors = Errors::Bucket(Work::Originals);
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk, Change::Household];
 
     async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
         let link = library.bucket();
@@ -63,13 +69,25 @@ impl Worker for Storing {
         if is_new {
             (self.address, self.waiting) = (address, UploadQueue::default());
         }
+        let downloaded = library.download_progress().borrow().here;
+        if self.waiting.len() == 0
+            && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
+        {
+            self.waiting.look_again();
+        }
         // At first it is unknown whether the bucket is there.
         let after_trouble = is_new || link.has_trouble(Work::Originals);
         let is_more = round(library, &mut self.waiting, after_trouble).await?;
         Ok(match is_more {
             true => Next::Now,
             // Postponed originals are tried again.
-            false if self.waiting.len() > 0 || link.is_unmarked() => Next::Within(UNDECIDED_PAUSE),
+            false
+                if self.waiting.len() > 0
+                    || self.downloaded != downloaded
+                    || link.is_unmarked() =>
+            {
+                Next::Within(POSTPONED_PAUSE)
+            }
             false => Next::Change,
         })
     }
@@ -101,8 +119,11 @@ async fn round(
     }
     // Do not claim work that cannot be done.
     bucket.reach().await.map_err(LibraryError::Bucket)?;
+    if !library.may_record() {
+        return Ok(false);
+    }
     let mut claimed = claim(library, waiting, &address, ready).await?;
-    if let Some(token) = claimed.iter().map(|one| one.token).max() {
+    if let Some(token) = claimed.iter().filter_map(|one| one.token).max() {
         // Originals that were purged before the claim are not uploaded: see `purging`.
         library.wait_until_shown(token).await?;
         look(library, waiting, &address).await?;
@@ -111,7 +132,7 @@ async fn round(
     if claimed.is_empty() {
         return Ok(false);
     }
-    let stored = store(library, waiting, &bucket, &address, claimed).await;
+    let stored = store(library, waiting, &bucket, claimed).await;
     link.note(|status| status.waiting = Some(waiting.len()));
     stored.map(|()| true)
 }
@@ -124,7 +145,7 @@ async fn look(
     let (originals, address) = (library.originals().clone(), address.to_owned());
     let mut looking = std::mem::take(waiting);
     let looked = library.read(move |catalog| {
-        looking.look(catalog.snapshot(), &originals, &address)?;
+        looking.look(catalog, &originals, &address)?;
         Ok(looking)
     });
     *waiting = looked.await?.value;
@@ -142,7 +163,8 @@ struct Claimed {
     /// Its generation, see `Snapshot::generation`.
     generation: Height,
     task: TaskName,
-    token: Height,
+    /// `None` if there was no majority to ask.
+    token: Option<Height>,
 }
 
 /// Claims originals, all at once. Postpones those that cannot be claimed now.
@@ -162,10 +184,14 @@ async fn claim(
             .map(times)
             .collect::<Result<Vec<_>, LibraryError>>()
     });
+    let has_majority = may_claim(library);
     let claims = lost.await?.value.into_iter();
     let claims = claims.map(async |(id, size, generation, lost)| {
         let task = task(id, generation, address, lost)?;
-        let turn = claim::claim(library, &task).await?;
+        let turn = match has_majority {
+            true => claim::claim(library, &task).await?,
+            false => Turn::Undecided,
+        };
         Ok::<_, LibraryError>((id, size, generation, task, turn))
     });
     let mut claimed = Vec::new();
@@ -173,22 +199,19 @@ async fn claim(
         let (id, size, generation, task, turn) = claim?;
         let token = match turn {
             Turn::Ours(token) => Some(token),
+            Turn::Undecided => None,
             Turn::Theirs | Turn::Done => {
                 waiting.put_off(id, Instant::now() + TAKEN_PAUSE);
-                None
-            }
-            Turn::Undecided => {
-                waiting.put_off(id, Instant::now() + UNDECIDED_PAUSE);
-                None
+                continue;
             }
         };
-        claimed.extend(token.map(|token| Claimed {
+        claimed.push(Claimed {
             id,
             size,
             generation,
             task,
             token,
-        }));
+        });
     }
     Ok(claimed)
 }
@@ -198,7 +221,6 @@ async fn store(
     library: &Library,
     waiting: &mut UploadQueue,
     bucket: &Bucket,
-    address: &str,
     claimed: Vec<Claimed>,
 ) -> Result<(), LibraryError> {
     let mut held = claimed.clone();
@@ -230,11 +252,11 @@ async fn store(
             }
         }
         if recorded.elapsed() >= RECORD_EVERY {
-            record(library, waiting, address, &mut held, &mut stored).await?;
+            record(library, waiting, bucket, &mut held, &mut stored).await?;
             recorded = Instant::now();
         }
     };
-    record(library, waiting, address, &mut held, &mut stored).await?;
+    record(library, waiting, bucket, &mut held, &mut stored).await?;
     ended
 }
 
@@ -273,36 +295,40 @@ async fn put(library: &Library, bucket: &Bucket, one: &Claimed) -> Result<(), Bu
             bucket.put_original(id, one.size, bytes).await
         }
     };
-    put.map(drop)
+    if put? == Put::New
+        && let Err(error) = previews::store(library, bucket, one.id, id).await
+    {
+        // They can be made from the original.
+        tracing::debug!(%error, "previews were not stored in the bucket");
+    }
+    Ok(())
 }
 
 /// Records stored originals together in the ledger, and marks their tasks as done.
 async fn record(
     library: &Library,
     waiting: &mut UploadQueue,
-    address: &str,
+    bucket: &Bucket,
     held: &mut Vec<Claimed>,
     stored: &mut Vec<Claimed>,
 ) -> Result<(), LibraryError> {
     if stored.is_empty() {
         return Ok(());
     }
-    stored.sort_unstable_by_key(|one| (one.generation, one.id));
-    let of_one_life = stored.chunk_by(|one, other| one.generation == other.generation);
-    let edits = of_one_life.map(|lot| LibraryEdit::Stored {
-        bucket: address.to_owned(),
-        originals: lot.iter().map(|one| one.id).collect(),
-        generation: lot.first().map_or(0, |one| one.generation),
-        verified_ms: now_ms(),
-    });
-    let edits = edits.map(|edit| edit.encode()).collect();
-    send(library, edits).await?;
+    record_stored(
+        library,
+        bucket,
+        stored.iter().map(|one| (one.generation, one.id)).collect(),
+    )
+    .await?;
     let done = std::mem::take(stored);
     held.retain(|one| !done.iter().any(|other| other.id == one.id));
     let count = done.len() as u64;
     library.bucket().note(|status| status.stored += count);
     let finished = done.into_iter().map(async |one| {
-        claim::finish(library, one.task, one.token).await?;
+        if let Some(token) = one.token {
+            claim::finish(library, one.task, token).await?;
+        }
         Ok::<_, LibraryError>(one.id)
     });
     for id in join_all(finished).await {
@@ -311,11 +337,38 @@ async fn record(
     Ok(())
 }
 
+/// Records that originals of these generations were verified in the bucket.
+pub(super) async fn record_stored(
+    library: &Library,
+    bucket: &Bucket,
+    mut stored: Vec<(Height, PhotoId)>,
+) -> Result<(), LibraryError> {
+    if stored.is_empty() {
+        return Ok(());
+    }
+    // A restore brings back only the originals whose records it finds.
+    bundles::flush(library, bucket).await?;
+    stored.sort_unstable();
+    for lot in stored
+        .chunk_by(|one, other| one.0 == other.0)
+        .flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD))
+    {
+        let edit = LibraryEdit::Stored {
+            bucket: bucket.to_string(),
+            originals: lot.iter().map(|(_, id)| *id).collect(),
+            generation: lot[0].0,
+            verified_ms: now_ms(),
+        };
+        send(library, vec![edit.encode()]).await?;
+    }
+    Ok(())
+}
+
 /// Renews the claims on originals that are still being stored.
 async fn renew(library: &Library, held: &[Claimed]) -> Result<(), LibraryError> {
     let renewals = held
         .iter()
-        .map(|one| claim::renew(library, &one.task, one.token));
+        .filter_map(|one| Some(claim::renew(library, &one.task, one.token?)));
     for renewed in join_all(renewals).await {
         renewed?;
     }

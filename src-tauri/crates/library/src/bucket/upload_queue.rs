@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
-use kinfolio_catalog::{Height, PhotoId, Snapshot};
+use kinfolio_catalog::{Cursor, View};
+use kinfolio_catalog::{Height, PhotoId};
 use kinfolio_photos::OriginalStore;
 
 use crate::error::LibraryError;
@@ -18,8 +19,10 @@ const LOOK_MAX: usize = 1024;
 /// Originals that are here but not known to be in the bucket.
 #[derive(Debug, Default)]
 pub(super) struct UploadQueue {
-    /// The height up to which the catalogue was checked.
-    seen: Option<Height>,
+    /// How far the catalogue was checked.
+    seen: Cursor,
+    /// From where on originals were left out because they were not here.
+    skipped: Option<Cursor>,
     originals: BTreeMap<PhotoId, Original>,
 }
 
@@ -38,7 +41,7 @@ impl UploadQueue {
     /// Searches for more originals, and removes those that were stored in the meantime.
     pub(super) fn look(
         &mut self,
-        catalog: &Snapshot,
+        catalog: &View,
         originals: &OriginalStore,
         bucket: &str,
     ) -> Result<(), LibraryError> {
@@ -46,8 +49,8 @@ impl UploadQueue {
         let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
         let is_missing = |id: &PhotoId, one: &Original| missing.contains(&(*id, one.generation));
         self.originals.retain(|id, one| is_missing(id, one));
-        while self.originals.len() < WAITING_MAX && self.seen < catalog.height() {
-            let (ids, seen) = catalog.changed_since(self.seen, LOOK_MAX)?;
+        while self.originals.len() < WAITING_MAX && self.seen != catalog.cursor() {
+            let (ids, seen) = catalog.changes(self.seen, LOOK_MAX)?;
             for (id, generation) in catalog.not_stored(bucket, &ids)? {
                 let here = originals.len(&id).map_err(LibraryError::Blob)?;
                 // An original that is not here may be on the device that added it.
@@ -58,11 +61,18 @@ impl UploadQueue {
                         not_before: None,
                     };
                     self.originals.entry(id).or_insert(original);
+                } else {
+                    self.skipped.get_or_insert(self.seen);
                 }
             }
             self.seen = seen;
         }
         Ok(())
+    }
+
+    /// Looks again at the originals that were not here. This may be the only device with the backup disk.
+    pub(super) fn look_again(&mut self) {
+        self.seen = self.skipped.take().unwrap_or(self.seen);
     }
 
     /// Whether this generation of an original must still be stored.

@@ -1,14 +1,10 @@
 //! Writes an action that is too large for one block as several, one after the other. One undo reverts them all.
 //!
-//! Other edits pass between the parts. The parts need a quorum, because pending edits are kept in memory, and the
-//! ledger accepts no more edits once too many are pending.
-
-use std::time::Duration;
+//! Other edits pass between the parts.
 
 use bytes::Bytes;
-use kinfolio_catalog::EditId;
 
-use super::{Done, PHOTOS_MAX, send};
+use super::{Done, send};
 use crate::changing;
 use crate::error::LibraryError;
 use crate::library::Library;
@@ -19,18 +15,9 @@ const WHOLE_BYTES_MAX: usize = 3_900_000;
 /// Most bytes of a part. Other edits wait for it, so it is as small as the largest payload.
 const PART_BYTES_MAX: usize = 1 << 20;
 
-/// How often to check whether a pending part has entered the ledger.
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
-
 /// Why an action in parts was not finished.
 #[derive(Debug, thiserror::Error)]
 pub enum PartsError {
-    /// Nothing was written.
-    #[error(
-        "a change of more than {PHOTOS_MAX} photos needs a majority of the household's devices: turn them on, or \
-        select fewer photos"
-    )]
-    NoQuorum,
     /// The first parts were written.
     #[error(
         "only about {percent} % of the photos were changed. Repeat the change to finish it, or undo it ({why})"
@@ -74,12 +61,10 @@ pub(crate) async fn write(
     photos: u64,
 ) -> Result<Done, LibraryError> {
     let count = parts.len();
-    if count > 1 && !library.node().status().quorum {
-        return Err(PartsError::NoQuorum.into());
-    }
+
     let _changing = changing::begin(library, files);
     let mut done = Done::nothing(library);
-    let mut previous = None;
+
     for (written, part) in parts
         .into_iter()
         .filter(|part| !part.is_empty())
@@ -89,15 +74,13 @@ pub(crate) async fn write(
             percent: 100 * written / count,
             why,
         };
-        if let Some(previous) = previous {
-            committed(library, previous).await.map_err(stopped)?;
-        }
+
         let shown_before = library.shown().view().revision();
         let sent = send(library, part).await.map_err(|error| match written {
             0 => error,
             _ => stopped(error.to_string()).into(),
         })?;
-        previous = Some(sent.first);
+
         done = sent.done(photos);
         if written > 0 {
             // The index may be one part behind: searches stay close to the change, and no old snapshot keeps the
@@ -106,24 +89,6 @@ pub(crate) async fn write(
         }
     }
     Ok(done)
-}
-
-/// Waits until an edit is no longer pending. The error says why that will not happen soon.
-async fn committed(library: &Library, edit: EditId) -> Result<(), String> {
-    loop {
-        if library.closing().is_cancelled() {
-            return Err(LibraryError::Closing.to_string());
-        }
-        if !library.shown().is_pending(&edit) {
-            return Ok(());
-        }
-        if !library.node().status().quorum {
-            return Err(
-                "a majority of the household's devices can no longer be reached".to_owned(),
-            );
-        }
-        tokio::time::sleep(POLL_INTERVAL).await;
-    }
 }
 
 #[cfg(test)]

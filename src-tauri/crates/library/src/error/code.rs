@@ -143,7 +143,7 @@ impl LibraryError {
             Self::Submit(SubmitError::Alone) => Code::Conflict("not_listening"),
             Self::Submit(SubmitError::NoMember { .. }) => Code::NotFound("device_unknown"),
             Self::TooManyPhotos { .. } => Code::BadInput("too_many_photos"),
-            Self::Parts(PartsError::NoQuorum) => Code::Conflict("needs_majority"),
+
             Self::Parts(PartsError::Stopped { .. }) => Code::Conflict("partly_changed"),
             Self::BadQuery(_) => Code::BadInput("bad_query"),
             Self::Index(IndexError::Cursor(_)) => Code::BadInput("bad_cursor"),

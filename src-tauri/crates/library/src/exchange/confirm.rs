@@ -17,6 +17,7 @@ use super::within_reach;
 use crate::bucket;
 use crate::error::LibraryError;
 use crate::library::Library;
+use crate::safety::Places;
 
 /// How long an answer is valid. It is normally used right away.
 const ANSWER_COUNTS: Duration = Duration::from_secs(600);
@@ -167,15 +168,15 @@ impl Confirmed {
         let seen: Vec<_> = seen.collect();
         // The disk may have been removed since.
         let here = library.bucket().connected_name();
-        let look = library.read(move |catalog| {
-            let catalog = catalog.snapshot();
+        let places = Places::of(library);
+        let look = library.read(move |view| {
             let mut standing = BTreeSet::new();
             for (id, on) in seen {
+                let copies = places.copies(view, &id)?;
                 let counts = match on {
-                    Copy::Device(device) => !catalog.holders(&id, &[device])?.is_empty(),
+                    Copy::Device(device) => copies.is_on(device),
                     Copy::Bucket(name) => {
-                        let mut stored = catalog.stored(&id)?.into_iter();
-                        here.as_ref() == Some(&name) && stored.any(|(bucket, _)| bucket == name)
+                        here.as_ref() == Some(&name) && copies.in_backup(&name).is_some()
                     }
                 };
                 if counts {
@@ -197,7 +198,7 @@ impl Confirmed {
         library: &Library,
         ids: Vec<PhotoId>,
     ) -> Result<Vec<Asked>, LibraryError> {
-        let reach: Vec<_> = self.reach.iter().copied().collect();
+        let places = Places::of(library);
         let address = library.bucket().name();
         let look = library.read(move |catalog| {
             let mut asked = Vec::with_capacity(ids.len());
@@ -205,14 +206,12 @@ impl Confirmed {
                 let Some(photo) = catalog.photo(&id)? else {
                     continue;
                 };
-                let holders = catalog.snapshot().holders(&id, &reach)?;
-                let stored = catalog.snapshot().stored(&id)?.into_iter();
-                let mut stored = stored.filter(|(bucket, _)| Some(bucket) == address.as_ref());
+                let copies = places.copies(catalog, &id)?;
                 asked.push(Asked {
                     id,
                     size: photo.size,
-                    holders: holders.into_iter().map(|(device, _)| device).collect(),
-                    stored_ms: stored.next().map(|(_, verified_ms)| verified_ms),
+                    holders: copies.devices.iter().map(|(device, _)| *device).collect(),
+                    stored_ms: address.as_ref().and_then(|name| copies.in_backup(name)),
                 });
             }
             Ok(asked)

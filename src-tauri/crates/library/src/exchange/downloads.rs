@@ -2,14 +2,18 @@
 //!
 //! Follows the chain. Everything up to a certain block is here, and the blocks above it are
 //! checked. If the chain's history has changed, all blocks are checked again. Files that no
-//! reachable device holds are tried again when a device comes back.
+//! reachable device holds are tried again when a device comes back. Pending photos come after the blocks.
+
+mod mark;
+mod pending;
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::time::{Duration, Instant};
 
 use futures_util::StreamExt;
 use futures_util::stream;
+use kinfolio_catalog::Cursor;
+use kinfolio_catalog::Metadata;
 use kinfolio_catalog::{DeviceId, Height, PhotoId, Placement, photos_added};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, BlockHash};
@@ -23,11 +27,11 @@ use super::suspect_copies::is_whole;
 use super::within_reach;
 use crate::background::{self, Change, Errors, Next, Worker};
 use crate::error::{Code, LibraryError};
+use crate::follow::next_blocks;
 use crate::library::Library;
 use crate::scrub;
 
-/// Blocks checked in one step.
-const BLOCKS_PER_STEP: usize = 64;
+use mark::{hash_at, read_mark, write_mark};
 
 /// Files downloaded at the same time.
 pub(super) const AT_ONCE: usize = 4;
@@ -50,9 +54,26 @@ pub(crate) enum DownloadKind {
     Originals,
 }
 
+impl DownloadKind {
+    fn is_here(self, library: &Library, id: &PhotoId, metadata: &Metadata) -> bool {
+        match self {
+            // A photo without a thumbhash has no preview.
+            Self::Previews => {
+                let has = |size| library.previews().path(id, size).is_file();
+                metadata.thumbhash.is_empty()
+                    || [PreviewSize::Small, PreviewSize::Large]
+                        .into_iter()
+                        .all(has)
+            }
+            Self::Originals => library.originals().path(id).is_file(),
+        }
+    }
+}
+
 /// A photo whose file is missing on this device.
 #[derive(Clone, Debug)]
 struct Missing {
+    /// The block that added it. For a pending photo it is above all blocks.
     height: Height,
     added_by: DeviceId,
     /// Why the last download failed.
@@ -67,6 +88,10 @@ pub(crate) struct Downloads {
     looked_at: Height,
     /// The hash of that block when it was checked.
     looked_at_hash: Option<BlockHash>,
+    /// How far the pending photos were checked.
+    pending_seen: Cursor,
+    /// The originals of pending photos that are here, of which the household was not told yet.
+    pending_here: Vec<PhotoId>,
     missing: BTreeMap<PhotoId, Missing>,
     /// How many files of the checked blocks are here.
     here: u64,
@@ -81,7 +106,7 @@ pub(crate) struct Downloads {
 
 impl Worker for Downloads {
     const ERRORS: Errors = Errors::Log("cannot download what other devices added");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::BackupDisk];
 
     async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
         library.after_first_photos().await;
@@ -103,7 +128,7 @@ impl Worker for Downloads {
             *self = Self::read(library, self.what);
         }
         if self.has_unreported
-            && self.missing.is_empty()
+            && self.missing.values().all(|one| one.height == Height::MAX)
             && self.quiet_since.elapsed() >= REPORT_AFTER
         {
             self.record(library).await;
@@ -134,6 +159,8 @@ impl Downloads {
             mark,
             looked_at: mark,
             looked_at_hash,
+            pending_seen: Cursor::default(),
+            pending_here: Vec::new(),
             missing: BTreeMap::new(),
             here: 0,
             has_unreported: false,
@@ -147,6 +174,7 @@ impl Downloads {
     async fn go_on(&mut self, library: &Library, height: Height) -> Result<bool, LibraryError> {
         let before = self.looked_at;
         self.look(library, height).await?;
+        let has_more_pending = self.look_at_pending(library).await?;
         let is_cut_off = is_cut_off(library);
         let is_resting = is_cut_off
             && self.missing.len() > CUT_OFF_MISSING_MAX
@@ -159,11 +187,12 @@ impl Downloads {
             self.fetch(library).await?;
             self.tried_cut_off = is_cut_off.then(Instant::now);
         }
+        self.record_pending(library).await?;
         if !self.has_unreported {
             self.advance(library);
         }
         let has_room = self.missing.len() < MISSING_MAX;
-        Ok(before < self.looked_at && self.looked_at < height && has_room)
+        Ok((before < self.looked_at && self.looked_at < height || has_more_pending) && has_room)
     }
 
     /// Searches the blocks up to `height` for photos whose files are missing here. Stops at a block
@@ -173,8 +202,7 @@ impl Downloads {
             let (here, what, from) = (library.clone(), self.what, self.looked_at + 1);
             let mut below = self.looked_at_hash;
             let look = move || {
-                let blocks = here.node().blocks(from, BLOCKS_PER_STEP);
-                let mut blocks = blocks.map_err(LibraryError::Node)?;
+                let mut blocks = next_blocks(here.node(), from, height)?;
                 // If the chain's history changed in the meantime, all blocks are checked again.
                 let stands = blocks.iter().take_while(|block| {
                     let before = below.replace(block.hash());
@@ -271,9 +299,16 @@ impl Downloads {
         while let Some((id, came)) = fetched.next().await {
             match came? {
                 Came::Here => {
-                    self.missing.remove(&id);
+                    let is_pending = self
+                        .missing
+                        .remove(&id)
+                        .is_some_and(|one| one.height == Height::MAX);
                     self.here += 1;
-                    self.has_unreported |= what == DownloadKind::Originals;
+                    match what {
+                        DownloadKind::Originals if is_pending => self.pending_here.push(id),
+                        DownloadKind::Originals => self.has_unreported = true,
+                        DownloadKind::Previews => {}
+                    }
                     self.tell(library, false, None);
                 }
                 Came::Not(why) => {
@@ -304,7 +339,9 @@ impl Downloads {
 
     fn advance(&mut self, library: &Library) {
         let lowest = self.missing.values().map(|one| one.height).min();
-        let done = lowest.map_or(self.looked_at, |lowest| lowest.saturating_sub(1));
+        let done = lowest.map_or(self.looked_at, |lowest| {
+            lowest.saturating_sub(1).min(self.looked_at)
+        });
         if done <= self.mark {
             return;
         }
@@ -328,7 +365,7 @@ fn is_cut_off(library: &Library) -> bool {
 /// those that it had reported as dropped.
 async fn record_all(library: &Library, from: Height, to: Height) -> Result<(), LibraryError> {
     let here = library.device();
-    let absent = library.read(move |catalog| Ok(catalog.snapshot().absent(here)?));
+    let absent = library.read(move |catalog| Ok(catalog.absent(here)?));
     let mut back = Vec::new();
     for id in absent.await?.value {
         // A damaged file may be there as well.
@@ -359,16 +396,7 @@ impl Seen {
         let here = library.device();
         for (added_by, photo) in photos_added(block) {
             self.others |= added_by != here;
-            let is_here = match what {
-                // A photo without a thumbhash has no preview.
-                DownloadKind::Previews => {
-                    let both = [PreviewSize::Small, PreviewSize::Large];
-                    let has = |size| library.previews().path(&photo.id, size).is_file();
-                    photo.metadata.thumbhash.is_empty() || both.into_iter().all(has)
-                }
-                DownloadKind::Originals => library.originals().path(&photo.id).is_file(),
-            };
-            if is_here {
+            if what.is_here(library, &photo.id, &photo.metadata) {
                 self.here += 1;
                 continue;
             }
@@ -428,36 +456,5 @@ pub(super) async fn original(library: &Library, id: PhotoId) -> Result<Came, Lib
             }
             Ok(Came::Not(Some(error.to_string())))
         }
-    }
-}
-
-/// The last block up to which nothing was missing, with its hash. Starts at the founding block if
-/// there is no such record, or if the chain now has another block there.
-fn read_mark(library: &Library, what: DownloadKind) -> (Height, Option<BlockHash>) {
-    let text = fs::read_to_string(library.layout().downloaded(what)).unwrap_or_default();
-    let noted = text.trim().split_once(' ').and_then(|(height, hash)| {
-        let noted = (height.parse().ok()?, hash.parse().ok()?);
-        Some((noted.0, Some(noted.1)))
-    });
-    noted
-        .filter(|&(height, hash)| hash_at(library, height).is_none_or(|now| Some(now) == hash))
-        .unwrap_or_else(|| (0, hash_at(library, 0)))
-}
-
-/// The hash of the block at `height`. `None` if there is no such block or it cannot be read.
-fn hash_at(library: &Library, height: Height) -> Option<BlockHash> {
-    let block = library.node().block(height).ok().flatten();
-    block.map(|block| block.hash())
-}
-
-/// If the mark is lost, some blocks are only checked again.
-fn write_mark(library: &Library, what: DownloadKind, mark: Height, hash: Option<BlockHash>) {
-    let path = library.layout().downloaded(what);
-    let draft = path.with_extension("new");
-    let hash = hash.map_or_else(String::new, |hash| hash.to_string());
-    let text = format!("{mark} {hash}\n");
-    let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, &path));
-    if let Err(error) = written {
-        tracing::warn!(%error, path = %path.display(), "cannot save the download progress");
     }
 }

@@ -22,6 +22,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::io::ReaderStream;
 
 use super::SuspectCopies;
+use crate::pending::Offer;
 use crate::recognition;
 use crate::secrets::Secrets;
 
@@ -49,6 +50,7 @@ pub(crate) struct FileProvider {
     hashing: Arc<Semaphore>,
     secrets: Arc<Secrets>,
     recognition: Arc<recognition::State>,
+    bundles: Arc<Offer>,
 }
 
 impl fmt::Debug for FileProvider {
@@ -70,6 +72,7 @@ impl Files for FileProvider {
             FileKind::Preview1080 => provider.preview(id, PreviewSize::Large, offset).boxed(),
             FileKind::Video => provider.video(id, offset).boxed(),
             FileKind::Findings => recognition::serve(provider.recognition, file.id, offset).boxed(),
+            FileKind::BundleList | FileKind::Bundle => provider.bundles.serve(file, offset).boxed(),
             FileKind::Secrets => {
                 let bytes = self.secrets.to_bytes();
                 let size = bytes.len() as u64;
@@ -113,8 +116,14 @@ impl FileProvider {
             suspect_copies,
             secrets,
             recognition,
+            bundles: Arc::default(),
             hashing: Arc::new(Semaphore::new(1)),
         }
+    }
+
+    /// Also serves pending edits.
+    pub(crate) fn with_bundles(self, bundles: Arc<Offer>) -> Self {
+        Self { bundles, ..self }
     }
 
     /// Sends the current catalogue until it is complete or the receiver stops.
@@ -203,7 +212,10 @@ impl FileProvider {
     ) -> Result<OpenedFile, FileRefused> {
         let made = tokio::task::spawn_blocking(move || {
             let orientation = || {
-                let photo = self.catalog.get().and_then(|one| one.photo(&id).ok()?);
+                let photo = self
+                    .catalog
+                    .get()
+                    .and_then(|one| one.view().ok()?.photo(&id).ok()?);
                 photo.map_or(1, |photo| photo.metadata.orientation)
             };
             self.previews

@@ -20,7 +20,8 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt, stream};
-use kinfolio_catalog::{CopyLocations, Height, LibraryEdit, PhotoId, Placement};
+use kinfolio_catalog::Cursor;
+use kinfolio_catalog::{CopyLocations, LibraryEdit, PhotoId, Placement};
 use tokio::time::sleep;
 
 use super::confirm::Confirmed;
@@ -57,8 +58,8 @@ pub(crate) fn placement(library: &Library) -> Placement {
 #[derive(Default)]
 pub(super) struct KeptOriginals {
     placement: Option<Placement>,
-    /// The height up to which the catalogue was checked.
-    seen: Option<Height>,
+    /// How far the catalogue was checked.
+    seen: Cursor,
     /// When the last full check began.
     looked_at_all: Option<Instant>,
     /// To download.
@@ -143,7 +144,10 @@ impl KeptOriginals {
                 match (wanted, here) {
                     (true, false) => drop(self.missing.insert(id)),
                     (true, true) if !copy_locations.held => drop(self.found.insert(id)),
-                    (false, true) => drop(self.surplus.insert(id)),
+                    // A pending photo comes again with its block.
+                    (false, true) if copy_locations.added_ms.is_some() => {
+                        self.surplus.insert(id);
+                    }
                     _ => {}
                 }
             }
@@ -314,7 +318,7 @@ pub(crate) async fn record(
 /// Every photo in the ledger, and where its original is.
 pub(crate) async fn all(library: &Library) -> Result<Vec<(PhotoId, CopyLocations)>, LibraryError> {
     let mut all = Vec::new();
-    let mut seen = None;
+    let mut seen = Cursor::default();
     loop {
         let (some, upto) = changed_since(library, seen).await?;
         all.extend(some);
@@ -327,12 +331,11 @@ pub(crate) async fn all(library: &Library) -> Result<Vec<(PhotoId, CopyLocations
 
 async fn changed_since(
     library: &Library,
-    height: Option<Height>,
-) -> Result<(Vec<(PhotoId, CopyLocations)>, Option<Height>), LibraryError> {
+    from: Cursor,
+) -> Result<(Vec<(PhotoId, CopyLocations)>, Cursor), LibraryError> {
     let here = library.device();
     let look = library.read(move |catalog| {
-        let catalog = catalog.snapshot();
-        let (ids, upto) = catalog.changed_since(height, LOOK_MAX)?;
+        let (ids, upto) = catalog.changes(from, LOOK_MAX)?;
         Ok((catalog.copy_locations(&ids, here)?, upto))
     });
     Ok(look.await?.value)
@@ -358,7 +361,9 @@ fn wants(placement: Placement, photo: &CopyLocations, now_ms: i64) -> bool {
         Placement::OnDemand => false,
         Placement::Recent { days } => {
             let since_ms = now_ms.saturating_sub(i64::from(days) * DAY_MS);
-            photo.favorite || photo.taken_at.wall_ms >= since_ms || photo.added_ms >= since_ms
+            photo.favorite
+                || photo.taken_at.wall_ms >= since_ms
+                || photo.added_ms.is_none_or(|added_ms| added_ms >= since_ms)
         }
     }
 }
@@ -377,7 +382,7 @@ mod tests {
             let photo = CopyLocations {
                 favorite,
                 taken_at,
-                added_ms: now_ms - added_days * DAY_MS,
+                added_ms: Some(now_ms - added_days * DAY_MS),
                 purged: false,
                 held: true,
                 held_elsewhere: true,

@@ -1,14 +1,16 @@
 //! Gets a preview: generates it from the original if that is here, or else downloads it from a
 //! reachable device that has it or can generate it.
 
-use bytes::{Bytes, BytesMut};
+use bytes::Bytes;
 use futures_util::StreamExt;
 use kinfolio_catalog::PhotoId;
-use kinfolio_node::{DeviceId, FetchError, FileKind, OpenedFile};
+use kinfolio_node::{DeviceId, FetchError, FileKind};
 use kinfolio_photos::PreviewSize;
 
-use super::{PIECE_TIME_MAX, file, others, within_reach};
+use super::read_whole;
+use super::{file, others, within_reach};
 use crate::browse::is_stored;
+use crate::bucket;
 use crate::error::LibraryError;
 use crate::library::{Library, preview_error};
 
@@ -45,6 +47,7 @@ pub(crate) async fn fetch(
     }
     match fetch_from_devices(library, id, size, added_by).await? {
         Fetched::Here(jpeg) => Ok(jpeg),
+        _ if bucket::fetch_previews(library, id).await? => make(library, id, size).await,
         Fetched::NotThere => Err(LibraryError::NoPreview {
             id,
             reason: "no device has one".to_owned(),
@@ -87,7 +90,7 @@ async fn fetch_from_devices(
     for &device in &devices {
         let opened = library.node().fetch(device, file(kind, id), 0).await;
         let jpeg = match opened {
-            Ok(opened) => whole(opened).await,
+            Ok(opened) => read_whole(opened, PREVIEW_BYTES_MAX).await,
             Err(FetchError::NotThere) => {
                 asked += 1;
                 continue;
@@ -115,18 +118,4 @@ async fn fetch_from_devices(
         true => Fetched::NotThere,
         false => Fetched::Failed,
     })
-}
-
-/// All bytes of a preview. `None` if the download fails or is too large.
-async fn whole(mut opened: OpenedFile) -> Option<Bytes> {
-    if opened.size > PREVIEW_BYTES_MAX {
-        return None;
-    }
-    let size = usize::try_from(opened.size).ok()?;
-    let mut bytes = BytesMut::with_capacity(size);
-    while bytes.len() < size {
-        let next = tokio::time::timeout(PIECE_TIME_MAX, opened.pieces.next());
-        bytes.extend_from_slice(&next.await.ok()??.ok()?);
-    }
-    (bytes.len() == size).then(|| bytes.freeze())
 }

@@ -68,7 +68,7 @@ enum PurgeDecision {
 /// Deletes the original and the previews of one photo. Returns whether this is complete.
 async fn delete(library: &Library, id: PhotoId) -> Result<bool, LibraryError> {
     // Edits that are still unknown here may need the photo.
-    if library.shown().asked_early() || !library.claims().take(id) {
+    if library.shown().lacks_pending() || !library.claims().take(id) {
         return Ok(false);
     }
     let here = library.clone();
@@ -86,7 +86,7 @@ async fn delete(library: &Library, id: PhotoId) -> Result<bool, LibraryError> {
             && original_check::inspect(here.originals(), id, photo.size).is_none()
         {
             return Ok(match is_wanted(&view.snapshot().history(&id)?) {
-                true => PurgeDecision::Wanted(photo),
+                true => PurgeDecision::Wanted(Box::new(photo)),
                 false => PurgeDecision::Undecided,
             });
         }

@@ -107,7 +107,7 @@ async fn lost_before(library: &Library) -> Result<BTreeSet<PhotoId>, LibraryErro
         return Ok(BTreeSet::new());
     }
     let here = library.device();
-    let absent = library.read(move |catalog| Ok(catalog.snapshot().absent(here)?));
+    let absent = library.read(move |catalog| Ok(catalog.absent(here)?));
     Ok(absent.await?.value.into_iter().take(DOUBTS_MAX).collect())
 }
 
@@ -148,7 +148,7 @@ impl Named {
                 (false, false) => {}
             }
         }
-        if lost.is_empty() && back.is_empty() || !bucket::may_claim(library) {
+        if lost.is_empty() && back.is_empty() || !library.may_record() {
             return Ok(());
         }
         let _held = library.copies_lock().lock().await;
@@ -198,7 +198,7 @@ impl Named {
         // A device that may not write to the ledger shows them in its own status.
         bucket::found_missing(library, &self.bucket);
         let same = library.bucket().name().as_ref() == Some(&address);
-        if self.bucket.is_empty() || !bucket::may_claim(library) || !same {
+        if self.bucket.is_empty() || !library.may_record() || !same {
             return Ok(());
         }
         let lost: Vec<_> = self.bucket.iter().copied().collect();
@@ -215,7 +215,7 @@ async fn look_up(library: &Library, id: PhotoId) -> Result<Option<(Photo, bool)>
     let here = library.device();
     let found = library.read(move |catalog| {
         let photo = catalog.photo(&id)?.filter(|photo| !photo.purged);
-        let holders = catalog.snapshot().holders(&id, &[here])?;
+        let holders = catalog.holders(&id, &[here])?;
         Ok(photo.map(|photo| (photo, !holders.is_empty())))
     });
     Ok(found.await?.value)

@@ -4,7 +4,10 @@ use std::time::Duration;
 
 use kinfolio_node::{DeviceId, Recovered, SubmitError};
 
+use super::remove;
 use super::{member, status};
+use crate::bucket;
+use crate::edit::CommitState;
 use crate::error::LibraryError;
 use crate::library::Library;
 
@@ -37,6 +40,28 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
     }
     let recovered = library.node().recover().await;
     recovered.map_err(|error| library.submit_error(error))
+}
+
+/// Removes a device that is gone for good. If the others cannot decide that without it, this one continues alone first,
+/// as [`recover`] does.
+///
+/// # Errors
+/// As [`remove`].
+pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState, LibraryError> {
+    let before = status(library);
+    if !member(&before, device)?.reachable && !before.quorum {
+        // The backup may have blocks that the new epoch should build on.
+        bucket::take_before_removal(library, device).await;
+        match recover(library, None).await {
+            Ok(_) | Err(LibraryError::Submit(SubmitError::HasQuorum)) => {}
+            Err(error) => return Err(error),
+        }
+        // A restored device has just removed all others.
+        if member(&status(library), device).is_err() {
+            return Ok(CommitState::Committed);
+        }
+    }
+    remove(library, device).await
 }
 
 /// Makes this device follow `device`, if the two are in different epochs. Changes that exist only

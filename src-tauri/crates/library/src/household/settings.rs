@@ -106,6 +106,17 @@ pub async fn change_settings(
     for &device in change.placements.keys() {
         member(&status, device)?;
     }
+    if change
+        .bucket
+        .as_ref()
+        .is_some_and(|bucket| *bucket != settings(library).bucket)
+    {
+        // The new folder is meant as it is on this device, so the old one must not stand in for it.
+        library
+            .bucket()
+            .local()
+            .change(|local| local.folder = None)?;
+    }
     let sent = send(
         library,
         vec![LibraryEdit::Settings(change).encode_on(edit_context())],

@@ -24,7 +24,6 @@ use crate::bucket::{KnownHousehold, Link};
 use crate::checkpoint::{self, CheckpointVerification};
 use crate::copy_counts;
 use crate::device_settings::DeviceSettings;
-use crate::edit;
 use crate::error::LibraryError;
 use crate::exchange::{
     self, DownloadKind, DownloadProgress, Downloads, FileProvider, RecentlyUsed, SuspectCopies,
@@ -46,6 +45,7 @@ use crate::secrets::{self, Secrets};
 use crate::shown::Shown;
 use crate::upload::resumable;
 use crate::videos::{self, Conversions};
+use crate::{pending, shown};
 
 /// Events that a slow listener may fall behind before it misses some.
 const EVENTS_BUFFERED: usize = 1024;
@@ -89,6 +89,7 @@ impl Parts {
         let suspect_copies = Arc::new(SuspectCopies::default());
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let recognition = Arc::new(recognition::State::new(&layout));
+        let bundles = Arc::new(pending::Offer::default());
         let is_node = options.is_some();
         let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
@@ -104,7 +105,8 @@ impl Parts {
                     suspect_copies,
                     Arc::clone(&secrets),
                     Arc::clone(&recognition),
-                );
+                )
+                .with_bundles(Arc::clone(&bundles));
                 options.files = Some(FileOptions {
                     files: Arc::new(provider),
                     runtime: Handle::current(),
@@ -113,6 +115,7 @@ impl Parts {
             }
         };
         let node = node.map_err(|error| node_error(root, error))?;
+        bundles.start(&node);
         node.set_restore_permission(Arc::new(ContinuationCheck::of(root)));
         let (catalog, proving) = open_catalog(&layout, &node, reporter)?;
         if proving.is_none() {
@@ -139,7 +142,7 @@ impl Parts {
 
     pub(super) async fn start(self) -> Result<Library, LibraryError> {
         let view = self.catalog.view()?;
-        let device = self.node.status().device.id;
+        self.node.set_shown_edits(view.last_pending_edits()?).await;
         let indexed = watch::Sender::new(Followed::default());
         let (events, _) = broadcast::channel(EVENTS_BUFFERED);
         let root = self.layout.root().to_path_buf();
@@ -167,7 +170,7 @@ impl Parts {
             conversions: Conversions::default(),
             events,
             showing: watch::Sender::new(Followed::at(&view)),
-            shown: Shown::new(device, view, self.proving.is_some()),
+            shown: Shown::new(view),
             indexed: indexed.subscribe(),
             opened_at: OnceLock::new(),
             imports: Imports::default(),
@@ -198,11 +201,7 @@ impl Parts {
         };
         // Show the edits that an earlier process left pending before any request is served. Some of
         // them may have been decided since the ledger was opened.
-        edit::show_pending(&library).await?;
-        if self.proving.is_none() {
-            follow::show_blocks(&library).await?;
-        }
-        library.notify_shown();
+        shown::update(&library).await?;
         let opened_at = library.shown().view().revision();
         library.inner.opened_at.get_or_init(|| opened_at);
         background::start(&library, follow::CatalogFollower);
@@ -215,6 +214,7 @@ impl Parts {
         background::start(&library, exchange::Repairing::default());
         if self.is_node {
             background::start(&library, features::Announcing);
+            background::start(&library, pending::FromDevices);
             background::start(&library, secrets::Fetching::default());
             background::start(&library, resumable::Expiring);
             background::start(&library, crate::phones::Hashing::default());
@@ -225,7 +225,7 @@ impl Parts {
         background::start(&library, reread::Rereading::default());
         background::start(&library, renewal::RenewingPreviews::default());
         background::start(&library, copy_counts::Measuring);
-        background::start(&library, copy_counts::Counting::default());
+        background::start(&library, copy_counts::Counting);
         background::start(&library, follow::SettingsFollower);
         Ok(library)
     }
@@ -284,7 +284,7 @@ fn open_catalog(
                 why: "it is ahead of the chain".to_owned(),
             }));
         }
-        follow::catch_up(node, &catalog, |_| {
+        follow::catch_up(node, &catalog, || {
             let (done, of) = (catalog.height().unwrap_or(0), node.tip().height);
             if done < of {
                 reporter.send_replace(Some(Rebuilding::Catalog(Progress { done, of })));

@@ -19,6 +19,7 @@ use tokio_util::io::ReaderStream;
 use crate::edit::send;
 use crate::error::{Code, LibraryError};
 use crate::library::Library;
+use crate::safety::Places;
 use crate::unfinished;
 use crate::upload::{self, Upload};
 
@@ -110,6 +111,9 @@ impl Inbox {
             if let Some(file) = view
                 .inbox_file(inbox.sender, path)
                 .map_err(io::Error::other)?
+                && !Places::of(&inbox.library)
+                    .is_lost(view, &file.photo)
+                    .map_err(io::Error::other)?
             {
                 return Entry::in_ledger(view, file);
             }
@@ -137,11 +141,16 @@ impl Inbox {
                 ))
             };
             let mut all: BTreeMap<_, _> = local.filter_map(named).collect();
+            let places = Places::of(&inbox.library);
             for (rest, file) in inbox.below(view, path, usize::MAX)? {
                 match rest.split_once('/') {
                     Some((folder, _)) => {
                         all.entry(folder.to_owned()).or_insert(Entry::FOLDER);
                     }
+                    // The phone sends a file again that it does not find.
+                    None if places
+                        .is_lost(view, &file.photo)
+                        .map_err(io::Error::other)? => {}
                     None => drop(all.insert(rest, Entry::in_ledger(view, file)?)),
                 }
             }

@@ -8,25 +8,34 @@ use crate::edit::{edit_context, payloads, send};
 use crate::error::LibraryError;
 use crate::labels;
 use crate::library::Library;
+use crate::safety::Places;
 
 /// A photo with the SHA-1 of its original.
 pub type Hashed = (Photo, Sha1);
 
-fn hashed(view: &View, ids: &[PhotoId]) -> Result<Vec<Hashed>, LibraryError> {
+/// Lost photos are left out. A phone must send them again, and must not take them for backed up.
+fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>, LibraryError> {
     let mut found = Vec::new();
     for id in ids {
-        found.extend(view.photo(id)?.zip(view.sha1(id)?));
+        if !places.is_lost(view, id)? {
+            found.extend(view.photo(id)?.zip(view.sha1(id)?));
+        }
     }
     Ok(found)
 }
 
-/// For each id, whether the household has that photo or has deleted it.
+/// For each id, whether the household has a copy of that photo or has deleted it.
 ///
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>, LibraryError> {
+    let places = Places::of(library);
     Ok(library
-        .read(move |view| ids.iter().map(|id| Ok(view.contains(id)?)).collect())
+        .read(move |view| {
+            ids.iter()
+                .map(|id| Ok(view.contains(id)? && !places.is_lost(view, id)?))
+                .collect()
+        })
         .await?
         .value)
 }
@@ -39,10 +48,11 @@ pub async fn with_sha1(
     library: &Library,
     beginnings: Vec<Vec<u8>>,
 ) -> Result<Vec<Vec<Hashed>>, LibraryError> {
+    let places = Places::of(library);
     let read = move |view: &View| {
         beginnings
             .iter()
-            .map(|bytes| hashed(view, &view.with_sha1(bytes)?))
+            .map(|bytes| hashed(view, &places, &view.with_sha1(bytes)?))
             .collect()
     };
     Ok(library.read(read).await?.value)
@@ -81,10 +91,11 @@ pub async fn list(
     from: usize,
     limit: usize,
 ) -> Result<(Vec<Hashed>, usize), LibraryError> {
+    let places = Places::of(library);
     let read = move |view: &View| {
         let all = view.uploads(sender)?;
         let page: Vec<_> = all.iter().copied().skip(from).take(limit).collect();
-        Ok((hashed(view, &page)?, all.len()))
+        Ok((hashed(view, &places, &page)?, all.len()))
     };
     Ok(library.read(read).await?.value)
 }
@@ -94,6 +105,8 @@ pub async fn list(
 pub struct Changes {
     /// The last page also has the uploads that are pending. They come again once they are in the chain.
     pub photos: Vec<Hashed>,
+    /// On the last page: the uploads of which no copy is left. A loss is no edit, so they come every time.
+    pub lost: Vec<Sha1>,
     /// The height up to which the list is complete.
     pub height: u64,
     /// Whether there are blocks after that height.
@@ -110,20 +123,36 @@ pub async fn changes(
     since: u64,
 ) -> Result<Changes, LibraryError> {
     const PAGE: usize = 1000;
+    crate::copy_counts::refresh(library).await?;
+    let has_losses = library
+        .copy_counts()
+        .borrow()
+        .as_ref()
+        .is_none_or(|counts| counts.lost() > 0);
     let page = crate::changes::since(library, since, PAGE).await?;
+    let places = Places::of(library);
     let read = move |view: &View| {
         let mut own = if page.more {
             Vec::new()
         } else {
-            view.pending_uploads(sender)
+            view.pending_uploads(sender)?
         };
         for id in page.ids {
             if view.is_from(sender, &id)? {
                 own.push(id);
             }
         }
+        let mut lost = Vec::new();
+        if has_losses && !page.more {
+            for id in view.uploads(sender)? {
+                if places.is_lost(view, &id)? {
+                    lost.extend(view.sha1(&id)?);
+                }
+            }
+        }
         Ok(Changes {
-            photos: hashed(view, &own)?,
+            lost,
+            photos: hashed(view, &places, &own)?,
             height: page.height,
             more: page.more,
         })

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_catalog::{Height, PhotoId, Revision, View};
+use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
 
 use super::store::Record;
 use crate::error::LibraryError;
@@ -10,18 +10,15 @@ use crate::error::LibraryError;
 /// How far the catalogue was looked at.
 #[derive(Clone, Default)]
 pub(super) struct Seen {
-    height: Option<Height>,
+    cursor: Cursor,
     revision: Revision,
-    /// Photos with pending edits, which may be dropped without a trace.
-    pending: Vec<PhotoId>,
 }
 
 impl Seen {
     pub(super) fn at(view: &View) -> Self {
         Self {
-            height: view.height(),
+            cursor: view.cursor(),
             revision: view.revision(),
-            pending: view.pending_since(0).collect(),
         }
     }
 
@@ -35,11 +32,13 @@ impl Seen {
 
     /// The photos that may be different in `view`. The first time, and in another history, these are all.
     pub(super) fn changed(&self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
-        let since = self.height.filter(|_| self.height <= view.height());
-        let (mut ids, _) = view.snapshot().changed_since(since, usize::MAX)?;
-        ids.extend(self.pending.iter().filter(|id| !view.is_pending(id)));
-        ids.extend(view.pending_since(self.revision));
-        if since.is_some() {
+        let (mut ids, mut cursor) = (Vec::new(), self.cursor);
+        while cursor != view.cursor() {
+            let (more, upto) = view.changes(cursor, usize::MAX)?;
+            ids.extend(more);
+            cursor = upto;
+        }
+        if self.cursor.height.is_some() {
             ids.extend(view.alike_files(&ids)?);
         }
         Ok(ids)

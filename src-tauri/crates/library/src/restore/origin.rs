@@ -62,20 +62,25 @@ impl Noted {
 
     /// Opens that bucket for the library in `root`.
     pub(super) async fn open(&self, root: &Path) -> Result<Bucket, LibraryError> {
-        let bucket = connect(&self.bucket)?;
-        let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
-        match contents {
-            Contents::Encrypted => {
-                let key = recovery_key(root).map_err(|error| node_error(root, error))?;
-                Ok(bucket.encrypted(&key.bucket_key()))
-            }
-            Contents::Plain => Ok(bucket),
-            // For example a folder with another disk mounted. Nothing would be found there.
-            Contents::Nothing => Err(LibraryError::Bucket(BucketError::Missing {
-                bucket: bucket.to_string(),
-                object: "the household's ledger".to_owned(),
-            })),
+        open_existing(root, &self.bucket).await
+    }
+}
+
+/// Opens a backup of the library in `root` that is only read.
+pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket, LibraryError> {
+    let bucket = connect(address)?;
+    let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
+    match contents {
+        Contents::Encrypted => {
+            let key = recovery_key(root).map_err(|error| node_error(root, error))?;
+            Ok(bucket.encrypted(&key.bucket_key()))
         }
+        Contents::Plain => Ok(bucket),
+        // For example a folder with another disk mounted. Nothing would be found there.
+        Contents::Nothing => Err(LibraryError::Bucket(BucketError::Missing {
+            bucket: bucket.to_string(),
+            object: "the household's ledger".to_owned(),
+        })),
     }
 }
 

@@ -1,11 +1,14 @@
-//! Pending edits and the blocks that contain them, reported in every order.
+//! What two devices show that never meet, and whose bundles are carried by hand.
 
 use std::path::PathBuf;
 
-use kinfolio_catalog::{Catalog, Change, Edit, LibraryEdit, PhotoId};
-use kinfolio_node::{Block, DeviceId, Founder, Node, Payload, Waiting};
+use kinfolio_catalog::{Change, PhotoId};
+use kinfolio_catalog::{Photo, SettingsChange};
+use kinfolio_node::Founder;
+use kinfolio_node::Intake;
 
-use super::Shown;
+use crate::edit::{self, Selection};
+use crate::household;
 use crate::upload;
 use crate::{Founding, Library};
 
@@ -50,18 +53,6 @@ pub(crate) async fn add(library: &Library, name: &'static str) -> PhotoId {
         .id
 }
 
-fn tagged(id: PhotoId, seq: u64, like: &Edit) -> Edit {
-    let change = Change {
-        add_tags: vec![format!("tag {seq}")],
-        ..Change::default()
-    };
-    let photos = vec![id];
-    let mut edit = like.clone();
-    edit.id.seq = seq;
-    edit.payload = Payload::Opaque(LibraryEdit::Change { photos, change }.encode());
-    edit
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn what_waits_is_shown_again_by_the_next_process() {
     let alone = Alone::found();
@@ -85,106 +76,144 @@ async fn what_waits_is_shown_again_by_the_next_process() {
     library.close().await;
 }
 
-/// Thousands of photos change in one step while another task reads.
-#[tokio::test(flavor = "multi_thread")]
-async fn a_large_change_is_shown_whole() {
-    let alone = Alone::found();
-    let library = Library::open(&alone.root).await.unwrap();
-    let id = add(&library, "one").await;
-    let added = library.node().waiting(None).await.unwrap();
-    let mut many = tagged(id, added.edits[0].id.seq + 1, &added.edits[0]);
-    let change = Change {
-        rating: Some(5),
-        ..Change::default()
-    };
-    let strangers = (0..4_000u16).map(|n| {
-        let mut stranger = PhotoId([0xee; 32]);
-        stranger.0[..2].copy_from_slice(&n.to_be_bytes());
-        stranger
-    });
-    let photos = strangers.chain([id]).collect();
-    many.payload = Payload::Opaque(LibraryEdit::Change { photos, change }.encode());
-    let held = library.shown().view();
-    let waiting = Waiting {
-        height: added.height,
-        edits: vec![many],
-    };
-    let changed = library.shown().wait(library.catalog(), waiting).unwrap();
-    assert_eq!(changed, [id]);
-    let rating = |view: &kinfolio_catalog::View| view.photo(&id).unwrap().unwrap().rating;
-    assert_eq!((rating(&held), rating(&library.shown().view())), (0, 5));
-    library.close().await;
+async fn both(alone: &Alone) -> [Library; 2] {
+    let there = alone.root.with_file_name("there");
+    [
+        Library::open(&alone.root).await.unwrap(),
+        Library::open(&there).await.unwrap(),
+    ]
 }
 
-/// An edit's acknowledgement, the report about the edits after it, and its block arrive in any
-/// order.
-#[tokio::test(flavor = "multi_thread")]
-async fn edits_told_late_twice_or_out_of_order_are_shown_once() {
-    let alone = Alone::found();
-    let library = Library::open(&alone.root).await.unwrap();
-    let id = add(&library, "one").await;
-    let added = library.node().waiting(None).await.unwrap();
-    let catalog = library.catalog();
-    let shown = Shown::new(library.device(), catalog.view().unwrap(), false);
-    let waiting = |edits: &[&Edit]| Waiting {
-        height: added.height,
-        edits: edits.iter().map(|&edit| edit.clone()).collect(),
-    };
-    let first = &added.edits[0];
-    let later: Vec<_> = (1..4)
-        .map(|n| tagged(id, first.id.seq + n, first))
-        .collect();
-    let tags = || {
-        let photo = shown.view().photo(&id).unwrap();
-        photo.map(|photo| photo.tags.len())
-    };
-    // A change of an unknown photo has no effect. Once the photo arrives, the change applies to it.
-    assert_eq!(shown.wait(catalog, waiting(&[&later[1]])).unwrap(), []);
-    assert_eq!(tags(), None);
-    let changed = shown.wait(catalog, waiting(&[first, &later[1]])).unwrap();
-    assert_eq!((changed, tags()), (vec![id], Some(1)));
-    shown
-        .wait(catalog, waiting(&[&later[0], &later[2]]))
+/// Gives `to` all bundles of `from`, the last one first, until it takes no more.
+async fn carry(from: &Library, to: &Library, intake: Intake) {
+    let plans = from.node().bundles(|_| true).await.unwrap();
+    for plan in plans.iter().rev().cycle().take(plans.len() * plans.len()) {
+        to.node()
+            .carry(plan.read().unwrap(), intake)
+            .await
+            .unwrap()
+            .unwrap();
+        super::update(to).await.unwrap();
+    }
+}
+
+async fn change(library: &Library, id: PhotoId, set: impl FnOnce(&mut Change)) {
+    let mut change = Change::default();
+    set(&mut change);
+    edit::apply(library, Selection::Ids(vec![id]), change)
+        .await
         .unwrap();
-    assert_eq!(tags(), Some(3));
-    assert_eq!(shown.last_pending(), Some(later[2].id));
-    assert_eq!(shown.wait(catalog, waiting(&[first])).unwrap(), []);
-    library.close().await;
 }
 
-#[test]
-fn what_a_block_brought_waits_no_more_whoever_says_so_late() {
-    let folder = tempfile::tempdir().unwrap();
-    let founding = Founding {
-        household: "Test".to_owned(),
-        device: "PC".to_owned(),
-    };
-    let root = folder.path().join("library");
-    crate::founding::found(&root, &founding).unwrap();
-    let runtime = tokio::runtime::Runtime::new().unwrap();
-    runtime.block_on(async {
-        let library = Library::open(&root).await.unwrap();
-        let id = add(&library, "one").await;
-        let node: &Node = library.node();
-        let blocks: Vec<Block> = node.blocks(0, 10).unwrap();
-        let edit = blocks[1].edits().next().unwrap();
-        let device: DeviceId = library.device();
-        let catalog: Catalog = library.catalog().clone();
-        let shown = Shown::new(device, catalog.view().unwrap(), false);
-        shown.took(&catalog, &blocks).unwrap();
-        // A ledger under repair that is shorter than its catalogue cannot know this.
-        let waiting = |height| Waiting {
-            height,
-            edits: vec![edit.clone()],
-        };
-        assert_eq!(shown.wait(&catalog, waiting(0)).unwrap(), []);
-        assert!(shown.asked_early());
-        let height = catalog.height().unwrap();
-        assert_eq!(shown.wait(&catalog, waiting(height)).unwrap(), []);
-        assert!(!shown.asked_early());
-        let photo = shown.view().photo(&id).unwrap().unwrap();
-        assert!(!photo.pending);
-        assert_eq!(shown.view().history(&id).unwrap().len(), 1);
+fn photo(library: &Library, id: PhotoId) -> Photo {
+    library.shown().view().photo(&id).unwrap().unwrap()
+}
+
+async fn wait_until_decided(library: &Library) {
+    library
+        .node()
+        .watch_pending()
+        .wait_for(|batches| *batches == 0)
+        .await
+        .unwrap();
+    super::update(library).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_edit_builds_on_the_pending_edits_that_its_author_saw() {
+    let alone = Alone::found();
+    let [one, two] = both(&alone).await;
+    let id = add(&one, "one").await;
+    change(&one, id, |change| {
+        (change.add_tags, change.rating) = (vec!["sea".into()], Some(1));
+    })
+    .await;
+    carry(&one, &two, Intake::InOrder).await;
+    change(&two, id, |change| {
+        (change.remove_tags, change.rating) = (vec!["sea".into()], Some(2));
+    })
+    .await;
+    change(&two, id, |change| change.trash = Some(true)).await;
+    carry(&two, &one, Intake::InOrder).await;
+    assert_eq!(photo(&one, id), photo(&two, id));
+    one.node().recover().await.unwrap();
+    wait_until_decided(&one).await;
+    for library in [one, two] {
+        let shown = photo(&library, id);
+        assert!(
+            shown.trashed && shown.tags.is_empty() && shown.conflicts.is_empty(),
+            "{shown:?}"
+        );
+        assert_eq!(
+            (
+                shown.rating,
+                library.shown().view().history(&id).unwrap().len()
+            ),
+            (2, 4)
+        );
         library.close().await;
-    });
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn both_devices_show_the_same_winner_of_a_conflict_and_deciding_keeps_it() {
+    let alone = Alone::found();
+    let [one, two] = both(&alone).await;
+    let id = add(&one, "one").await;
+    carry(&one, &two, Intake::InOrder).await;
+    change(&one, id, |change| change.rating = Some(1)).await;
+    change(&two, id, |change| change.rating = Some(2)).await;
+    carry(&one, &two, Intake::InOrder).await;
+    carry(&two, &one, Intake::InOrder).await;
+    let shown = photo(&one, id);
+    assert_eq!((&shown, shown.conflicts.len()), (&photo(&two, id), 1));
+    for library in [one, two] {
+        library.node().recover().await.unwrap();
+        wait_until_decided(&library).await;
+        assert_eq!(photo(&library, id).rating, shown.rating);
+        library.close().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn adoption_keeps_the_work_of_a_device_without_its_settings_removals_and_purges() {
+    let alone = Alone::found();
+    let [one, two] = both(&alone).await;
+    let (purged, again) = (add(&two, "purged").await, add(&two, "again").await);
+    let ids = vec![purged, again];
+    for &id in &ids {
+        change(&two, id, |change| change.trash = Some(true)).await;
+    }
+    crate::purge::purge(&two, Selection::Ids(ids.clone()), ids)
+        .await
+        .unwrap();
+    add(&two, "again").await;
+    let settings = SettingsChange {
+        bucket_encrypted: Some(true),
+        ..SettingsChange::default()
+    };
+    household::change_settings(&two, settings).await.unwrap();
+    household::remove(&two, one.device()).await.unwrap();
+    carry(&two, &one, Intake::InOrder).await;
+    assert!(photo(&one, purged).purged && !household::settings(&one).bucket_encrypted);
+
+    one.node().recover().await.unwrap();
+    wait_until_decided(&one).await;
+    household::remove(&one, two.device()).await.unwrap();
+    assert!(one.belongs() && !household::settings(&one).bucket_encrypted);
+    assert!(
+        photo(&one, purged).trashed && !photo(&one, purged).purged && !photo(&one, again).trashed
+    );
+    assert_eq!(photo(&one, again).added_by, two.device());
+
+    let late = add(&two, "late").await;
+    carry(&two, &one, Intake::InOrder).await;
+    assert!(!one.shown().view().contains(&late).unwrap());
+    for _ in 0..2 {
+        carry(&two, &one, Intake::Everything).await;
+        wait_until_decided(&one).await;
+    }
+    let edits = [purged, late].map(|id| one.shown().view().history(&id).unwrap().len());
+    assert_eq!(edits, [2, 1]);
+    tokio::join!(one.close(), two.close());
 }

@@ -3,19 +3,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use kinfolio_chain::batch::BATCH_EDITS_MAX;
 use kinfolio_chain::block::Draft;
+use kinfolio_chain::config::MEMBERS_MAX;
 use kinfolio_chain::edit::{Change, Membership};
 use kinfolio_chain::store::Store;
 use kinfolio_chain::{Batch, Block, EditId, Height, Owner, Payload, Role, Void};
+use kinfolio_chain::{Note, Summary};
 use kinfolio_consensus::{Begin, Micros};
 use kinfolio_transport::Ledger;
 use sha2::{Digest, Sha256};
 
+use super::SUBMITTED_EDITS_MAX;
 use super::carry_out::proposer;
 use super::{BATCH_BYTES_MAX, Clock, Engine};
 use crate::error::NodeError;
-use crate::mempool::{Claim, Gap, Mempool, Ticket, changes_members};
+use crate::mempool::{Claim, Gap, Mempool, Ticket};
 
 /// For how many blocks after its last edit a device counts as a writer. The answer to an edit and
 /// the next edit overlap with the following block.
@@ -45,6 +47,12 @@ pub(super) struct OwnEdits {
     pub(super) gossiped_at: Micros,
     /// This device's batches that were not sent to any other device yet.
     pub(super) unsent: Vec<Batch>,
+    /// Whether the first waiting batches are due to be sent again.
+    pub(super) sends_again: bool,
+    /// Whether more batches wait than the last message could hold.
+    pub(super) has_more: bool,
+    /// The last pending edit of each device that users see here.
+    pub(super) shown: Vec<EditId>,
     pub(super) next_seq: u64,
     /// The last block with an edit of this incarnation.
     pub(super) wrote_at: Height,
@@ -76,7 +84,7 @@ impl<S: Store> Engine<S> {
 
     /// Whether there is something to put into a block.
     pub(super) fn has_edits_to_propose(&self) -> bool {
-        !self.own.unsigned.is_empty() || self.mempool.has_work(&self.state)
+        !self.own.unsigned.is_empty() || self.has_work()
     }
 
     /// Queues edits for signing.
@@ -112,7 +120,7 @@ impl<S: Store> Engine<S> {
         self.own.unsigned_bytes = 0;
         for (ticket, those) in std::mem::take(&mut self.own.unsigned) {
             let more: usize = those.iter().map(Payload::encoded_len).sum();
-            let full = payloads.len() + those.len() > BATCH_EDITS_MAX;
+            let full = payloads.len() + those.len() > SUBMITTED_EDITS_MAX;
             if !payloads.is_empty() && (full || bytes + more > BATCH_BYTES_MAX) {
                 let (payloads, claims) =
                     (std::mem::take(&mut payloads), std::mem::take(&mut claims));
@@ -132,7 +140,19 @@ impl<S: Store> Engine<S> {
         }
     }
 
-    pub(super) fn sign(&mut self, clock: Clock, payloads: Vec<Payload>, claims: Vec<Claim>) {
+    pub(super) fn sign(&mut self, clock: Clock, mut payloads: Vec<Payload>, claims: Vec<Claim>) {
+        // The base covers what has been decided since it was shown.
+        let seen = self.own.shown.iter().copied();
+        let seen =
+            seen.filter(|&edit| edit.device != self.me.device && self.mempool.get(edit).is_some());
+        let seen: Vec<_> = seen.take(MEMBERS_MAX).collect();
+        let has_content = payloads
+            .iter()
+            .any(|payload| matches!(payload, Payload::Opaque(_)));
+        // A submitted payload must never pass for the note.
+        if has_content && !seen.is_empty() || payloads.last().and_then(Note::of).is_some() {
+            payloads.push(Note { seen, adopts: None }.to_payload());
+        }
         let (branch, base) = (self.state.branch(), self.state.height().max(self.seen));
         let batch = Batch::sign(
             &self.key,
@@ -143,7 +163,11 @@ impl<S: Store> Engine<S> {
             payloads,
         );
         self.own.next_seq = batch.next_seq();
-        self.own.unsent.push(batch.clone());
+        match self.mempool.stored() {
+            0 => self.own.unsent.push(batch.clone()),
+            // It must not arrive before the stored batches that it builds on.
+            _ => self.own.sends_again |= !self.own.has_more,
+        }
         self.mempool.push(clock.now, batch, claims);
     }
 
@@ -166,9 +190,10 @@ impl<S: Store> Engine<S> {
         let batch = block
             .batches()
             .iter()
-            .find(|batch| changes_members(batch))?;
+            .find(|batch| Summary::of(batch).changes_members)?;
         let own = batch.author.device == self.me.device;
-        if !own && !self.mempool.is_assigned(batch) {
+        let waiting = self.mempool.get(batch.id_at(0));
+        if !own && waiting.is_none_or(|entry| !entry.is_assigned() || entry.is_carried()) {
             return None;
         }
         let edit = batch.payloads.iter().find_map(|payload| match payload {
@@ -195,16 +220,11 @@ impl<S: Store> Engine<S> {
     /// Whether the author has written a newer change that still waits and replaces this one. If
     /// this one were written again, it would come after the newer one.
     fn is_revised_later(&self, batch: &Batch, change: &Change) -> bool {
-        let is_later = |one: &Batch| {
-            one.author.device == batch.author.device
-                && (one.author.incarnation, one.first_seq)
-                    > (batch.author.incarnation, batch.first_seq)
-        };
-        let waiting = self.mempool.assigned().into_iter().filter(is_later);
-        let mut payloads = waiting.flat_map(|one| one.payloads);
-        payloads.any(|payload| match payload {
-            Payload::Membership(later) => change.is_replaced_by(&later.change),
-            _ => false,
+        self.mempool.changes().any(|(entry, later)| {
+            entry.is_assigned()
+                && entry.device() == batch.author.device
+                && entry.summary.range.first() > batch.id_at(0)
+                && change.is_replaced_by(later)
         })
     }
 
@@ -231,16 +251,16 @@ impl<S: Store> Engine<S> {
         let mut mempool = std::mem::replace(&mut self.mempool, empty);
         mempool.review(|batch| self.revise_pending(batch));
         self.mempool = mempool;
-        self.own.unsent = self.mempool.assigned();
+        self.send_again();
     }
 
     /// Edits of dropped blocks may be based on heights that this chain does not have yet. They can
     /// enter once the chain is long enough. If nobody writes, this device writes empty edits to get
     /// there.
     pub(super) fn rebase_pending(&mut self, clock: Clock) {
-        let idle = self.own.unsigned.is_empty() && !self.mempool.has_work(&self.state);
+        let idle = self.own.unsigned.is_empty() && !self.has_work();
         let alone_late = idle && self.catch_up.is_idle() && self.replica.has_quorum();
-        if alone_late && self.has_all_votes() && self.mempool.is_ahead(&self.state, self.seen) {
+        if alone_late && self.has_all_votes() && self.has_edits_ahead() {
             let nothing = Payload::Opaque(Bytes::new());
             self.sign(clock, vec![nothing], Vec::new());
         }
@@ -257,8 +277,7 @@ impl<S: Store> Engine<S> {
         };
         if self.state.members_after(&again).is_ok() {
             self.write_change(clock, again.change, Vec::new());
-            let written = self.own.unsent.last().cloned();
-            self.store.set_aside(written.as_slice())?;
+            self.store_fresh(clock)?;
         }
         Ok(())
     }
@@ -274,10 +293,10 @@ impl<S: Store> Engine<S> {
         self.sign(clock, vec![edit], claims);
     }
 
-    pub(super) fn build(&mut self, clock: Clock) -> Block {
+    pub(super) fn build(&mut self, clock: Clock) -> Result<Block, NodeError> {
         self.counts.ballots += 1;
         self.sign_fresh(clock);
-        let batches = self.mempool.fill_block(&self.state);
+        let batches = self.fill_block()?;
         let draft = Draft {
             config_hash_next: self.state.config_hash_next(&batches),
             height: self.state.height() + 1,
@@ -289,7 +308,7 @@ impl<S: Store> Engine<S> {
             proposer: self.me,
             next_owner: self.next_owner(&batches),
         };
-        Block::build(draft, batches)
+        Ok(Block::build(draft, batches))
     }
 
     /// The owner of the next height. It is the voter within reach that wrote more than half of the

@@ -2,12 +2,11 @@
 //! vote itself, because only it knows that it is running. Until it votes, nobody waits for it. A
 //! voter that stopped counting because it was offline for long gets its vote back in the same way.
 
+use kinfolio_chain::Role;
 use kinfolio_chain::edit::Change;
 use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, Role};
 
 use super::{Clock, Engine, VotingStatus};
-use crate::mempool::changes_members;
 
 impl<S: Store> Engine<S> {
     /// Asks for a vote as soon as this chain reaches as far as the others'.
@@ -30,9 +29,7 @@ impl<S: Store> Engine<S> {
         if !self.is_candidate() || !self.has_caught_up() {
             return;
         }
-        let me = self.me.device;
-        let waits = |batch: &Batch| batch.author.device == me && changes_members(batch);
-        if self.mempool.assigned().iter().any(waits) {
+        if self.mempool.has_own_change() {
             return;
         }
         let (device, role) = (self.me.device, Role::Voter);

@@ -24,7 +24,7 @@ impl<S: Store> Engine<S> {
                     }
                     Output::Send { to, message } => self.send(to, PeerMessage::Synod(message)),
                     Output::Build { .. } => {
-                        let block = Arc::new(self.build(clock));
+                        let block = Arc::new(self.build(clock)?);
                         inputs.push_back(Input::Propose(block));
                     }
                     Output::Decide { block, .. } => {
@@ -35,7 +35,7 @@ impl<S: Store> Engine<S> {
                     }
                     Output::Outbid { .. } => {
                         self.counts.duels += 1;
-                        self.own.unsent = self.mempool.assigned();
+                        self.send_again();
                     }
                     Output::Behind { device, .. } => self.send_tip(device),
                     // What the bucket has accepted is settled height by height.
@@ -136,7 +136,11 @@ impl<S: Store> Engine<S> {
             self.own.wrote_at = height;
         }
         self.note_authors(block);
+        let before = (self.mempool.stored(), self.mempool.own_edits());
         let told = self.mempool.settle(block, &self.state, &judged);
+        if self.own.has_more && before != (self.mempool.stored(), self.mempool.own_edits()) {
+            self.send_again();
+        }
         if let Some((change, edit)) = overtaken
             && told.iter().all(|(_, receipt)| receipt.first != edit)
         {
@@ -153,9 +157,7 @@ impl<S: Store> Engine<S> {
             if self.state.is_removed(self.me.device) {
                 self.be_removed();
             }
-            // Edits of removed devices can never enter the chain.
-            let members = self.trusted_devices().clone();
-            self.mempool.retain_members(&members);
+            self.forget_strangers();
             // A device whose vote was needed for this decision may soon be gone.
             self.durable.learned();
         }

@@ -416,19 +416,6 @@ impl<S: Store> Engine<S> {
         Ok(())
     }
 
-    /// Whether a stored batch can ever enter the chain. Its author may have joined on a different
-    /// branch.
-    pub(super) fn may_enter(&self, batch: &Batch) -> bool {
-        let author = batch.author.device;
-        let enters =
-            author == self.me.device || self.state.configuration().member(author).is_some();
-        if !enters {
-            let edits = batch.payloads.len();
-            tracing::warn!(%author, edits, "edits of a device that is not a member here are left out");
-        }
-        enters
-    }
-
     /// A block that this device, or one that answered its survey, has accepted at the open height
     /// may have been decided on the branch that this device leaves. So its edits are stored as
     /// pending, durably.
@@ -436,7 +423,7 @@ impl<S: Store> Engine<S> {
         let Some(block) = self.replica.highest_accepted().cloned() else {
             return Ok(());
         };
-        self.resubmit(clock, block.batches().to_vec())
+        self.resubmit(clock, block.batches())
     }
 
     /// Makes sure, durably, that these edits enter the chain. They were acknowledged and are not in
@@ -444,12 +431,8 @@ impl<S: Store> Engine<S> {
     ///
     /// # Errors
     /// If they cannot be written.
-    pub fn resubmit(&mut self, clock: Clock, batches: Vec<Batch>) -> Result<(), NodeError> {
-        self.store.set_aside(&batches)?;
-        for batch in batches {
-            self.mempool.take_up(clock.now, batch);
-        }
-        Ok(())
+    pub fn resubmit(&mut self, clock: Clock, batches: &[Batch]) -> Result<(), NodeError> {
+        self.store_pending(clock, batches, false)
     }
 
     /// Whether this device is new or being repaired, and so has no branch of its own.

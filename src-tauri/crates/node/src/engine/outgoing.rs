@@ -4,20 +4,19 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use kinfolio_chain::Summary;
 use kinfolio_chain::batch::BATCH_EDITS_MAX;
 use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Refusal};
+use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload};
 use kinfolio_consensus::Micros;
 use kinfolio_transport::PeerMessage;
 
+use super::select::MESSAGE_BYTES_MAX;
 use super::{Action, Clock, Engine, QUORUM_WAIT, REPEAT, TELL_TIP};
 use crate::error::NodeError;
 
 /// How often edits must be found missing before they are given up.
 const GAP_REPEATS: u32 = 10;
-
-/// Approximate maximum bytes of edits in one message.
-const EDITS_BYTES_MAX: usize = 4 << 20;
 
 /// What the other devices were told, and when to tell them more.
 #[derive(Debug, Default)]
@@ -46,14 +45,11 @@ impl<S: Store> Engine<S> {
     /// Stores edits durably that have waited too long for a quorum, and acknowledges them. Also
     /// repeats messages that may have been lost.
     pub(super) fn repeat(&mut self, clock: Clock) -> Result<(), NodeError> {
+        // If earlier edits have waited in vain and no majority is in reach, there is nothing to wait for.
+        let is_alone = self.own.overdue && !self.replica.has_quorum();
         let oldest = self.mempool.oldest_unanswered();
-        if oldest.is_some_and(|since| since + QUORUM_WAIT <= clock.now) {
-            self.start_incarnation()?;
-            self.store.sync()?;
-            self.store.set_aside(&self.mempool.unanswered())?;
-            let told = self.mempool.answer_pending().into_iter();
-            self.actions
-                .extend(told.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
+        if oldest.is_some_and(|since| is_alone || since + QUORUM_WAIT <= clock.now) {
+            self.store_fresh(clock)?;
         }
         if !self.has_to_repeat() {
             self.outgoing.repeat_at = clock.now + REPEAT;
@@ -63,7 +59,7 @@ impl<S: Store> Engine<S> {
             self.hurry_healing(clock);
             self.ask_for_vote(clock);
             self.consider_other_lines();
-            self.own.unsent = self.mempool.assigned();
+            self.send_again();
         }
         if !self.has_unsent_tip() {
             self.outgoing.tell_at = clock.now + TELL_TIP;
@@ -133,23 +129,32 @@ impl<S: Store> Engine<S> {
 
     /// Sends this device's edits ahead of any ballot, so that the winner can include them. If this
     /// device proposes next, they can wait for its own block.
-    pub(super) fn gossip(&mut self, now: Micros) {
-        if self.own.unsent.is_empty() || self.replica.is_favourite() {
-            return;
+    pub(super) fn gossip(&mut self, now: Micros) -> Result<(), NodeError> {
+        if self.own.unsent.is_empty() && !self.own.sends_again || self.replica.is_favourite() {
+            return Ok(());
         }
-        let mut batches = std::mem::take(&mut self.own.unsent);
-        batches.retain(|batch| self.waits(batch));
-        if batches.is_empty() {
-            return;
-        }
-        self.own.gossiped_at = now;
         let voters = self.state.configuration().voters();
         let here: Vec<_> = voters
             .filter(|&one| self.peers.was_sent_hello(one))
             .collect();
+        let mut batches = std::mem::take(&mut self.own.unsent);
+        batches.retain(|batch| self.waits(batch));
+        if std::mem::take(&mut self.own.sends_again) && !here.is_empty() {
+            (batches, self.own.has_more) = self.fill_message()?;
+        }
+        if !batches.is_empty() {
+            self.own.gossiped_at = now;
+        }
         for device in here {
             self.send_edits(device, &batches);
         }
+        Ok(())
+    }
+
+    /// Sends the first waiting batches again at the end of the turn.
+    pub(super) fn send_again(&mut self) {
+        self.own.unsent.clear();
+        self.own.sends_again = true;
     }
 
     /// Sends edits in messages that are small enough for the receiver.
@@ -159,7 +164,7 @@ impl<S: Store> Engine<S> {
             let mut bytes = 0;
             let fits = rest.iter().take_while(|batch| {
                 bytes += batch.encoded_len();
-                bytes <= EDITS_BYTES_MAX
+                bytes <= MESSAGE_BYTES_MAX
             });
             // A single batch always fits: the size of its payloads is limited.
             let (now, later) = rest.split_at(fits.count().max(1));
@@ -170,10 +175,7 @@ impl<S: Store> Engine<S> {
 
     /// Whether the chain does not contain this batch yet.
     pub(super) fn waits(&self, batch: &Batch) -> bool {
-        !matches!(
-            self.state.check_order(batch),
-            Err(Refusal::Duplicate { .. })
-        )
+        !self.state.has_settled(&Summary::of(batch), false)
     }
 
     pub(super) fn notify_observers(&mut self, block: &Block) {

@@ -78,11 +78,7 @@ impl<S: Store> Engine<S> {
             // This device votes on nothing in a branch that it is about to leave.
             PeerMessage::Synod(_) if !self.may_lead(from) => {}
             PeerMessage::Synod(message) => return self.on_synod(clock, from, message),
-            PeerMessage::Edits(batches) => {
-                for batch in batches {
-                    self.on_edits(clock, from, batch);
-                }
-            }
+            PeerMessage::Edits(batches) => self.on_edits(clock, from, batches),
             PeerMessage::Tip { height, hash } => self.on_tip(from, height, hash)?,
             PeerMessage::Fetch { from: low, limit } => self.on_fetch(from, low, limit)?,
             PeerMessage::Blocks(blocks) => return self.on_blocks(clock, from, blocks),
@@ -175,8 +171,9 @@ impl<S: Store> Engine<S> {
         }
         self.catch_up.forget(from);
         self.note_witness(from, hello)?;
-        let own = self.mempool.assigned();
-        self.send_edits(from, &own);
+        let (batches, has_more) = self.fill_message()?;
+        self.own.has_more = has_more;
+        self.send_edits(from, &batches);
         self.on_tip(from, hello.height, hello.tip)?;
         if self.state.height() > hello.height {
             self.send_tip(from);
@@ -286,16 +283,21 @@ impl<S: Store> Engine<S> {
         self.state.check_knowing(block, &known)
     }
 
-    fn on_edits(&mut self, clock: Clock, from: DeviceId, batch: Batch) {
-        if !self.waits(&batch) || self.mempool.knows(&batch) {
-            return;
-        }
-        match self.state.check_batch_alone(&batch) {
-            Ok(()) => {
-                // If there is no room, it is gossiped again later.
-                self.mempool.push(clock.now, batch, Vec::new());
+    fn on_edits(&mut self, clock: Clock, from: DeviceId, batches: Vec<Batch>) {
+        for batch in batches {
+            let is_stored = self
+                .mempool
+                .get(batch.id_at(0))
+                .is_some_and(|entry| entry.stored().is_some());
+            if !self.waits(&batch) || is_stored || self.mempool.knows(&batch) {
+                continue;
             }
-            Err(refusal) => self.refuse(from, RefusalCode::Edits, refusal.to_string()),
+            if let Err(refusal) = self.state.check_batch_alone(&batch) {
+                self.refuse(from, RefusalCode::Edits, refusal.to_string());
+            } else if !self.mempool.push(clock.now, batch, Vec::new()) {
+                // The rest may build on it. All of it is gossiped again later.
+                return;
+            }
         }
     }
 

@@ -11,11 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::edit::Change;
 use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, Block, DeviceId, Role};
+use kinfolio_chain::{Block, DeviceId, Role};
 use kinfolio_consensus::Micros;
 
 use super::{Clock, Engine, VotingStatus};
-use crate::mempool::changes_members;
 
 /// How often the time is counted while a voter is silent.
 const STEP: Micros = 60_000_000;
@@ -199,9 +198,7 @@ impl<S: Store> Engine<S> {
         let Some(device) = self.silent_voter() else {
             return;
         };
-        let me = self.me.device;
-        let waits = |batch: &Batch| batch.author.device == me && changes_members(batch);
-        if self.mempool.assigned().iter().any(waits) {
+        if self.mempool.has_own_change() {
             return;
         }
         tracing::warn!(%device, "a device has been offline for so long that it stops counting towards the quorum");

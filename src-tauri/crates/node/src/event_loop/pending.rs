@@ -1,46 +1,88 @@
-//! Queries about edits that wait for a quorum.
+//! Requests about edits that wait for a quorum.
 
-use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, EditId};
+use kinfolio_chain::{Bundle, BundleError, EditId, EditRange};
 use tokio::sync::oneshot;
 
 use super::EventLoop;
+use super::recovery::Repair;
+use super::request::Waiter;
+use crate::engine::{Holding, Intake, Waiting};
 use crate::error::SubmitError;
-use crate::node::Waiting;
+use crate::mempool::Positions;
 
-impl EventLoop {
-    pub(super) fn notify_waiting(
-        &mut self,
-        after: Option<EditId>,
-        reply: oneshot::Sender<Result<Waiting, SubmitError>>,
-    ) {
-        let waiting = self.engine.as_mut().map(|engine| {
-            let height = engine.state().height();
-            // The stored pending edits include some that have entered the chain since the last
-            // cleanup of the disk.
-            let set_aside = engine.store().pending().iter();
-            let is_later = |batch: &&Batch| after.is_none_or(|after| last_of(batch) > after);
-            let set_aside: Vec<_> = set_aside.filter(is_later).cloned().collect();
-            let state = engine.state();
-            let next = |id: &EditId| state.next_seq(id.device, id.incarnation);
-            let edits = set_aside.iter().flat_map(Batch::edits);
-            let mut edits: Vec<_> = edits
-                .filter(|edit| after.is_none_or(|after| edit.id > after))
-                .filter(|edit| edit.id.seq >= next(&edit.id))
-                .collect();
-            edits.sort_by_key(|edit| edit.id);
-            Waiting { height, edits }
-        });
-        // The caller may be gone.
-        drop(reply.send(waiting.ok_or(SubmitError::Closed)));
+type Reply<T> = oneshot::Sender<Result<T, SubmitError>>;
+
+/// Each calls the engine's method of the same name.
+pub(crate) enum PendingRequest {
+    Waiting(Positions, Reply<Waiting>),
+    Holding(Vec<EditRange>, Reply<Vec<Holding>>),
+    Carry(Box<Bundle>, Intake, Reply<Result<usize, BundleError>>),
+    SetShownEdits(Vec<EditId>),
+}
+
+impl PendingRequest {
+    pub(super) fn fail(self, error: SubmitError) {
+        match self {
+            Self::Waiting(_, reply) => drop(reply.send(Err(error))),
+            Self::Holding(_, reply) => drop(reply.send(Err(error))),
+            Self::Carry(_, _, reply) => drop(reply.send(Err(error))),
+            Self::SetShownEdits(_) => {}
+        }
     }
 }
 
-/// The last edit of a batch. A batch is never empty.
-fn last_of(batch: &Batch) -> EditId {
-    EditId {
-        device: batch.author.device,
-        incarnation: batch.author.incarnation,
-        seq: batch.next_seq() - 1,
+impl EventLoop {
+    pub(super) fn on_pending(&mut self, request: PendingRequest) {
+        let Some(engine) = &mut self.engine else {
+            return request.fail(SubmitError::Closed);
+        };
+        // The caller may be gone.
+        match request {
+            PendingRequest::Waiting(from, reply) => {
+                // The caller goes on to read the blocks up to the height in the answer.
+                self.published.publish(engine);
+                drop(reply.send(Ok(engine.waiting(&from))));
+            }
+            PendingRequest::Holding(ranges, reply) => {
+                self.published.publish(engine);
+                drop(
+                    reply.send(Ok(ranges
+                        .into_iter()
+                        .map(|range| engine.holding(range))
+                        .collect())),
+                );
+            }
+            PendingRequest::SetShownEdits(last) => {
+                self.shown_edits.clone_from(&last);
+                engine.set_shown_edits(last);
+            }
+            PendingRequest::Carry(bundle, intake, reply) => {
+                // If the engine fails, the waiter gets the error.
+                let ticket = self.ticket(Waiter::Carry(reply));
+                let mut taken = Ok(0);
+                self.attempt(|engine, clock| {
+                    taken = engine.carry(clock, *bundle, intake)?;
+                    Ok(())
+                });
+                if let Some(engine) = &self.engine {
+                    self.published.publish(engine);
+                }
+                if let Some(Waiter::Carry(reply)) = self.waiters.remove(&ticket) {
+                    drop(reply.send(Ok(taken)));
+                }
+            }
+        }
+    }
+
+    /// Starts a new incarnation if this one is older than edits of this device that it has taken from a bundle.
+    pub(super) fn restart_if_behind(&mut self) {
+        let is_quiet = self.waiters.is_empty() && self.syncing.is_none();
+        if let Some(engine) = self
+            .engine
+            .take_if(|engine| is_quiet && engine.is_behind_itself())
+        {
+            self.counts = engine.counts();
+            self.repair = Some(Repair::Reopen);
+        }
     }
 }

@@ -147,7 +147,7 @@ impl EventLoop {
                 edits,
                 "edits of blocks that the other devices did not have are submitted again"
             );
-            engine.resubmit(clock, missing)?;
+            engine.resubmit(clock, &missing)?;
             identity::clear_outvoted(&root)
         });
     }
@@ -217,6 +217,7 @@ impl EventLoop {
         }
         engine.count_on(self.counts);
         engine.prune_after(self.prune_after);
+        engine.set_shown_edits(self.shown_edits.clone());
         self.published.replace_reader(engine.store().reader());
         self.engine = Some(engine);
         self.silent = false;

@@ -4,9 +4,10 @@ use std::net::TcpListener;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use kinfolio_chain::BundleError;
 use kinfolio_chain::edit::{Change, Task};
 use kinfolio_chain::store::StoreError;
-use kinfolio_chain::{Block, DeviceId, EditId, Height, TaskClaim, TaskName, TaskState};
+use kinfolio_chain::{Block, DeviceId, Height, TaskClaim, TaskName, TaskState};
 use kinfolio_consensus::Micros;
 use kinfolio_transport::{EntryRefused, Replies};
 use tokio::sync::oneshot;
@@ -14,7 +15,7 @@ use tokio::sync::oneshot;
 use crate::engine::EpochReason;
 use crate::error::{NodeError, SubmitError};
 use crate::mempool::Receipt;
-use crate::node::{Recovered, TaskAnswer, Waiting};
+use crate::node::{Recovered, TaskAnswer};
 
 /// Answers a submission.
 pub(crate) type Reply = oneshot::Sender<Result<Receipt, SubmitError>>;
@@ -74,10 +75,7 @@ pub(crate) enum Request {
     },
     /// After how long a silent voter stops counting. `None`: never.
     PruneAfter(Option<Micros>),
-    Waiting {
-        after: Option<EditId>,
-        reply: oneshot::Sender<Result<Waiting, SubmitError>>,
-    },
+    Pending(super::PendingRequest),
     /// A block could not be read.
     RepairBlock(StoreError),
     Close {
@@ -90,6 +88,7 @@ pub(super) enum Waiter {
     Edits(Reply),
     Entry(u64, Replies),
     Task(TaskReply),
+    Carry(oneshot::Sender<Result<Result<usize, BundleError>, SubmitError>>),
     Read(oneshot::Sender<Result<Height, SubmitError>>),
     Recovery(oneshot::Sender<Result<Recovered, SubmitError>>),
 }
@@ -104,6 +103,7 @@ impl Waiter {
                 replies.answer(id, Err(EntryRefused { detail }));
             }
             Self::Task(reply) => drop(reply.send(Err(error.clone()))),
+            Self::Carry(reply) => drop(reply.send(Err(error.clone()))),
             Self::Read(reply) => drop(reply.send(Err(error.clone()))),
             Self::Recovery(reply) => drop(reply.send(Err(error.clone()))),
         }
@@ -120,7 +120,7 @@ impl Request {
             Self::Task { reply, .. } => Waiter::Task(reply).fail(&error),
             Self::Look { reply, .. } => drop(reply.send(Err(error))),
             Self::List { reply } => drop(reply.send(Err(error))),
-            Self::Waiting { reply, .. } => drop(reply.send(Err(error))),
+            Self::Pending(request) => request.fail(error),
             Self::Learn { reply, .. } => drop(reply.send(Err(error))),
             Self::Read { reply } => Waiter::Read(reply).fail(&error),
             Self::Recover { reply, .. } => Waiter::Recovery(reply).fail(&error),

@@ -133,7 +133,7 @@ impl Node {
     }
 
     /// A reference to this node that does not keep it running.
-    pub(crate) fn weak(&self) -> impl Fn() -> Option<Self> + Send + Sync + use<> {
+    pub fn weak(&self) -> impl Fn() -> Option<Self> + Send + Sync + use<> {
         let (root, is_restored) = (Arc::clone(&self.root), Arc::clone(&self.is_restored));
         let (requests, words) = (self.requests.downgrade(), self.words.clone());
         let (published, permission) = (Arc::clone(&self.published), Arc::clone(&self.permission));

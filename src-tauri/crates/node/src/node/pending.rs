@@ -1,28 +1,83 @@
 //! Edits that are durable on this device and not in a block yet.
 
-use kinfolio_chain::{Edit, EditId, Height};
+use kinfolio_chain::store::StoreError;
+use kinfolio_chain::{Bundle, BundleError, EditId, EditRange};
+use tokio::sync::watch;
 
 use super::Node;
-use crate::error::SubmitError;
-use crate::event_loop::Request;
+use crate::bundling::BundlePlan;
+use crate::engine::{Holding, Intake, Waiting};
+use crate::error::{NodeError, SubmitError};
+use crate::event_loop::{PendingRequest, Request};
+use crate::mempool::Positions;
 
-/// Edits that wait for a quorum.
-#[derive(Clone, Debug)]
-pub struct Waiting {
-    /// The height of the chain that does not contain them.
-    pub height: Height,
-    /// The requested edits by id, those of each incarnation in the order of their numbers.
-    pub edits: Vec<Edit>,
-}
-
+/// The requests fail if the node is closed or its ledger fails.
 impl Node {
-    /// This device's edits that are stored as pending and are not in the chain at the returned
-    /// height. With `after`, only those with later ids. An edit that was acknowledged as pending
-    /// and is not listed is in the chain at or below that height.
-    ///
-    /// # Errors
-    /// If the node is closed or its ledger fails.
-    pub async fn waiting(&self, after: Option<EditId>) -> Result<Waiting, SubmitError> {
-        self.ask(|reply| Request::Waiting { after, reply }).await
+    /// The stored pending batches from these positions on. An edit that was acknowledged as pending and is not among
+    /// them is in the chain at or below the returned height.
+    pub async fn waiting(&self, from: Positions) -> Result<Waiting, SubmitError> {
+        self.ask(|reply| Request::Pending(PendingRequest::Waiting(from, reply)))
+            .await
+    }
+
+    /// Bundles of the stored pending batches that `is_wanted` accepts.
+    pub async fn bundles(
+        &self,
+        is_wanted: impl Fn(&EditRange) -> bool,
+    ) -> Result<Vec<BundlePlan>, SubmitError> {
+        let waiting = self.waiting(Positions::new()).await?;
+        Ok(waiting.bundles(&self.published.configuration(), is_wanted))
+    }
+
+    /// What this device has of each range.
+    pub async fn holding(&self, ranges: Vec<EditRange>) -> Result<Vec<Holding>, SubmitError> {
+        self.ask(|reply| Request::Pending(PendingRequest::Holding(ranges, reply)))
+            .await
+    }
+
+    /// Takes the new batches of a bundle, durably. Returns their number, or why the bundle is refused.
+    pub async fn carry(
+        &self,
+        bundle: Bundle,
+        intake: Intake,
+    ) -> Result<Result<usize, BundleError>, SubmitError> {
+        self.ask(|reply| Request::Pending(PendingRequest::Carry(Box::new(bundle), intake, reply)))
+            .await
+    }
+
+    /// Users see the pending edits of each device up to these. Edits that are submitted from now on name them.
+    pub async fn set_shown_edits(&self, last: Vec<EditId>) {
+        // A closed node writes no more edits.
+        drop(
+            self.requests
+                .send(Request::Pending(PendingRequest::SetShownEdits(last)))
+                .await,
+        );
+    }
+
+    /// Watches the number of stored pending batches.
+    pub fn watch_pending(&self) -> watch::Receiver<usize> {
+        self.published.stored_batches.subscribe()
+    }
+
+    /// Reports that a pending batch could not be read, so that the log is repaired. Returns the caller's error.
+    pub fn unreadable_batch(&self, error: StoreError) -> NodeError {
+        if let StoreError::Damaged {
+            path,
+            offset,
+            damage,
+        } = &error
+        {
+            let (path, offset, damage) = (path.clone(), *offset, damage.clone());
+            drop(
+                self.requests
+                    .try_send(Request::RepairBlock(StoreError::Damaged {
+                        path,
+                        offset,
+                        damage,
+                    })),
+            );
+        }
+        error.into()
     }
 }

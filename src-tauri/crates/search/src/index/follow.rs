@@ -2,18 +2,18 @@
 //! changes, not on the size of the library.
 
 use std::collections::BTreeSet;
-use std::sync::atomic::Ordering;
 
-use kinfolio_catalog::{Height, PhotoId, Revision, View};
+use kinfolio_catalog::Cursor;
+use kinfolio_catalog::{Height, PhotoId, View};
 use parking_lot::MutexGuard;
 use tantivy::query::TermSetQuery;
 use tantivy::{IndexReader, IndexWriter, TantivyError, Term};
 
-use super::{Index, IndexError, PAYLOAD, next_of};
+use super::{Index, IndexError, payload};
 use crate::filter::Filter;
 use crate::page::{self, SegmentRows};
 use crate::query::{Flag, Sort};
-use crate::schema::{FORMAT, Fields};
+use crate::schema::Fields;
 use crate::words::WordCache;
 
 /// Number of photos read from the catalogue at a time.
@@ -21,27 +21,8 @@ const FOLLOW_PHOTOS: usize = 2_000;
 /// Number of photos in a commit, so that a long rebuild can resume after a crash.
 const COMMIT_PHOTOS: usize = 100_000;
 
-/// The index writer, with the state of its last update.
-pub(super) struct Writer {
-    index: IndexWriter,
-    /// Photos whose documents include pending edits.
-    pending: BTreeSet<PhotoId>,
-    /// The last revision of the view that was indexed; 0 in a new process.
-    revision: Revision,
-}
-
-impl Writer {
-    pub(super) fn new(index: IndexWriter, pending: BTreeSet<PhotoId>) -> Writer {
-        Writer {
-            index,
-            pending,
-            revision: 0,
-        }
-    }
-}
-
 /// Photos whose documents are marked as including pending edits.
-pub(super) fn marked(
+fn marked(
     fields: &Fields,
     reader: &IndexReader,
     briefs: &SegmentRows,
@@ -74,8 +55,8 @@ impl Index {
         *self.inner.progress.lock() = None;
         if followed.is_err() {
             // Ignore errors of the rollback, and report the original one.
-            let _ = writer.index.rollback();
-            let _ = writer.index.garbage_collect_files().wait();
+            let _ = writer.rollback();
+            let _ = writer.garbage_collect_files().wait();
         }
         followed
     }
@@ -88,7 +69,7 @@ impl Index {
         let running = *self.inner.progress.lock();
         let (done, all) = match running {
             Some(running) => running,
-            None => (0, view.snapshot().count_changed_since(self.height())?),
+            None => (0, view.count_changes(self.cursor())?),
         };
         Ok((all > FOLLOW_PHOTOS as u64).then_some((done, all)))
     }
@@ -99,68 +80,81 @@ impl Index {
     /// If the disk fails; the index is then unchanged.
     pub fn begin_again(&self) -> Result<(), IndexError> {
         let mut writer = self.writer();
-        writer.index.delete_all_documents()?;
-        writer.pending.clear();
-        writer.revision = 0;
-        self.commit(&mut writer.index, None)
+        writer.delete_all_documents()?;
+        self.commit(&mut writer, Cursor::default())
     }
 
-    fn writer(&self) -> MutexGuard<'_, Writer> {
+    fn writer(&self) -> MutexGuard<'_, IndexWriter> {
         // After a panic there can be uncommitted documents. The next rollback, or indexing the same photos again,
         // corrects this.
         self.inner.writer.lock()
     }
 
-    fn take_over(&self, writer: &mut Writer, view: &View) -> Result<Option<Height>, IndexError> {
-        let snapshot = view.snapshot();
-        let target = snapshot.height();
-        let mut height = self.height();
+    fn take_over(
+        &self,
+        writer: &mut IndexWriter,
+        view: &View,
+    ) -> Result<Option<Height>, IndexError> {
+        let mut cursor = self.cursor();
         let mut uncommitted = 0;
-        if height > target {
-            writer.index.delete_all_documents()?;
-            height = None;
-            uncommitted = 1;
+        if cursor.height > view.height() {
+            writer.delete_all_documents()?;
+            (cursor, uncommitted) = (Cursor::default(), 1);
         }
-        // A snapshot contains every photo once, so an initially empty index has nothing to replace.
-        let replace = height.is_some();
-        let (mut done, all) = (0, snapshot.count_changed_since(height)?);
-        while height < target {
-            let (ids, upto) = snapshot.changed_since(height, FOLLOW_PHOTOS)?;
+        if !view.continues(cursor)? {
+            uncommitted += self.put_dropped(writer, view, cursor.height)?;
+        }
+        let was_empty = cursor.height.is_none();
+        let (mut done, all) = (0, view.count_changes(cursor)?);
+        while cursor != view.cursor() {
+            let (ids, upto) = view.changes(cursor, FOLLOW_PHOTOS)?;
+            // The blocks bring every photo once, so an empty index has nothing to replace for them.
+            let replace = !was_empty || upto.pending.is_some();
             let ids = view.in_import_order(ids)?;
             let changed: BTreeSet<_> = ids.iter().collect();
             // One block can change any number of photos.
             for some in ids.chunks(FOLLOW_PHOTOS) {
-                self.put(&writer.index, view, some, replace)?;
+                self.put(writer, view, some, replace)?;
                 if replace {
                     let alike = view.alike_files(some)?.into_iter();
                     let alike: Vec<_> = alike.filter(|id| !changed.contains(id)).collect();
-                    self.put(&writer.index, view, &alike, true)?;
+                    self.put(writer, view, &alike, true)?;
                 }
                 done += some.len() as u64;
                 *self.inner.progress.lock() = Some((done, all));
             }
             uncommitted += ids.len();
-            height = upto;
+            cursor = upto;
             if uncommitted >= COMMIT_PHOTOS {
-                self.commit(&mut writer.index, height)?;
+                self.commit(writer, cursor)?;
                 uncommitted = 0;
             }
         }
-        let ended = writer.pending.iter().filter(|id| !view.is_pending(id));
-        let mut touched: Vec<_> = ended.copied().collect();
-        touched.extend(view.pending_since(writer.revision));
-        touched.extend(view.alike_files(&touched)?);
-        for ids in touched.chunks(FOLLOW_PHOTOS) {
-            self.put(&writer.index, view, ids, true)?;
-        }
-        uncommitted += touched.len();
         if uncommitted > 0 {
-            self.commit(&mut writer.index, height)?;
+            self.commit(writer, cursor)?;
         }
-        writer.pending = view.pending_since(0).collect();
-        writer.revision = view.revision();
-        self.inner.next.store(next_of(height), Ordering::Release);
-        Ok(height)
+        *self.inner.cursor.lock() = cursor;
+        Ok(cursor.height)
+    }
+
+    /// Writes the photos again whose pending edits are gone without a trace above `height`. Returns their number.
+    fn put_dropped(
+        &self,
+        writer: &IndexWriter,
+        view: &View,
+        height: Option<Height>,
+    ) -> Result<usize, IndexError> {
+        let mut dropped = Vec::new();
+        for id in marked(&self.inner.fields, &self.inner.reader, &self.inner.briefs)? {
+            if !view.has_changed_since(&id, height)? {
+                dropped.push(id);
+            }
+        }
+        dropped.extend(view.alike_files(&dropped)?);
+        for ids in dropped.chunks(FOLLOW_PHOTOS) {
+            self.put(writer, view, ids, true)?;
+        }
+        Ok(dropped.len())
     }
 
     /// Writes the documents of photos. With `replace`, deletes earlier ones first.
@@ -191,13 +185,13 @@ impl Index {
         Ok(())
     }
 
-    fn commit(&self, index: &mut IndexWriter, height: Option<Height>) -> Result<(), IndexError> {
+    fn commit(&self, index: &mut IndexWriter, cursor: Cursor) -> Result<(), IndexError> {
         let mut commit = index.prepare_commit()?;
-        commit.set_payload(&format!("{PAYLOAD} {FORMAT} {}", next_of(height)));
+        commit.set_payload(&payload(cursor));
         commit.commit()?;
         self.inner.reader.reload()?;
         self.inner.briefs.follow(&self.inner.reader.searcher())?;
-        self.inner.next.store(next_of(height), Ordering::Release);
+        *self.inner.cursor.lock() = cursor;
         Ok(())
     }
 }

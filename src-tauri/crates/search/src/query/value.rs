@@ -2,6 +2,7 @@
 
 use std::ops::Bound;
 
+use kinfolio_catalog::Safety;
 use kinfolio_catalog::field;
 use kinfolio_messages::MessageText;
 
@@ -198,6 +199,9 @@ fn is(value: &Value) -> Result<Node, QueryError> {
         "favorite" => Ok(Node::Flag(Flag::Favorite)),
         "trashed" => Ok(Node::Flag(Flag::Trashed)),
         "pending" => Ok(Node::Flag(Flag::Pending)),
+        "safe" => Ok(Node::Safety(Safety::Safe)),
+        "only-copy" => Ok(Node::Safety(Safety::OneCopy)),
+        "lost" => Ok(Node::Safety(Safety::Lost)),
         "video" => Ok(Node::Flag(Flag::Video)),
         "duplicate" => Ok(Node::Flag(Flag::Duplicate)),
         "portrait" => Ok(Node::Flag(Flag::Portrait)),

@@ -11,6 +11,8 @@ pub(crate) fn request(file: FileRef, offset: u64) -> proto::FetchRequest {
         FileKind::Preview1080 => proto::FileKind::Preview1080,
         FileKind::Video => proto::FileKind::Video,
         FileKind::Secrets => proto::FileKind::Secrets,
+        FileKind::BundleList => proto::FileKind::BundleList,
+        FileKind::Bundle => proto::FileKind::Bundle,
         FileKind::Findings => proto::FileKind::Findings,
     };
     proto::FetchRequest {
@@ -27,6 +29,8 @@ pub(crate) fn file(request: &proto::FetchRequest) -> Result<FileRef, DecodeError
         Ok(proto::FileKind::Preview1080) => FileKind::Preview1080,
         Ok(proto::FileKind::Video) => FileKind::Video,
         Ok(proto::FileKind::Secrets) => FileKind::Secrets,
+        Ok(proto::FileKind::BundleList) => FileKind::BundleList,
+        Ok(proto::FileKind::Bundle) => FileKind::Bundle,
         Ok(proto::FileKind::Findings) => FileKind::Findings,
         Ok(proto::FileKind::Unspecified) | Err(_) => return Err(DecodeError::UnknownKind),
     };

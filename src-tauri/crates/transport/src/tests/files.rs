@@ -58,6 +58,8 @@ impl Files for Shelf {
                 FileKind::Preview1080
                 | FileKind::Video
                 | FileKind::Secrets
+                | FileKind::BundleList
+                | FileKind::Bundle
                 | FileKind::Findings => {
                     return Err(FileRefused::Unreadable("a scratch".to_owned()));
                 }

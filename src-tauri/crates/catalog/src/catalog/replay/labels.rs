@@ -6,14 +6,14 @@
 use super::{EditOrigin, Replay};
 use crate::catalog::CatalogError;
 use crate::catalog::row::{HistoryKind, RelabelRow};
-use crate::catalog::state::{EditPosition, ReplayState};
+use crate::catalog::state::EditPosition;
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::merge::{Names, Renames, Stamp};
 use crate::payload::Change;
 use crate::photo_id::PhotoId;
 
-impl<G: ReplayState> Replay<G> {
+impl Replay<'_> {
     pub(super) fn make(
         &mut self,
         place: &EditOrigin,
@@ -25,7 +25,7 @@ impl<G: ReplayState> Replay<G> {
         let mut made = Vec::new();
         let (label, _) = name_of_now(&self.moves_unseen(place)?, list, label);
         self.make_one(list, label, true, &mut made)?;
-        self.keep(place, None, made, Vec::new())
+        self.keep(place, None, made, &[])
     }
 
     pub(super) fn relabel(
@@ -37,7 +37,7 @@ impl<G: ReplayState> Replay<G> {
         self.state.put_payload(place.at(), raw)?;
         let moved = self.move_of_now(place, moved)?;
         self.restore_removed(place, &moved)?;
-        let mut photos = self.state.labelled(&moved)?;
+        let mut photos = self.state.labels.labelled(&moved)?;
         // Changes by earlier edits of the same transaction are not in the state yet.
         let labels = |list, row: &super::PhotoRow| {
             let mut names = row.annotations.labels(list).names();
@@ -60,7 +60,7 @@ impl<G: ReplayState> Replay<G> {
         }
         let mut made = Vec::new();
         let unseen = self.renames_unseen_by_remover(place, &moved)?;
-        let here = self.state.made(&moved)?.into_iter();
+        let here = self.state.labels.made(&moved)?.into_iter();
         let here: Vec<_> = here.map(|label| (moved.renamed(&label), label)).collect();
         for (renamed, label) in here {
             let spared = unseen.iter().any(|rename| rename.can_produce(&label));
@@ -71,7 +71,7 @@ impl<G: ReplayState> Replay<G> {
                 self.make_one(moved.list, renamed, true, &mut made)?;
             }
         }
-        self.keep(place, Some(moved), made, relabelled)
+        self.keep(place, Some(moved), made, &relabelled)
     }
 
     /// A rename counts more than a removal that its author had not seen: the label comes back, and is then renamed.
@@ -86,7 +86,13 @@ impl<G: ReplayState> Replay<G> {
         let is_removal = |one: &LabelRename| {
             one.to.is_none() && one.list == moved.list && one.from == moved.from
         };
-        for (at, by, one) in self.state.moves_above(place.author.base)?.into_iter().rev() {
+        for (at, by, one) in self
+            .state
+            .labels
+            .moves_above(place.author.seen.height)?
+            .into_iter()
+            .rev()
+        {
             if is_removal(&one) && !place.author.has_seen(&by) {
                 for id in self.unmake(at)? {
                     self.take_back(place, at, id)?;
@@ -149,7 +155,7 @@ impl<G: ReplayState> Replay<G> {
         wanted: bool,
         made: &mut Vec<(LabelKind, String, bool)>,
     ) -> Result<(), CatalogError> {
-        let before = self.state.make(list, &label, wanted)?;
+        let before = self.state.labels.make(list, &label, wanted)?;
         if before != wanted {
             made.push((list, label, before));
         }
@@ -161,21 +167,21 @@ impl<G: ReplayState> Replay<G> {
         place: &EditOrigin,
         moved: Option<LabelRename>,
         made: Vec<(LabelKind, String, bool)>,
-        photos: Vec<PhotoId>,
+        photos: &[PhotoId],
     ) -> Result<(), CatalogError> {
         let by = place.author.stamp;
         let row = RelabelRow { by, moved, made };
-        self.state.put_relabel(place.at(), row, photos)?;
+        self.state.labels.put_relabel(place.at(), &row, photos)?;
         self.step(place, None)
     }
 
     /// Reverts an edit of a list of labels; returns the photos whose labels must be restored.
     pub(super) fn unmake(&mut self, at: EditPosition) -> Result<Vec<PhotoId>, CatalogError> {
-        let Some((row, photos)) = self.state.take_relabel(at)? else {
+        let Some((row, photos)) = self.state.labels.take_relabel(at)? else {
             return Ok(Vec::new());
         };
         for (list, label, before) in row.made.into_iter().rev() {
-            self.state.make(list, &label, before)?;
+            self.state.labels.make(list, &label, before)?;
         }
         Ok(photos)
     }
@@ -219,7 +225,11 @@ impl<G: ReplayState> Replay<G> {
 
     /// The renames and removals that the author of an edit had not seen, in chain order.
     fn moves_unseen(&self, place: &EditOrigin) -> Result<Vec<(Stamp, LabelRename)>, CatalogError> {
-        let moves = self.state.moves_above(place.author.base)?.into_iter();
+        let moves = self
+            .state
+            .labels
+            .moves_above(place.author.seen.height)?
+            .into_iter();
         let unseen = moves.filter(|(_, by, _)| !place.author.has_seen(by));
         Ok(unseen.map(|(_, by, moved)| (by, moved)).collect())
     }

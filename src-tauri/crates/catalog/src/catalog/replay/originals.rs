@@ -12,10 +12,9 @@ use kinfolio_chain::Height;
 use super::{EditOrigin, Replay};
 use crate::catalog::CatalogError;
 use crate::catalog::row::HistoryKind;
-use crate::catalog::state::ReplayState;
 use crate::photo_id::PhotoId;
 
-impl<G: ReplayState> Replay<G> {
+impl Replay<'_> {
     /// The author changes which originals it keeps.
     pub(super) fn kept(
         &mut self,
@@ -106,7 +105,7 @@ impl<G: ReplayState> Replay<G> {
         generation: Height,
         seen: Height,
     ) -> Result<(), CatalogError> {
-        let seen = seen.min(place.author.base);
+        let seen = seen.min(place.author.seen.height);
         for id in originals {
             self.state.take_leftover(bucket, id, generation, seen)?;
         }

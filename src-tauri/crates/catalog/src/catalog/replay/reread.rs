@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use super::{EditOrigin, Replay};
 use crate::catalog::CatalogError;
 use crate::catalog::row::HistoryKind;
-use crate::catalog::state::{EditPosition, ReplayState};
+use crate::catalog::state::EditPosition;
 use crate::payload::{LibraryEdit, PhotoAdded};
 use crate::photo_id::PhotoId;
 use kinfolio_metadata::Metadata;
 
-impl<G: ReplayState> Replay<G> {
+impl Replay<'_> {
     pub(super) fn reread(
         &mut self,
         place: &EditOrigin,

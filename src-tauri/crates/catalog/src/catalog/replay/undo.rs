@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{EditOrigin, Replay};
 use crate::catalog::CatalogError;
 use crate::catalog::row::HistoryKind;
-use crate::catalog::state::{EditPosition, ReplayState};
+use crate::catalog::state::EditPosition;
 use crate::merge::Stamp;
 use crate::payload::{ActionName, LibraryEdit};
 use crate::photo::Undone;
 use crate::photo_id::PhotoId;
 
-impl<G: ReplayState> Replay<G> {
+impl Replay<'_> {
     pub(super) fn undo(
         &mut self,
         place: &EditOrigin,

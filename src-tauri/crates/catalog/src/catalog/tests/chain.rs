@@ -93,6 +93,12 @@ impl Chain {
             signature: ed25519_dalek::Signature::from_bytes(&[0; 64]),
         };
         *seq = batch.next_seq();
+        self.decide(vec![batch]);
+    }
+
+    /// Adds a block with these batches.
+    pub(super) fn decide(&mut self, batches: Vec<Batch>) {
+        let author = batches[0].author;
         let height = self.blocks.len() as u64;
         let draft = Draft {
             height,
@@ -105,7 +111,7 @@ impl Chain {
             proposer: author,
             next_owner: author,
         };
-        self.blocks.push(Block::build(draft, vec![batch]));
+        self.blocks.push(Block::build(draft, batches));
     }
 }
 

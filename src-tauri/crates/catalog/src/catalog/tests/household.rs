@@ -4,7 +4,7 @@ use kinfolio_chain::DeviceId;
 
 use super::chain::{Chain, photo, tagged, undo};
 use super::{add_tag, change, id, open, trash};
-use crate::catalog::{Catalog, CopyCounts, Held, Leftovers};
+use crate::catalog::{Catalog, Leftovers};
 use crate::payload::LibraryEdit;
 use crate::photo::HistoryEvent;
 use crate::photo_id::PhotoId;
@@ -28,34 +28,17 @@ fn holds(catalog: &Catalog, n: u8) -> Vec<u8> {
 /// Counting all photos together must match asking about each one.
 fn counted_as_told(catalog: &Catalog, devices: &[DeviceId]) {
     let snapshot = catalog.snapshot().unwrap();
-    let mut told = CopyCounts {
-        devices: devices
-            .iter()
-            .map(|&device| (device, Held::default()))
-            .collect(),
-        ..CopyCounts::default()
-    };
-    for n in 0..=u8::MAX {
-        let id = id(n);
-        told.originals += u64::from(snapshot.contains_unpurged(&id).unwrap());
-        let stored = snapshot.stored(&id).unwrap();
-        let stored = stored.iter().any(|(bucket, _)| bucket == BUCKET);
-        told.stored += u64::from(stored);
-        let holders = snapshot.holders(&id, devices).unwrap();
-        let sole = holders.len() == 1 && !stored;
-        let paired = holders.len() + usize::from(stored) == 2;
-        let lost = holders.is_empty() && !stored && snapshot.contains_unpurged(&id).unwrap();
-        told.lost += u64::from(lost);
-        for (device, _) in holders {
-            let mut counts = told.devices.iter_mut();
-            let (_, held) = counts.find(|(one, _)| *one == device).unwrap();
-            held.originals += 1;
-            held.sole += u64::from(sole);
-            held.paired += u64::from(paired);
-        }
-    }
-    let counted = snapshot.count_copies(devices, Some(BUCKET)).unwrap();
-    assert_eq!(counted, told);
+    let mut visited = Vec::new();
+    snapshot
+        .visit_copies(devices, |id, _, copies| visited.push((id, copies)))
+        .unwrap();
+    let known = (0..=u8::MAX)
+        .map(id)
+        .filter(|id| snapshot.contains_unpurged(id).unwrap());
+    let asked: Vec<_> = known
+        .map(|id| (id, snapshot.recorded_copies(&id, devices).unwrap()))
+        .collect();
+    assert_eq!(visited, asked);
 }
 
 fn kept(held: &[PhotoId], dropped: &[PhotoId]) -> LibraryEdit {

@@ -1,9 +1,12 @@
 //! Tests of pending edits on top of the chain: they are shown as they will be once they are in it.
 
-use kinfolio_chain::{DeviceId, Edit, EditId, Incarnation, Payload};
+use kinfolio_chain::{Batch, Note, Owner, Summary};
+use kinfolio_chain::{DeviceId, EditId, Incarnation, Payload};
 use proptest::{prop_assert_eq, proptest};
 
+use super::chain::Chain;
 use super::chain::{context, photo, undo};
+use super::random::chain_of;
 use super::random::{acts, chain, steps};
 use super::{add_tag, change, id, open};
 use crate::catalog::View;
@@ -11,22 +14,56 @@ use crate::label::LabelKind;
 use crate::payload::LibraryEdit;
 use crate::photo::Photo;
 use crate::photo_id::PhotoId;
+use crate::{Catalog, Cursor, FeatureLevel};
 
-/// Edits of device 1 in its next incarnation, which has seen `base`.
-fn pending(base: u64, acts: &[(u8, LibraryEdit)]) -> Vec<Edit> {
-    let edit = |(seq, (action, edit)): (u64, &(u8, LibraryEdit))| Edit {
-        id: EditId {
-            device: DeviceId([1; 16]),
+/// A batch of a device in its next incarnation, which has seen `base` and these pending edits.
+fn batch(
+    device: u8,
+    first_seq: u64,
+    base: u64,
+    seen: Vec<EditId>,
+    acts: &[(u8, LibraryEdit)],
+) -> Batch {
+    let payloads = acts
+        .iter()
+        .map(|(action, edit)| Payload::Opaque(edit.encode_on(context(*action))));
+    let note = (!seen.is_empty()).then(|| Note { seen, adopts: None }.to_payload());
+    Batch {
+        author: Owner {
+            device: DeviceId([device; 16]),
             incarnation: Incarnation {
                 counter: 2,
                 nonce: 0,
             },
-            seq,
         },
+        branch: 0,
+        first_seq,
         base,
-        payload: Payload::Opaque(edit.encode_on(context(*action))),
-    };
-    (0..).zip(acts).map(edit).collect()
+        payloads: payloads.chain(note).collect(),
+        signature: ed25519_dalek::Signature::from_bytes(&[0; 64]),
+    }
+}
+
+/// One batch of device 1 for each edit.
+fn pending(base: u64, acts: &[(u8, LibraryEdit)]) -> Vec<Batch> {
+    (0..)
+        .zip(acts.chunks(1))
+        .map(|(seq, act)| batch(1, seq, base, Vec::new(), act))
+        .collect()
+}
+
+/// Shows further pending batches on device 1.
+fn show(catalog: &Catalog, batches: &[Batch]) -> View {
+    let mut update = catalog.update().unwrap();
+    update.pending(DeviceId([1; 16]), batches).unwrap();
+    update.commit().unwrap();
+    catalog.view().unwrap()
+}
+
+/// Shows these pending batches in place of all others.
+fn show_only(catalog: &Catalog, batches: &[Batch]) -> View {
+    catalog.apply(&[]).unwrap();
+    show(catalog, batches)
 }
 
 /// The content of a view for the five photos, except what depends on a block.
@@ -88,6 +125,16 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
     )
 }
 
+/// A catalogue at the newest feature level with this history.
+fn updated_household(steps: &[super::random::Step]) -> (tempfile::TempDir, Catalog, Chain) {
+    let mut chain = chain_of(Chain::founded(), steps);
+    chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+    let dir = tempfile::tempdir().unwrap();
+    let catalog = open(&dir);
+    catalog.apply(chain.blocks()).unwrap();
+    (dir, catalog, chain)
+}
+
 proptest! {
     #![proptest_config(proptest::prelude::ProptestConfig::with_cases(48))]
 
@@ -104,23 +151,69 @@ proptest! {
         more.push((9, undo(1, 3)));
         let edits = pending(base, &more);
 
-        let whole = catalog.view().unwrap().next(&catalog, &edits).unwrap();
-        let mut grown = catalog.view().unwrap();
+        let whole = show(&catalog, &edits);
+        let mut grown = show_only(&catalog, &[]);
         for edit in &edits {
             // Readers keep the revision that they hold.
             let held = grown.clone();
-            let (revision, saw) = (held.revision(), annotations(&held));
-            let changed = grown.write(std::slice::from_ref(edit)).unwrap();
-            prop_assert_eq!(grown.pending_since(revision).collect::<Vec<_>>(), changed);
+            let saw = annotations(&held);
+            grown = show(&catalog, std::slice::from_ref(edit));
+            let (changed, cursor) = grown.changes(held.cursor(), usize::MAX).unwrap();
+            prop_assert_eq!(cursor, grown.cursor());
+            for id in (1..6).map(id).filter(|id| !changed.contains(id)) {
+                prop_assert_eq!(grown.photo(&id).unwrap(), held.photo(&id).unwrap());
+            }
             prop_assert_eq!(annotations(&held), saw);
         }
         prop_assert_eq!(annotations(&whole), annotations(&grown));
-        prop_assert_eq!(catalog.state_hash().unwrap(), before, "the file is as it was");
+        prop_assert_eq!(catalog.state_hash().unwrap(), before, "the decided rows are as they were");
 
-        chain.acts(1, base, &more);
+        chain.decide(edits);
         catalog.apply(&chain.blocks()[steps.len() + 1..]).unwrap();
-        let committed = whole.next(&catalog, &[]).unwrap();
+        let committed = whole.next(&catalog).unwrap();
         prop_assert_eq!(annotations(&committed), annotations(&whole));
+    }
+
+    #[test]
+    fn deciding_changes_nothing_that_two_devices_showed(
+        steps in steps(),
+        turns in proptest::collection::vec((1..3u8, proptest::bool::ANY, acts()), 1..8),
+        per_block in 1..5usize,
+    ) {
+        let (_dir, catalog, mut chain) = updated_household(&steps);
+        let base = catalog.height().unwrap();
+        let (mut batches, mut seen) = (Vec::<Batch>::new(), [None; 3]);
+        for (device, reads_backup, acts) in turns {
+            let last_of = |device| {
+                let ids = batches.iter().map(|batch| Summary::of(batch).range.last());
+                ids.rev().find(|id| id.device == DeviceId([device; 16]))
+            };
+            if reads_backup {
+                seen[usize::from(device)] = last_of(3 - device);
+            }
+            let seq = last_of(device).map_or(0, |last| last.seq + 1);
+            batches.push(batch(device, seq, base, Vec::from_iter(seen[usize::from(device)]), &acts));
+        }
+        let shown = annotations(&show(&catalog, &batches));
+        for (done, block) in batches.chunks(per_block).enumerate() {
+            chain.decide(block.to_vec());
+            catalog.apply(&chain.blocks()[chain.blocks().len() - 1..]).unwrap();
+            let rest = batches.get((done + 1) * per_block..).unwrap_or_default();
+            prop_assert_eq!(&annotations(&show(&catalog, rest)), &shown);
+        }
+    }
+
+    #[test]
+    fn a_batch_that_can_be_appended_has_the_same_effect_in_front(steps in steps(), own in acts(), other in acts()) {
+        let (_dir, catalog, _) = updated_household(&steps);
+        let base = catalog.height().unwrap();
+        for (own, other) in own.chunks(1).flat_map(|own| other.chunks(1).map(move |other| (own, other))) {
+            let both = [batch(2, 0, base, Vec::new(), other), batch(1, 0, base, Vec::new(), own)];
+            if show_only(&catalog, &both[1..]).can_append(&both[..1]).unwrap() {
+                let appended = annotations(&show(&catalog, &both[..1]));
+                prop_assert_eq!(appended, annotations(&show_only(&catalog, &both)));
+            }
+        }
     }
 }
 
@@ -138,8 +231,8 @@ fn what_is_pending_says_so() {
         (2, change(&[id(1)], add_tag("x"))),
         (3, photo(3, "2019-07-14")),
     ];
-    let mut view = catalog.view().unwrap();
-    let changed = view.write(&pending(1, &acts)).unwrap();
+    let view = show(&catalog, &pending(1, &acts));
+    let (changed, _) = view.pending_changes(Cursor::default(), 10).unwrap();
     assert_eq!(changed, [id(1), id(3)]);
     let pending_of = |n| view.photo(&id(n)).unwrap().unwrap().pending;
     assert_eq!(
@@ -161,14 +254,13 @@ fn what_is_pending_says_so() {
     assert_eq!(view.photo(&PhotoId([9; 32])).unwrap(), None);
 }
 
-/// The cost of ten thousand pending edits must grow only with their number.
 #[test]
-fn ten_thousand_pending_edits_are_shown() {
+fn pending_edits_are_still_there_when_the_catalogue_is_opened_again() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let chain = chain(&[(1, 0, vec![(1, photo(1, "2019-07-14"))])]);
     catalog.apply(chain.blocks()).unwrap();
-    let many: Vec<_> = (0..10_000u32)
+    let many: Vec<_> = (0..1_000u32)
         .map(|n| {
             let mut added = photo(2, "2019-07-14");
             if let LibraryEdit::PhotoAdded(photo) = &mut added {
@@ -177,21 +269,20 @@ fn ten_thousand_pending_edits_are_shown() {
             (2, added)
         })
         .collect();
-    let mut view = catalog.view().unwrap();
-    let begun = std::time::Instant::now();
-    for edit in pending(1, &many) {
-        view.write(std::slice::from_ref(&edit)).unwrap();
-    }
-    let one_by_one = begun.elapsed();
-    assert_eq!(view.count().unwrap(), 10_001);
+    let cursor = show(&catalog, &pending(1, &many)).cursor();
+    catalog.sync().unwrap();
+    drop(catalog);
+    let catalog = open(&dir);
+    let view = catalog.view().unwrap();
+    assert_eq!((view.cursor(), view.pending_batches()), (cursor, 1_000));
+    assert_eq!(
+        (view.count().unwrap(), view.snapshot().count().unwrap()),
+        (1_001, 1)
+    );
     assert_eq!(
         view.month("2019-07".parse().unwrap(), 0, usize::MAX)
             .unwrap()
             .len(),
-        10_001
+        1_001
     );
-    let begun = std::time::Instant::now();
-    let again = view.next(&catalog, &pending(1, &many)).unwrap();
-    assert_eq!(again.count().unwrap(), 10_001);
-    println!("one by one {one_by_one:?}, together {:?}", begun.elapsed());
 }

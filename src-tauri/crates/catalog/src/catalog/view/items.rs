@@ -1,10 +1,10 @@
 //! Lists and counts of items, in which files that belong together are one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use super::{View, moved};
+use super::View;
 use crate::catalog::items::ReadItems;
-use crate::catalog::pending::Layered;
+use crate::catalog::layers::ReadableTable;
 use crate::catalog::row::PhotoRow;
 use crate::catalog::snapshot::Snapshot;
 use crate::catalog::writing::{found, parts};
@@ -17,17 +17,12 @@ use crate::photo_id::PhotoId;
 impl View {
     /// As [`View::labels`], but with the numbers of items.
     pub fn item_labels(&self, list: LabelKind) -> Result<Vec<LabelCount>, CatalogError> {
-        let table = self.snapshot.transaction.open_table(tables::PART_LABELS)?;
-        let number = list.number();
-        let mut below = BTreeMap::new();
-        for row in table.range((number, "")..(number + 1, ""))? {
-            let (key, count) = row?;
-            below.insert((list, key.value().1.to_owned()), count.value());
-        }
-        let parts = moved(below, &self.layer.items.counts.labels);
+        let table = self.transaction.open_table(tables::PART_LABELS)?;
         let mut labels = self.labels(list)?;
         for label in &mut labels {
-            let parts = parts.get(&(list, label.name.clone())).copied().unwrap_or(0);
+            let parts = table
+                .get((list.number(), label.name.as_str()))?
+                .map_or(0, |count| count.value());
             label.count = label.count.saturating_sub(parts);
         }
         Ok(labels)
@@ -35,39 +30,31 @@ impl View {
 
     /// All files of the item that contains this one. The first is the one that is shown.
     pub fn item(&self, id: &PhotoId) -> Result<Vec<PhotoId>, CatalogError> {
-        self.layered().item(id)
+        self.shown.item(id)
     }
 
     /// The other files of an item, if `id` is the one that is shown.
     pub fn parts(&self, id: &PhotoId) -> Result<Vec<Part>, CatalogError> {
-        self.layered().parts_of_item(id)
+        self.shown.parts_of_item(id)
     }
 
     /// Whether the file belongs to another one, or is never shown on its own.
     pub fn is_part(&self, id: &PhotoId) -> Result<bool, CatalogError> {
-        Ok(self.layered().head(id)?.is_some())
+        Ok(self.shown.head(id)?.is_some())
     }
 
     /// The files that may have come to belong elsewhere when these changed.
     pub fn alike_files(&self, ids: &[PhotoId]) -> Result<BTreeSet<PhotoId>, CatalogError> {
-        let layered = self.layered();
         let mut alike = BTreeSet::new();
         for id in ids {
-            if let Some(row) = layered.file(id)? {
-                alike.extend(layered.alike(row.clues())?);
+            if let Some(row) = self.file(id)? {
+                alike.extend(self.alike(row.clues())?);
             }
         }
         for id in ids {
             alike.remove(id);
         }
         Ok(alike)
-    }
-
-    fn layered(&self) -> Layered<'_> {
-        Layered {
-            below: &self.snapshot,
-            layer: &self.layer,
-        }
     }
 }
 

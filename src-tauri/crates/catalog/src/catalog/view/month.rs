@@ -7,7 +7,8 @@ use std::ops::{Range, RangeBounds};
 use kinfolio_metadata::YearMonth;
 use redb::TableDefinition;
 
-use super::{View, moved};
+use super::View;
+use crate::catalog::layers::ReadableTable;
 use crate::catalog::listing::{DAY_MS, Day};
 use crate::catalog::row::{self, TimelineValue};
 use crate::catalog::{CatalogError, tables};
@@ -47,11 +48,8 @@ impl View {
         from: usize,
         limit: usize,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let heads = self.snapshot.transaction.open_table(tables::HEADS)?;
-        let is_shown = |id: &PhotoId| match self.layer.items.heads.get(id) {
-            Some(head) => Ok(head.is_none()),
-            None => Ok(heads.get(&id.0)?.is_none()),
-        };
+        let heads = self.transaction.open_table(tables::HEADS)?;
+        let is_shown = |id: &PhotoId| Ok(heads.get(&id.0)?.is_none());
         let (span, from) = skip_days(month, self.item_days(days_of(month))?, from);
         let mut rows = self.page(span, from, limit, is_shown)?;
         for row in &mut rows {
@@ -62,16 +60,12 @@ impl View {
 
     /// The numbers of photos on those of these days that have any.
     fn days(&self, days: impl RangeBounds<Day> + Clone) -> Result<DayCounts, CatalogError> {
-        self.counts(tables::DAYS, &self.layer.counts.days, days)
+        self.counts(tables::DAYS, days)
     }
 
     /// The same for items.
     fn item_days(&self, days: impl RangeBounds<Day> + Clone) -> Result<DayCounts, CatalogError> {
-        let parts = self.counts(
-            tables::PART_DAYS,
-            &self.layer.items.counts.days,
-            days.clone(),
-        )?;
+        let parts = self.counts(tables::PART_DAYS, days.clone())?;
         let mut items = self.days(days)?;
         items.retain(|day, count| {
             *count = count.saturating_sub(parts.get(day).copied().unwrap_or(0));
@@ -83,17 +77,16 @@ impl View {
     fn counts(
         &self,
         table: TableDefinition<'_, Day, u64>,
-        pending: &BTreeMap<Day, i64>,
+
         days: impl RangeBounds<Day> + Clone,
     ) -> Result<DayCounts, CatalogError> {
-        let table = self.snapshot.transaction.open_table(table)?;
-        let rows = table.range(days.clone())?;
+        let table = self.transaction.open_table(table)?;
+        let rows = table.range(days)?;
         let stored = rows.map(|row| row.map(|(day, count)| (day.value(), count.value())));
-        let pending = pending.range(days).map(|(day, by)| (*day, *by)).collect();
-        Ok(moved(stored.collect::<Result<_, _>>()?, &pending))
+        Ok(stored.collect::<Result<_, _>>()?)
     }
 
-    /// Merges the snapshot's rows in a span of time with those of the pending layer.
+    /// The rows in a span of time, newest first.
     fn page(
         &self,
         span: Range<i64>,
@@ -102,45 +95,28 @@ impl View {
         is_shown: impl Fn(&PhotoId) -> Result<bool, CatalogError>,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let lowest = PhotoId([0; 32]);
-        let by_time = self.snapshot.transaction.open_table(tables::BY_TIME)?;
+        let by_time = self.transaction.open_table(tables::BY_TIME)?;
         let stored = by_time.range((span.start, &lowest.0)..(span.end, &lowest.0))?;
-        let mut stored = stored.rev().map(|row| {
-            row.map(|(key, value)| {
-                let (wall_ms, id) = key.value();
-                ((wall_ms, PhotoId(*id)), value)
-            })
-        });
-        let pending = self
-            .layer
-            .listed
-            .range((span.start, lowest)..(span.end, lowest));
-        let mut pending = pending.rev().copied().peekable();
-        let mut next_stored = stored.next().transpose()?;
+        let pending = self.transaction.open_table(tables::PHOTOS)?.into_pending();
         let mut rows = Vec::new();
-        while rows.len() < limit {
-            let is_first = |key: &_| next_stored.as_ref().is_none_or(|(other, _)| key > other);
-            let ((wall_ms, id), value) = if let Some(key) = pending.next_if(is_first) {
-                (key, None)
-            } else if let Some((key, value)) = next_stored {
-                next_stored = stored.next().transpose()?;
-                (key, Some(value))
-            } else {
+        for row in stored.rev() {
+            if rows.len() == limit {
                 break;
-            };
-            if (value.is_some() && self.layer.hides(&id)) || !is_shown(&id)? {
+            }
+            let (key, value) = row?;
+            let (wall_ms, id) = (key.value().0, PhotoId(*key.value().1));
+            if !is_shown(&id)? {
                 continue;
             }
             if to_skip > 0 {
                 to_skip -= 1;
-            } else if let Some(value) = value {
-                rows.push(row::decode::<TimelineValue>(value.value(), "by_time")?.row(wall_ms, id));
-            } else if let Some(photo) = self.layer.photos.get(&id) {
-                let row = photo.now.timeline().row(wall_ms, id);
-                rows.push(TimelineRow {
-                    pending: true,
-                    ..row
-                });
+                continue;
             }
+            let mut row = row::decode::<TimelineValue>(value.value(), "by_time")?.row(wall_ms, id);
+            if let Some(pending) = &pending {
+                row.pending = pending.get(&id.0)?.is_some();
+            }
+            rows.push(row);
         }
         Ok(rows)
     }

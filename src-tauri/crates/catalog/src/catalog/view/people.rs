@@ -1,6 +1,5 @@
 //! Reads of what is recorded about people and recognition. Pending edits count on their device.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use kinfolio_metadata::PeopleInPhoto;
@@ -15,27 +14,17 @@ use crate::photo_id::PhotoId;
 impl View {
     /// What the devices recognise in photos.
     pub fn recognition(&self) -> Result<Recognition, CatalogError> {
-        let mut recognition = self.snapshot.settings()?.recognition;
-        self.layer
-            .recognition
-            .iter()
-            .for_each(|change| recognition.apply(*change));
-        Ok(recognition)
+        Ok(self.settings()?.recognition)
     }
 
     /// The known birthdays, by name.
     pub fn birthdays(&self) -> Result<BTreeMap<String, Birthday>, CatalogError> {
-        let renames = self.layer.renames(&self.snapshot)?;
-        let mut log = self.snapshot.settings()?.birthdays;
-        for (author, days) in &self.layer.birthdays {
-            log.write(author, days.clone(), &renames);
-        }
-        Ok(log.birthdays(&renames))
+        Ok(self.settings()?.birthdays.birthdays(&self.renames()?))
     }
 
     /// By how many quarters people have turned a picture of the timeline clockwise; `None` for other files.
     pub fn turns_of_shown_picture(&self, id: &PhotoId) -> Result<Option<u8>, CatalogError> {
-        let row = self.row(id)?.filter(|row| row.is_shown_picture());
+        let row = self.row(id)?.filter(PhotoRow::is_shown_picture);
         let turns = row.map(|row| row.annotations.adjustments().turns);
         Ok(if turns.is_some() && self.is_part(id)? {
             None
@@ -57,15 +46,8 @@ impl View {
             .collect();
         let marks = match &row.annotations.faces {
             log if log.is_empty() => Vec::new(),
-            log => log.marks(&self.layer.renames(&self.snapshot)?),
+            log => log.marks(&self.renames()?),
         };
         Ok(PeopleInPhoto { names, marks })
-    }
-
-    fn row(&self, id: &PhotoId) -> Result<Option<Cow<'_, PhotoRow>>, CatalogError> {
-        Ok(match self.layer.photos.get(id) {
-            Some(layered) => Some(Cow::Borrowed(&layered.now)),
-            None => self.snapshot.row(id)?.map(Cow::Owned),
-        })
     }
 }

@@ -6,9 +6,8 @@ use kinfolio_chain::{DeviceId, EditId};
 
 use super::View;
 use crate::catalog::CatalogError;
-use crate::catalog::row::{HistoryKind, HistoryRow};
-use crate::catalog::state::{EditPosition, Step};
-use crate::merge::PENDING;
+use crate::catalog::row::HistoryKind;
+use crate::catalog::state::EditPosition;
 use crate::payload::{ActionName, Change, LibraryEdit};
 use crate::photo::Action;
 use crate::photo_id::PhotoId;
@@ -26,13 +25,9 @@ impl View {
         &self,
         device: DeviceId,
     ) -> Result<(Vec<ActionName>, Option<ActionName>), CatalogError> {
-        let (mut idle, mut passed) = (Vec::new(), self.layer.gone.clone());
+        let (mut idle, mut passed) = (Vec::new(), BTreeSet::new());
         loop {
-            let name = match self.layer.last_action(device, &idle) {
-                Some(name) => Some(name),
-                None => self.snapshot.last_action(device, &passed)?,
-            };
-            match name {
+            match self.shown.last_action(device, &passed)? {
                 Some(name) if self.changed_nothing(name)? => {
                     idle.push(name);
                     passed.insert(name);
@@ -77,9 +72,7 @@ impl View {
 
     /// Whether this undo changed a photo, and no other device has edited it since.
     pub fn is_as_undone_by(&self, id: &PhotoId, undo: &EditId) -> Result<bool, CatalogError> {
-        let pending = self.layer.history.range((*id, 0)..=(*id, u32::MAX));
-        let mut edits = self.snapshot.editors(id)?;
-        edits.extend(pending.map(|(_, row)| row.by.edit()));
+        let edits = self.editors(id)?;
         let mut own = edits
             .iter()
             .rev()
@@ -87,21 +80,8 @@ impl View {
         Ok(own.any(|edit| edit == undo))
     }
 
-    /// The edits of an action in chain order, if it was not undone.
-    pub(super) fn steps(&self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
-        let mut steps = Vec::new();
-        if !self.layer.gone.contains(&name) {
-            steps = self.snapshot.steps(name)?;
-        }
-        steps.extend(self.layer.steps(name));
-        Ok(steps)
-    }
-
     fn edit(&self, at: EditPosition) -> Result<LibraryEdit, CatalogError> {
-        let payload = match at {
-            (PENDING, index) => self.layer.payload(index),
-            at => self.snapshot.payload(at)?,
-        };
+        let payload = self.payload(at)?;
         let edit = payload.and_then(|payload| LibraryEdit::decode(&payload).ok());
         edit.ok_or(CatalogError::Row("edits"))
     }
@@ -117,15 +97,7 @@ impl View {
                 return Ok(false);
             };
             for id in photos.into_iter().collect::<BTreeSet<_>>() {
-                let row = match at {
-                    (PENDING, index) => self
-                        .layer
-                        .history
-                        .get(&(id, index))
-                        .map(|row| HistoryRow::clone(row)),
-                    at => self.snapshot.history_at(&id, at)?,
-                };
-                match row.map(|row| row.what) {
+                match self.history_at(&id, at)?.map(|row| row.what) {
                     Some(HistoryKind::Changed { before, .. }) if before.are_those_of(&change) => {
                         has_photos = true;
                     }

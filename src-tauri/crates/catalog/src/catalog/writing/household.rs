@@ -2,12 +2,12 @@
 
 use kinfolio_chain::edit::Change as MemberChange;
 use kinfolio_chain::{Epoch, EpochAuthor, Height};
-use redb::ReadableTable;
 
 use super::Tables;
 use crate::catalog::CatalogError;
 use crate::catalog::copies::read_members;
 use crate::catalog::household::{read_albums, read_settings, read_writers};
+use crate::catalog::layers::ReadableTable;
 use crate::catalog::{row, tables};
 use crate::merge::Author;
 use crate::settings::{Settings, SettingsChange};
@@ -19,7 +19,12 @@ impl Tables<'_> {
         height: Height,
     ) -> Result<(), CatalogError> {
         self.levels.start_epoch(epoch);
-        let before = self.forks.last()?.map_or(0, |(number, _)| number.value());
+        let before = self
+            .forks
+            .iter()?
+            .next_back()
+            .transpose()?
+            .map_or(0, |(number, _)| number.value());
         self.forks.insert(before + 1, height.saturating_sub(1))?;
         if let EpochAuthor::Restored { member, .. } = &epoch.author_device {
             for device in read_members(&self.members)? {
@@ -67,7 +72,7 @@ impl Tables<'_> {
 
     /// Applies a change of the settings and records its author. If it replaced a value that the author had not seen,
     /// the conflict can then be reported.
-    pub(super) fn change_settings(
+    pub(in crate::catalog) fn put_settings(
         &mut self,
         author: &Author,
         mut change: SettingsChange,

@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use redb::{ReadableTable, Table, WriteTransaction};
-
 use super::{Id, Tables};
 use crate::catalog::items::{ReadItems, WriteItems};
+use crate::catalog::layers::{ReadableTable, Table, Writer};
 use crate::catalog::listing::{Counts, Day};
 use crate::catalog::row::PhotoRow;
-use crate::catalog::state::ReplayState;
 use crate::catalog::tables::adjust;
 use crate::catalog::{CatalogError, tables};
 use crate::photo_id::PhotoId;
@@ -22,7 +20,7 @@ pub(super) struct ItemTables<'t> {
 }
 
 impl<'t> ItemTables<'t> {
-    pub(super) fn open(transaction: &'t WriteTransaction) -> Result<Self, CatalogError> {
+    pub(super) fn open(transaction: Writer<'t>) -> Result<Self, CatalogError> {
         Ok(Self {
             clues: transaction.open_table(tables::CLUES)?,
             heads: transaction.open_table(tables::HEADS)?,

@@ -9,11 +9,11 @@ use crate::catalog::items::WriteItems;
 use crate::catalog::listing::{Counts, Listing};
 use crate::catalog::replay::Working;
 use crate::catalog::row::{self, PhotoRow};
-use crate::catalog::state::ReplayState;
 use crate::catalog::{CatalogError, tables};
 
 impl Tables<'_> {
-    pub(super) fn write_photos(
+    /// Stores changed photos, and updates everything that lists or counts them.
+    pub(in crate::catalog) fn put_photos(
         &mut self,
         changed: &BTreeMap<PhotoId, Working>,
     ) -> Result<(), CatalogError> {
@@ -69,8 +69,8 @@ impl Tables<'_> {
             before.as_ref().is_some_and(PhotoRow::is_outdated),
             now.is_outdated(),
         ) {
-            (false, true) => drop(self.outdated.insert(&id.0, ())?),
-            (true, false) => drop(self.outdated.remove(&id.0)?),
+            (false, true) => _ = self.outdated.insert(&id.0, ())?,
+            (true, false) => _ = self.outdated.remove(&id.0)?,
             _ => {}
         }
         let row = row::encode(now, "photos")?;

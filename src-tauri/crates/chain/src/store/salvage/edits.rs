@@ -12,7 +12,7 @@ use crate::id::Owner;
 use crate::store::Record;
 use crate::store::fault::StoreError;
 use crate::store::files::Files;
-use crate::store::pending::waits;
+use crate::summary::Summary;
 
 /// Batches by author and first sequence number, so that each one is included once.
 pub(super) type Named = BTreeMap<(Owner, u64), Batch>;
@@ -49,7 +49,7 @@ pub fn missing_from(
     folder: &Path,
 ) -> Result<Vec<Batch>, StoreError> {
     let missing = edits_of(files, folder, |block, batch| {
-        block.height() > 0 && waits(batch, chain)
+        block.height() > 0 && !chain.has_settled(&Summary::of(batch), false)
     });
     Ok(missing?.into_values().collect())
 }

@@ -3,9 +3,8 @@
 use bytes::Bytes;
 use kinfolio_catalog::{Change, PhotoId};
 
-use super::{PART_BYTES_MAX, PartsError, split, write};
+use super::{PART_BYTES_MAX, split, write};
 use crate::edit::{PHOTOS_MAX, payloads, undoable_context};
-use crate::error::LibraryError;
 use crate::event::Event;
 use crate::shown::tests::{Alone, add};
 use crate::{Founding, Library, changing, founding, undo};
@@ -87,15 +86,14 @@ async fn a_failed_part_says_how_much_was_changed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_quorum_no_part_is_written() {
+async fn without_a_quorum_all_parts_are_pending() {
     let alone = Alone::found();
     let library = Library::open(&alone.root).await.unwrap();
     let (photos, parts) = prepare(&library).await;
-    let error = write(&library, parts, 3, 3).await.unwrap_err();
-    assert!(
-        matches!(error, LibraryError::Parts(PartsError::NoQuorum)),
-        "{error}"
-    );
+    let done = write(&library, parts, 3, 3).await.unwrap();
+    assert_eq!(done.settled, crate::edit::CommitState::Pending);
+    assert_eq!(ratings(&library, &photos), [5, 5, 5]);
+    assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }

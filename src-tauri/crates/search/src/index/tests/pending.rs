@@ -1,6 +1,7 @@
 //! Tests of pending edits in searches: every process finds them at once, and only while they are pending.
 
-use kinfolio_catalog::{Change, Edit, EditId, LibraryEdit, View};
+use kinfolio_catalog::{Change, LibraryEdit, View};
+use kinfolio_chain::{Batch, Owner};
 use kinfolio_chain::{Incarnation, Payload};
 
 use super::library::{Library, photo, tags};
@@ -8,20 +9,22 @@ use crate::index::Index;
 use crate::query::{Query, Sort};
 
 /// Pending edits of the library's device in its next incarnation.
-fn waiting(library: &Library, edits: &[LibraryEdit]) -> Vec<Edit> {
-    let edit = |(seq, edit): (u64, &LibraryEdit)| Edit {
-        id: EditId {
+fn waiting(library: &Library, edits: &[LibraryEdit]) -> Vec<Batch> {
+    let batch = |(first_seq, edit): (u64, &LibraryEdit)| Batch {
+        author: Owner {
             device: library.device(),
             incarnation: Incarnation {
                 counter: 2,
                 nonce: 0,
             },
-            seq,
         },
+        branch: 0,
+        first_seq,
         base: 1,
-        payload: Payload::Opaque(edit.encode()),
+        payloads: vec![Payload::Opaque(edit.encode())],
+        signature: ed25519_dalek::Signature::from_bytes(&[0; 64]),
     };
-    (0..).zip(edits).map(edit).collect()
+    (0..).zip(edits).map(batch).collect()
 }
 
 /// The names of photos that match a query, newest first.
@@ -49,7 +52,12 @@ fn pending_edits_are_found_until_their_block_comes() {
     let mut view = library.catalog.view().unwrap();
     library.index.follow(&view).unwrap();
     for edit in &edits {
-        view.write(std::slice::from_ref(edit)).unwrap();
+        let mut update = library.catalog.update().unwrap();
+        update
+            .pending(library.device(), std::slice::from_ref(edit))
+            .unwrap();
+        update.commit().unwrap();
+        view = library.catalog.view().unwrap();
         library.index.follow(&view).unwrap();
     }
     let check = |index: &Index, view: &View, query: &str, expect: &[&str]| {
@@ -65,6 +73,7 @@ fn pending_edits_are_found_until_their_block_comes() {
     super::copy_dir(&library.dir.path().join("index"), &dir);
     let next = Index::open(&dir).unwrap();
     check(&next, &view, "is:pending", &["c.jpg", "a.jpg"]);
+    library.catalog.apply(&[]).unwrap();
     let without = library.catalog.view().unwrap();
     next.follow(&without).unwrap();
     check(&next, &without, "is:pending", &[]);
@@ -72,7 +81,7 @@ fn pending_edits_are_found_until_their_block_comes() {
     check(&next, &without, "", &["a.jpg", "b.jpg"]);
 
     library.append([tagged, added]);
-    let view = view.next(&library.catalog, &[]).unwrap();
+    let view = view.next(&library.catalog).unwrap();
     library.index.follow(&view).unwrap();
     check(&library.index, &view, "is:pending", &[]);
     check(&library.index, &view, "tag:sea", &["a.jpg"]);

@@ -1,0 +1,77 @@
+//! The files of pending photos. They are in no block, so they are found in the catalogue and recorded one by one.
+
+use kinfolio_node::Height;
+
+use super::{DownloadKind, Downloads, MISSING_MAX, Missing};
+use crate::error::LibraryError;
+use crate::exchange::placement;
+use crate::exchange::suspect_copies::is_whole;
+use crate::library::Library;
+
+/// Photos checked in one step. Their copies are recorded after each.
+const LOOK_MAX: usize = 1024;
+
+impl Downloads {
+    /// Searches the next pending photos for missing files. Returns whether there may be more.
+    pub(super) async fn look_at_pending(
+        &mut self,
+        library: &Library,
+    ) -> Result<bool, LibraryError> {
+        let before = self.missing.len();
+        // Each round tries all missing files, so the next one waits until their number has doubled.
+        while self.missing.len() < MISSING_MAX && self.missing.len() <= 2 * before {
+            let (seen, here, originals) = (
+                self.pending_seen,
+                library.device(),
+                library.originals().clone(),
+            );
+            let look = library.read(move |view| {
+                let (ids, upto) = view.pending_changes(seen, LOOK_MAX)?;
+                let copies = view.copy_locations(&ids, here)?.into_iter();
+                // A device that has the original makes the previews when they are needed.
+                let lacking = copies.filter(|(id, copies)| {
+                    copies.added_ms.is_none()
+                        && !copies.purged
+                        && !(copies.held && originals.path(id).is_file())
+                });
+                Ok((
+                    view.photos(&lacking.map(|(id, _)| id).collect::<Vec<_>>())?,
+                    upto,
+                ))
+            });
+            let (photos, upto) = look.await?.value;
+            for photo in photos {
+                if !self.what.is_here(library, &photo.id, &photo.metadata) {
+                    let missing = Missing {
+                        height: Height::MAX,
+                        added_by: photo.added_by,
+                        why: None,
+                    };
+                    self.missing.entry(photo.id).or_insert(missing);
+                } else if self.what == DownloadKind::Originals
+                    && library.may_record()
+                    && is_whole(library, &photo).await?
+                {
+                    self.pending_here.push(photo.id);
+                }
+            }
+            self.pending_seen = upto;
+            if upto.pending.is_none() || upto == seen {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Records that this device holds the originals of pending photos that have arrived.
+    pub(super) async fn record_pending(&mut self, library: &Library) -> Result<(), LibraryError> {
+        if !self.pending_here.is_empty() && library.may_record() {
+            let _held = library.copies_lock().lock().await;
+            self.pending_here
+                .retain(|id| library.originals().path(id).is_file());
+            placement::record(library, &self.pending_here, &[]).await?;
+        }
+        self.pending_here.clear();
+        Ok(())
+    }
+}

@@ -1,0 +1,151 @@
+//! Exchanges bundles with the devices in reach, while they are too few for a majority.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::{StreamExt, stream};
+use kinfolio_node::{
+    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileKind, FileRef, FileRefused, Holding, Intake, Node,
+    OpenedFile,
+};
+
+use super::{Finding, Source, encode, outdated_voter, take};
+use crate::background::{Change, Errors, Next, Worker};
+use crate::error::LibraryError;
+use crate::exchange::{read_whole, within_reach};
+use crate::library::Library;
+
+/// Time between two questions to a device.
+const ASK_EVERY: Duration = Duration::from_secs(2);
+
+/// Most bytes of a list or a bundle.
+const ANSWER_BYTES_MAX: u64 = BUNDLE_BYTES_MAX as u64;
+
+/// Most bytes that are sent in one piece.
+const PIECE_BYTES: usize = 256 << 10;
+
+/// Serves this device's pending edits, and those that it carries.
+#[derive(Default)]
+pub(crate) struct Offer(OnceLock<Box<dyn Fn() -> Option<Node> + Send + Sync>>);
+
+impl Offer {
+    /// Until now the node was still opening.
+    pub(crate) fn start(&self, node: &Node) {
+        self.0.get_or_init(|| Box::new(node.weak()));
+    }
+
+    /// Answers with the ranges of all bundles, or with the one that begins at the edit `start` of an author.
+    pub(crate) async fn serve(
+        self: Arc<Self>,
+        file: FileRef,
+        start: u64,
+    ) -> Result<OpenedFile, FileRefused> {
+        let node = self
+            .0
+            .get()
+            .and_then(|node| node())
+            .ok_or(FileRefused::NotHere)?;
+        let plans = node
+            .bundles(|_| true)
+            .await
+            .map_err(|_| FileRefused::NotHere)?;
+        let bytes = if file.kind == FileKind::BundleList {
+            plans
+                .iter()
+                .flat_map(|plan| plan.range.to_bytes())
+                .collect()
+        } else {
+            let plan = plans
+                .into_iter()
+                .find(|plan| (file_of(plan.range).id, plan.range.start) == (file.id, start));
+            let encoded = encode(&node, plan.ok_or(FileRefused::NotHere)?).await;
+            encoded.map_err(|error| FileRefused::Unreadable(error.to_string()))?
+        };
+        let pieces: Vec<_> = bytes
+            .chunks(PIECE_BYTES)
+            .map(|piece| Ok(bytes.slice_ref(piece)))
+            .collect();
+        Ok(OpenedFile {
+            size: bytes.len() as u64,
+            pieces: stream::iter(pieces).boxed(),
+        })
+    }
+}
+
+fn file_of(range: EditRange) -> FileRef {
+    FileRef {
+        kind: FileKind::Bundle,
+        id: range.to_bytes().first_chunk().copied().unwrap_or_default(),
+    }
+}
+
+/// Another device as a source.
+struct Device<'a>(&'a Node, DeviceId);
+
+impl Device<'_> {
+    /// `None` if it has gone, or runs a version without bundles.
+    async fn fetch(&self, file: FileRef, offset: u64) -> Option<Bytes> {
+        read_whole(
+            self.0.fetch(self.1, file, offset).await.ok()?,
+            ANSWER_BYTES_MAX,
+        )
+        .await
+    }
+}
+
+impl Source for Device<'_> {
+    type Name = ();
+
+    /// If the bundle has grown since it was listed, it is refused, and taken in the next round.
+    async fn read(&self, range: EditRange, (): &()) -> Result<Option<Bytes>, LibraryError> {
+        Ok(self.fetch(file_of(range), range.start).await)
+    }
+}
+
+/// Takes the pending edits that the devices in reach have.
+pub(crate) struct FromDevices;
+
+impl Worker for FromDevices {
+    const ERRORS: Errors = Errors::Log("cannot take the pending changes of other devices");
+    const CHANGES: &'static [Change] = &[Change::Household];
+    /// A majority usually forms within this time after the first device appears.
+    const COLLECT: Duration = Duration::from_secs(1);
+
+    async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
+        let (node, devices) = (library.node(), within_reach(library, None));
+        if node.status().quorum || devices.is_empty() || !library.may_record() {
+            return Ok(Next::Change);
+        }
+        let (mut lists, mut updated) = (Vec::new(), BTreeSet::new());
+        for device in devices {
+            let file = FileRef {
+                kind: FileKind::BundleList,
+                id: [0; 32],
+            };
+            if let Some(list) = Device(node, device).fetch(file, 0).await {
+                updated.insert(device);
+                lists.push((device, list));
+            }
+        }
+        if outdated_voter(library, &updated)?.is_none() {
+            for (device, list) in lists {
+                let ranges = list
+                    .chunks(EditRange::BYTES)
+                    .filter_map(EditRange::from_bytes);
+                let mut listing = ranges.map(|range| ((range, ()), Finding::Open)).collect();
+                let is_new = |_: &EditRange, holding| holding == Holding::Missing;
+                take(
+                    node,
+                    &Device(node, device),
+                    &mut listing,
+                    Intake::InOrder,
+                    is_new,
+                )
+                .await?;
+            }
+        }
+        Ok(Next::Within(ASK_EVERY))
+    }
+}

@@ -1,0 +1,218 @@
+//! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
+//! [`Places::copies`] for one original, or [`Places::visit`] for all.
+
+pub use kinfolio_catalog::Safety;
+use kinfolio_catalog::{PhotoId, RecordedCopies, View};
+use kinfolio_node::DeviceId;
+use kinfolio_photos::original_check;
+use kinfolio_search::Query;
+
+use crate::bucket::address_of;
+use crate::error::LibraryError;
+use crate::household;
+use crate::library::Library;
+
+/// The places in which a copy counts at this moment.
+pub(crate) struct Places {
+    library: Library,
+    here: DeviceId,
+    /// A restored device assumes that the other members are lost, and has not recorded its own copies yet.
+    is_restored: bool,
+    devices: Vec<DeviceId>,
+    /// The addresses of the backup, each with whether it is on this device's disk, if that is known.
+    backups: Vec<(String, Option<bool>)>,
+}
+
+/// The verified copies of an original, each with the time of its last check in Unix milliseconds.
+#[derive(Clone, Debug)]
+pub(crate) struct Copies {
+    pub(crate) devices: Vec<(DeviceId, i64)>,
+    /// By the name of the backup or its disk.
+    pub(crate) backups: Vec<(String, i64)>,
+    pub(crate) safety: Safety,
+}
+
+/// How many of the photos outside the trash are safe. Each file counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct SafetyCounts {
+    /// See [`Safety::Safe`].
+    pub safe: u64,
+    /// See [`Safety::OneCopy`].
+    pub one_copy: u64,
+    /// Those of `one_copy` that are on this device.
+    pub only_here: u64,
+    /// See [`Safety::Lost`].
+    pub lost: u64,
+}
+
+impl Places {
+    pub(crate) fn of(library: &Library) -> Self {
+        let (status, is_restored) = (library.node().status(), library.node().is_restored());
+        let members = status.members.iter().map(|member| member.id);
+        let addresses = [
+            library.bucket().address(),
+            household::settings(library).bucket,
+        ]
+        .into_iter()
+        .flatten();
+        let backups = addresses.map(|address| {
+            let is_on_own_disk = match address.starts_with("file:") {
+                true => library.bucket().is_on_own_disk(&address),
+                false => Some(false),
+            };
+            (address, is_on_own_disk)
+        });
+        Self {
+            library: library.clone(),
+            here: status.device.id,
+            is_restored,
+            devices: members.filter(|_| !is_restored).collect(),
+            backups: backups.collect(),
+        }
+    }
+
+    /// The copies of one original. What the records say about this device is compared with its disk.
+    pub(crate) fn copies(&self, view: &View, id: &PhotoId) -> Result<Copies, LibraryError> {
+        let mut recorded = view.recorded_copies(id, &self.devices)?;
+        let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
+            return Ok(self.judge(id, recorded));
+        };
+        let originals = self.library.originals();
+        let is_here = originals.len(id).ok().flatten() == Some(photo.size);
+        if !is_here
+            && recorded
+                .devices
+                .extract_if(.., |(device, _)| *device == self.here)
+                .count()
+                > 0
+        {
+            self.library.suspect_copies().here(*id);
+        }
+        let copies = self.judge(id, recorded.clone());
+        // The file has just come back, or it is the damaged one that was recorded as lost.
+        if is_here
+            && copies.safety == Safety::Lost
+            && original_check::inspect(originals, *id, photo.size).is_none()
+        {
+            recorded
+                .devices
+                .push((self.here, kinfolio_common::now_ms()));
+            return Ok(self.judge(id, recorded));
+        }
+        Ok(copies)
+    }
+
+    /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
+    pub(crate) fn is_lost(&self, view: &View, id: &PhotoId) -> Result<bool, LibraryError> {
+        Ok(view.contains_unpurged(id)? && self.copies(view, id)?.safety == Safety::Lost)
+    }
+
+    /// Visits the copies of every original by the records alone, with whether its photo is in the trash.
+    pub(crate) fn visit(
+        &self,
+        view: &View,
+        mut visit: impl FnMut(PhotoId, bool, Copies),
+    ) -> Result<(), LibraryError> {
+        Ok(
+            view.visit_copies(&self.devices, |id, is_trashed, recorded| {
+                visit(id, is_trashed, self.judge(&id, recorded));
+            })?,
+        )
+    }
+
+    fn judge(
+        &self,
+        id: &PhotoId,
+        RecordedCopies {
+            mut devices,
+            buckets: mut backups,
+        }: RecordedCopies,
+    ) -> Copies {
+        // It was hashed when it arrived.
+        if self.is_restored && self.library.originals().path(id).is_file() {
+            devices.push((self.here, 0));
+        }
+        let backup = |name: &str| {
+            self.backups
+                .iter()
+                .find(|(address, _)| address == address_of(name))
+        };
+        backups.retain(|(name, _)| backup(name).is_some());
+        // A folder that was never seen from here may be on the disk of the very device that has the original.
+        let is_apart = |device, name: &str| {
+            backup(name)
+                .and_then(|(_, is_on_own_disk)| *is_on_own_disk)
+                .is_some_and(|is_on_own_disk| !is_on_own_disk || device != self.here)
+        };
+        let safety = match devices[..] {
+            [] if backups.is_empty() => Safety::Lost,
+            [_, _, ..] => Safety::Safe,
+            [(device, _)] if backups.iter().any(|(name, _)| is_apart(device, name)) => Safety::Safe,
+            _ => Safety::OneCopy,
+        };
+        Copies {
+            devices,
+            backups,
+            safety,
+        }
+    }
+}
+
+impl Copies {
+    /// Their number. The backup counts once.
+    pub(crate) fn count(&self) -> usize {
+        self.devices.len() + usize::from(!self.backups.is_empty())
+    }
+
+    pub(crate) fn is_on(&self, device: DeviceId) -> bool {
+        self.devices.iter().any(|(one, _)| *one == device)
+    }
+
+    /// When the copy in the backup with this name was checked, if it has one.
+    pub(crate) fn in_backup(&self, name: &str) -> Option<i64> {
+        self.backups
+            .iter()
+            .find(|(one, _)| one == name)
+            .map(|(_, verified_ms)| *verified_ms)
+    }
+}
+
+impl SafetyCounts {
+    /// The number of all photos.
+    pub fn photos(&self) -> u64 {
+        self.safe + self.one_copy + self.lost
+    }
+
+    pub(crate) fn add(&mut self, copies: &Copies, here: DeviceId) {
+        match copies.safety {
+            Safety::Safe => self.safe += 1,
+            Safety::OneCopy => self.one_copy += 1,
+            Safety::Lost => self.lost += 1,
+        }
+        self.only_here += u64::from(copies.safety == Safety::OneCopy && copies.is_on(here));
+    }
+}
+
+/// How many photos are safe. `None` until they are counted.
+pub fn counts(library: &Library) -> Option<SafetyCounts> {
+    library
+        .copy_counts()
+        .borrow()
+        .as_ref()
+        .map(|counts| counts.safety)
+}
+
+/// Answers `is:safe`, `is:only-copy` and `is:lost` in a query.
+pub(crate) async fn resolve(library: &Library, mut query: Query) -> Result<Query, LibraryError> {
+    if !query.asks_for_safety() {
+        return Ok(query);
+    }
+    let places = Places::of(library);
+    let resolved = library.read(move |view| {
+        let mut photos = Vec::new();
+        places.visit(view, |id, _, copies| photos.push((id, copies.safety)))?;
+        query.set_safety(&photos);
+        Ok(query)
+    });
+    Ok(resolved.await?.value)
+}

@@ -1,0 +1,206 @@
+//! Pending edits: stores those of this device, takes those of others from bundles, and lists them all.
+
+use std::sync::Arc;
+
+use kinfolio_chain::store::{Store, StoredBatch};
+use kinfolio_chain::{Batch, Bundle, BundleError, EditId, EditRange, Height, Summary, merkle};
+
+use super::{Action, Clock, Engine};
+use crate::error::NodeError;
+use crate::mempool::{Entry, Positions};
+
+/// Pending batches that are on this device's disk.
+#[derive(Clone, Debug)]
+pub struct Waiting {
+    /// The height of the chain that does not contain them.
+    pub height: Height,
+    /// The requested batches, in the order in which they are shown and decided.
+    pub batches: Vec<Arc<StoredBatch>>,
+    /// The number of all of them, including those that were not requested.
+    pub total: usize,
+}
+
+/// What this device has of a range of edits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Holding {
+    /// The chain has all of them, or their adopted copies.
+    Decided,
+    /// It has all of them, and some are pending.
+    Pending,
+    /// Some are missing.
+    Missing,
+    /// Some are missing, and their author is removed or about to be.
+    Late,
+}
+
+/// Which batches of a bundle are taken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Intake {
+    /// Those of members, once everything that they build on is here.
+    InOrder,
+    /// All with a good signature. This is for a device that is gone and cannot supply what is missing.
+    Everything,
+}
+
+impl<S: Store> Engine<S> {
+    /// The stored pending batches from these positions on.
+    pub fn waiting(&self, from: &Positions) -> Waiting {
+        let stored = self
+            .mempool
+            .in_order(from, |entry| entry.stored().is_some());
+        Waiting {
+            height: self.state.height(),
+            batches: stored.filter_map(Entry::stored).cloned().collect(),
+            total: self.mempool.stored(),
+        }
+    }
+
+    /// Number of stored pending batches.
+    pub(crate) fn stored_batches(&self) -> usize {
+        self.mempool.stored()
+    }
+
+    /// Users see the pending edits of each device up to these. New edits name them.
+    pub fn set_shown_edits(&mut self, last: Vec<EditId>) {
+        self.own.shown = last;
+    }
+
+    /// What this device has of a range that ends with the end of a batch.
+    pub fn holding(&self, mut range: EditRange) -> Holding {
+        let mut holding = Holding::Decided;
+        while range.count() > 0 && !self.state.contains(range.last()) {
+            if let Some(start) = self.state.adopted_from(range.last()) {
+                range.end = start;
+            } else if let Some(stored) = self.mempool.get(range.last()).and_then(Entry::stored) {
+                (range.end, holding) = (stored.summary.range.start, Holding::Pending);
+            } else if self.is_leaving(range.author.device) {
+                return Holding::Late;
+            } else {
+                return Holding::Missing;
+            }
+        }
+        holding
+    }
+
+    /// Takes the new batches of a bundle, durably, up to the first one that has to wait. Returns their number.
+    ///
+    /// # Errors
+    /// As [`Engine::take`]. The inner error says why the bundle is refused; then nothing is taken.
+    pub fn carry(
+        &mut self,
+        clock: Clock,
+        bundle: Bundle,
+        intake: Intake,
+    ) -> Result<Result<usize, BundleError>, NodeError> {
+        let has = |range| matches!(self.holding(range), Holding::Decided | Holding::Pending);
+        let mut before = bundle.follows;
+        let mut taken = Vec::new();
+        for batch in bundle.batches {
+            let summary = Summary::of(&batch);
+            let EditRange { author, start, .. } = summary.range;
+            let follows = before.take();
+            // A device may have joined, or a branch may have begun, in blocks that are not here yet.
+            let is_known = self.state.configuration().member(author.device).is_some()
+                || self.state.is_removed(author.device);
+            let is_ahead = self.base_of(&summary) > self.state.height();
+            let Some(branch) = self
+                .state
+                .branch_numbered(batch.branch)
+                .filter(|_| is_known || !is_ahead)
+            else {
+                if taken.is_empty() {
+                    return Ok(Err(BundleError::Unknown));
+                }
+                break;
+            };
+            if !is_known || !batch.is_signed_by(&bundle.key, branch, &merkle::root(&batch.leaves()))
+            {
+                return Ok(Err(BundleError::Forged));
+            }
+            if has(summary.range) || author == self.me {
+                continue;
+            }
+            let previous = (taken.is_empty() && start > 0).then(|| EditId::new(author, start - 1));
+            // The edits of a removed device may never be accepted, so nothing waits for them.
+            let mut needed = summary.seen.iter().chain(&follows).chain(&previous);
+            let lacks = needed.any(|&edit| self.holding(EditRange::of(edit)) == Holding::Missing);
+            if intake == Intake::InOrder && (is_ahead || lacks || self.is_leaving(author.device)) {
+                break;
+            }
+            taken.push(batch);
+        }
+        if !taken.is_empty() {
+            self.store_pending(clock, &taken, true)?;
+            self.send_again();
+        }
+        Ok(Ok(taken.len()))
+    }
+
+    /// Whether this device carries edits of its own that are not older than this incarnation: its library was put
+    /// back. It must then be opened again, so that new edits come after them.
+    pub fn is_behind_itself(&self) -> bool {
+        self.mempool.heads().any(|entry| {
+            let author = entry.summary.range.author;
+            entry.is_carried()
+                && author.device == self.me.device
+                && author.incarnation.counter >= self.me.incarnation.counter
+        })
+    }
+
+    /// Stores what this device has signed as pending, and acknowledges it.
+    pub(super) fn store_fresh(&mut self, clock: Clock) -> Result<(), NodeError> {
+        // The next incarnation must get a higher number, and the blocks that the edits build on must last.
+        self.start_incarnation()?;
+        if !self.durable.incarnation_durable() || self.durable.tip().0 < self.state.height() {
+            self.store.sync()?;
+        }
+        let fresh: Vec<_> = self
+            .mempool
+            .fresh()
+            .filter_map(Entry::in_memory)
+            .cloned()
+            .collect();
+        self.store_pending(clock, &fresh, false)
+    }
+
+    pub(super) fn store_pending(
+        &mut self,
+        clock: Clock,
+        batches: &[Batch],
+        is_carried: bool,
+    ) -> Result<(), NodeError> {
+        for stored in self.store.set_aside(batches, is_carried)? {
+            let told = self.mempool.push_stored(clock.now, stored)?.into_iter();
+            self.actions
+                .extend(told.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
+        }
+        Ok(())
+    }
+
+    /// Takes up what an earlier incarnation left pending.
+    pub(super) fn resume_pending(&mut self, clock: Clock) -> Result<(), NodeError> {
+        self.store.settle(&self.state)?;
+        for stored in self.store.pending() {
+            if !stored.is_settled(&self.state) {
+                self.mempool.push_stored(clock.now, stored)?;
+            }
+        }
+        self.forget_strangers();
+        self.review_waiting();
+        Ok(())
+    }
+
+    /// Drops the batches of devices that are not members, unless they can be adopted. A removed device keeps its own.
+    pub(super) fn forget_strangers(&mut self) {
+        let (me, members) = (self.me.device, self.trusted_devices().clone());
+        self.mempool.retain(|entry| {
+            let author = entry.device();
+            let stays = author == me || entry.is_carried() || entry.summary.is_copy || members.member(author).is_some();
+            if !stays && entry.is_assigned() {
+                let edits = entry.summary.edits();
+                tracing::warn!(%author, edits, "edits of a device that is not a member here are left out");
+            }
+            stays
+        });
+    }
+}

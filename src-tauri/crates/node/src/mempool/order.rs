@@ -1,0 +1,57 @@
+//! The one order of waiting batches. Devices show them, send them and put them into blocks in this order.
+//!
+//! A batch comes after the earlier ones of its device, and after those that its author had seen. Of the batches whose
+//! turn it can be, the one with the lowest base goes first, then the one with the lowest device id. So further batches
+//! never change the order of two others.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use kinfolio_chain::{DeviceId, Owner};
+
+use super::{Entry, Mempool};
+
+/// For each incarnation, the number of the first edit that a reader does not have.
+pub type Positions = BTreeMap<Owner, u64>;
+
+impl Mempool {
+    /// The batches from these positions on that `is_wanted` accepts, in order.
+    pub(crate) fn in_order<'a>(
+        &'a self,
+        from: &Positions,
+        is_wanted: fn(&Entry) -> bool,
+    ) -> impl Iterator<Item = &'a Entry> + use<'a> {
+        let mut devices = BTreeMap::<DeviceId, VecDeque<_>>::new();
+        for (author, batches) in &self.waiting {
+            let start = from.get(author).copied().unwrap_or(0);
+            devices
+                .entry(author.device)
+                .or_default()
+                .push_back(batches.range(start..));
+        }
+        let mut queues: Vec<_> = devices
+            .into_values()
+            .map(|runs| {
+                runs.into_iter()
+                    .flatten()
+                    .map(|(_, entry)| entry)
+                    .filter(move |entry| is_wanted(entry))
+            })
+            .collect();
+        let mut heads: Vec<_> = queues.iter_mut().map(Iterator::next).collect();
+        std::iter::from_fn(move || {
+            let must_wait = |entry: &Entry| {
+                let mut others = heads
+                    .iter()
+                    .flatten()
+                    .filter(|other| other.device() != entry.device());
+                others.any(|other| entry.summary.has_seen(&other.summary.range.first()))
+            };
+            // Notes that contradict each other make all heads wait. Then one of them goes anyway.
+            let keys = heads.iter().enumerate();
+            let keys = keys
+                .filter_map(|(at, head)| head.map(|head| (must_wait(head), head.summary.base, at)));
+            let (_, _, at) = keys.min()?;
+            std::mem::replace(&mut heads[at], queues[at].next())
+        })
+    }
+}

@@ -1,0 +1,218 @@
+//! Whatever says that a photo is safe, backed up or already there counts its verified copies.
+
+use std::fs;
+use std::path::Path;
+
+use harness::emulator::{Cloud, Emulator};
+use harness::http::Client;
+use harness::library::{Household, Node, eventually, flip};
+use harness::pictures;
+use harness::prng::Prng;
+use serde_json::{Value, json};
+
+use crate::turns::family::{backed_up, files, ledger, says};
+
+fn import(node: &Node, seed: u64) -> String {
+    let answer = node.client().ask(
+        "POST",
+        "/api/v1/files?name=a.jpg",
+        &[],
+        &pictures::small(&mut Prng::new(seed)),
+    );
+    answer.json()["id"].as_str().unwrap().to_owned()
+}
+
+fn back_up_to(home: &Household, folder: &Path) {
+    fs::create_dir(folder).unwrap();
+    home.run([
+        "household",
+        "--bucket",
+        &format!("file://{}", folder.display()),
+    ])
+    .succeeded();
+}
+
+fn expect_safety(home: &Household, node: &Node, [safe, one_copy, lost]: [u64; 3]) {
+    let expected =
+        json!({"photos": safe + one_copy + lost, "safe": safe, "one_copy": one_copy, "lost": lost});
+    eventually(&expected.to_string(), || {
+        (ledger(node)["safety"] == expected).then_some(())
+    });
+    for (query, count) in [
+        ("is:safe", safe),
+        ("is:only-copy", one_copy),
+        ("is:lost", lost),
+        ("-is:safe", one_copy + lost),
+    ] {
+        home.finds(query, count);
+    }
+}
+
+#[test]
+fn only_a_backup_on_another_file_system_makes_a_photo_safe() {
+    let (home, cloud) = (Household::found(), Emulator::start(Cloud::S3));
+    let node = home.serve_with(cloud.variables());
+    let [_, lost] = [1, 2].map(|seed| import(&node, seed));
+    expect_safety(&home, &node, [0, 2, 0]);
+    assert!(
+        home.run(["status"])
+            .stdout
+            .contains("2 photos are only on this device")
+    );
+    fs::remove_file(home.blob(&lost)).unwrap();
+    node.client().get(&format!("/api/v1/photos/{lost}"));
+    back_up_to(&home, &home.folder("same-disk"));
+    eventually("one is stored", || {
+        (ledger(&node)["bucket"]["originals"] == 1).then_some(())
+    });
+    expect_safety(&home, &node, [0, 1, 1]);
+    assert!(
+        home.run(["status"])
+            .stdout
+            .contains("the library's own disk")
+    );
+    home.run(["household", "--bucket", &cloud.url("home")])
+        .succeeded();
+    expect_safety(&home, &node, [1, 0, 1]);
+    import(&node, 2);
+    expect_safety(&home, &node, [2, 0, 0]);
+}
+
+#[test]
+fn the_scrub_finds_missing_and_damaged_originals_in_the_backup() {
+    let home = Household::found();
+    let (node, backup) = (home.serve(), home.folder("backup"));
+    back_up_to(&home, &backup);
+    for seed in 1..4 {
+        import(&node, seed);
+    }
+    backed_up(&node);
+    node.terminate();
+    let originals = files(&backup.join("originals"));
+    let contents = || {
+        originals
+            .iter()
+            .map(|path| fs::read(path).ok())
+            .collect::<Vec<_>>()
+    };
+    let before = contents();
+    fs::remove_file(&originals[0]).unwrap();
+    flip(&originals[1]);
+    let path = home.root().join("scrub.json");
+    let mut scrub: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
+    scrub["since_ms"] = json!(scrub["since_ms"].as_i64().unwrap() - 31 * 86_400_000);
+    fs::write(path, scrub.to_string()).unwrap();
+    let _node = home.serve();
+    eventually("both are stored again", || {
+        (contents() == before).then_some(())
+    });
+}
+
+#[test]
+fn a_new_backup_gets_the_originals_that_only_the_old_one_has() {
+    let home = Household::found();
+    let (node, old, new) = (home.serve(), home.folder("old"), home.folder("new"));
+    back_up_to(&home, &old);
+    let ids = [1, 2].map(|seed| import(&node, seed));
+    let placement = format!(
+        "{}=on-demand",
+        ledger(&node)["device"]["id"].as_str().unwrap()
+    );
+    home.run(["household", "--placement", &placement, "--yes"])
+        .succeeded();
+    eventually("the originals are dropped", || {
+        ids.iter().all(|id| !home.blob(id).exists()).then_some(())
+    });
+    fs::rename(&old, old.with_file_name("away")).unwrap();
+    back_up_to(&home, &new);
+    says(&node, "the only copy of 2");
+    fs::rename(old.with_file_name("away"), &old).unwrap();
+    backed_up(&node);
+    assert_eq!(files(&new.join("originals")).len(), 2);
+}
+
+/// Whether the phone page, WebDAV, Immich's check and Immich's stream each say that the household has the photo.
+fn answers(phone: &Client, id: &str, sha1: &Value) -> [bool; 4] {
+    let text = |answer: harness::http::Answer| String::from_utf8(answer.body).unwrap();
+    let check = phone.send(
+        "POST",
+        "/api/assets/bulk-upload-check",
+        &json!({"assets": [{"id": "a", "checksum": sha1}]}),
+    );
+    [
+        phone
+            .send("POST", "/api/v1/phone/known", &json!({"ids": [id]}))
+            .json()["known"][0]
+            == true,
+        text(phone.ask("PROPFIND", "/dav/Inbox/", &[("depth", "1")], &[])).contains("IMG_1.jpg"),
+        check.json()["results"][0]["action"] == "reject",
+        synced(phone, "AssetV2").is_some(),
+    ]
+}
+
+fn synced(phone: &Client, kind: &str) -> Option<Value> {
+    let stream = phone
+        .send("POST", "/api/sync/stream", &json!({"types": ["AssetsV2"]}))
+        .is(200)
+        .body;
+    serde_json::Deserializer::from_slice(&stream)
+        .into_iter::<Value>()
+        .flatten()
+        .find(|line| line["type"] == kind)
+}
+
+#[test]
+fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
+    let [(home, node), (laptop, other)] = Household::two();
+    let placement = format!(
+        "{}=on-demand",
+        ledger(&node)["device"]["id"].as_str().unwrap()
+    );
+    home.run(["household", "--placement", &placement, "--yes"])
+        .succeeded();
+    node.client()
+        .send("PATCH", "/api/v1/phones", &json!({"allowed": true}));
+    let token = node
+        .client()
+        .send("POST", "/api/v1/phones", &json!({"name": "Phone"}))
+        .json();
+    let [phone, at_laptop] =
+        [&node, &other].map(|node| Client::new(node.api(), token["token"].as_str()));
+    let send = |to: &Client| {
+        to.ask(
+            "PUT",
+            "/dav/Inbox/IMG_1.jpg",
+            &[],
+            &pictures::small(&mut Prng::new(1)),
+        )
+        .status
+            < 300
+    };
+    eventually("the laptop takes the photo", || {
+        send(&at_laptop).then_some(())
+    });
+    let id = import(&other, 1);
+    let asset = eventually("the photo is listed", || synced(&phone, "AssetV2"));
+    let sha1 = &asset["data"]["checksum"];
+    eventually("all say that it is there", || {
+        (answers(&phone, &id, sha1) == [true; 4]).then_some(())
+    });
+
+    other.kill();
+    drop(laptop);
+    eventually("the laptop is missed", || {
+        (ledger(&node)["quorum"] == false).then_some(())
+    });
+    home.run(["devices", "remove", "Laptop", "--gone", "--yes"])
+        .succeeded();
+    assert_eq!(answers(&phone, &id, sha1), [false; 4]);
+    let forgotten = eventually("the app is told to forget it", || {
+        synced(&phone, "AssetDeleteV1")
+    });
+    assert_eq!(forgotten["data"]["assetId"], asset["data"]["id"]);
+
+    assert!(send(&phone));
+    assert_eq!(answers(&phone, &id, sha1), [true; 4]);
+    fs::remove_file(home.blob(&id)).unwrap();
+    assert_eq!(answers(&phone, &id, sha1), [false; 4]);
+}

@@ -1,0 +1,217 @@
+//! Two PCs that are never on together, and one backup. `KINFOLIO_ROUNDS` sets how often each has its turn.
+
+mod bad_input;
+pub(crate) mod family;
+mod versions;
+
+use std::fs;
+
+use harness::emulator::{Cloud, Emulator};
+use harness::library::eventually;
+use serde_json::json;
+
+use family::{Family, backed_up, ledger};
+
+fn rounds() -> usize {
+    std::env::var("KINFOLIO_ROUNDS").map_or(2, |rounds| rounds.parse().unwrap())
+}
+
+fn with_each_backup(ending: impl Fn(&mut Family) + Sync) {
+    std::thread::scope(|scope| {
+        for is_cloud in [false, true] {
+            let ending = &ending;
+            scope.spawn(move || {
+                let cloud = is_cloud.then(|| Emulator::start(Cloud::S3));
+                let mut family = cloud
+                    .as_ref()
+                    .map_or_else(Family::with_folder, Family::with_cloud);
+                (0..2 * rounds()).for_each(|turn| family.take_turn(turn % 2));
+                ending(&mut family);
+            });
+        }
+    });
+}
+
+#[test]
+fn when_both_are_switched_on_they_agree_on_what_they_showed() {
+    with_each_backup(|family| {
+        let _nodes = family.meet();
+        eventually("the bundles have left the backup", || {
+            family.bundles().is_empty().then_some(())
+        });
+    });
+}
+
+#[test]
+fn when_both_are_destroyed_a_restore_has_every_photo_and_edit() {
+    with_each_backup(|family| {
+        family.pcs[0] = family.restore();
+        let node = family.start(0);
+        family.expect_all(0, &node);
+        family.work(&node);
+        family.expect_decided(0, &node);
+        backed_up(&node);
+        node.kill();
+        family.pcs[1] = family.restore();
+        family.expect_decided(1, &family.start(1));
+    });
+}
+
+#[test]
+fn when_one_is_destroyed_the_other_keeps_its_last_turn() {
+    with_each_backup(|family| {
+        let mut remove = family.pcs[0].command(["devices", "remove", "Laptop", "--gone", "--yes"]);
+        harness::library::ran(remove.envs(family.variables.clone())).succeeded();
+        let node = family.start(0);
+        family.expect_decided(0, &node);
+        assert_eq!(ledger(&node)["members"].as_array().unwrap().len(), 1);
+    });
+}
+
+#[test]
+fn a_pc_that_was_given_up_and_returns_applies_nothing_twice_and_gets_its_token() {
+    let mut family = Family::with_folder();
+    let laptop = family.start(1);
+    family.work(&laptop);
+    let token = laptop
+        .client()
+        .send(
+            "POST",
+            "/api/v1/tokens",
+            &json!({"name": "frame", "scope": "read"}),
+        )
+        .json();
+    let status = |node: &harness::library::Node| {
+        let bearer = format!("Bearer {}", token["token"].as_str().unwrap());
+        node.stranger()
+            .ask("GET", "/api/v1/search", &[("authorization", &bearer)], &[])
+            .status
+    };
+    backed_up(&laptop);
+    laptop.kill();
+    let node = family.start(0);
+    family.expect_all(0, &node);
+    assert_eq!(status(&node), 401);
+    family.work(&node);
+    family.pcs[0].run(["devices", "recover"]).succeeded();
+    family.expect_decided(0, &node);
+    assert_eq!(status(&node), 401);
+    node.terminate();
+    let [node, _laptop] = family.meet();
+    eventually("the token works", || (status(&node) == 200).then_some(()));
+}
+
+#[test]
+fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
+    let mut family = Family::without_backup();
+    let paths = [
+        family.folder.clone(),
+        family.folder.with_file_name("drive-e"),
+    ];
+    for turn in 0..4 {
+        let (pc, path) = (turn % 2, &paths[turn % 2]);
+        if turn < 2 {
+            family.pcs[pc]
+                .run([
+                    "household",
+                    "--bucket",
+                    &format!("file://{}", path.display()),
+                ])
+                .succeeded();
+        }
+        family.take_turn(pc);
+        fs::rename(path, &paths[1 - pc]).unwrap();
+    }
+    // Now one of the two paths becomes the household's, and the other PC has to remember its own.
+    for node in family.meet() {
+        node.terminate();
+    }
+    for pc in [0, 1, 0] {
+        family.take_turn(pc);
+        fs::rename(&paths[pc], &paths[1 - pc]).unwrap();
+    }
+}
+
+#[test]
+fn a_device_in_reach_gets_pending_photos_without_a_backup() {
+    let mut family = Family::without_backup();
+    let [node, laptop] = family.meet();
+    let invitation = family.pcs[0]
+        .run(["invite", "--observer"])
+        .succeeded()
+        .stdout;
+    let frame = harness::library::Household::nowhere();
+    frame
+        .run(["join", invitation.trim(), "--device", "Frame"])
+        .succeeded();
+    let other = frame.serve();
+    laptop.kill();
+    family.pcs[1] = frame;
+    family.work(&node);
+    family.expect_all(1, &other);
+    family.work(&other);
+    family.expect_all(0, &node);
+    eventually("two devices make the photos safe", || {
+        (ledger(&node)["safety"]["one_copy"] == 0).then_some(())
+    });
+    assert_eq!(ledger(&node)["quorum"], false);
+}
+
+#[test]
+fn a_pc_without_originals_gets_previews_from_the_backup_and_a_purge_deletes_them() {
+    let mut family = Family::with_folder();
+    let nodes = family.meet();
+    family.pcs[0]
+        .run(["household", "--placement", "Laptop=on-demand", "--yes"])
+        .succeeded();
+    family::agree(&nodes);
+    drop(nodes);
+    let node = family.start(0);
+    let [purged, again] = [(); 2].map(|()| family.import(&node));
+    backed_up(&node);
+    node.kill();
+    let laptop = family.start(1);
+    let preview = format!("/api/v1/photos/{purged}/thumbnail");
+    eventually("the preview is here", || {
+        (laptop.client().get(&preview).status == 200).then_some(())
+    });
+    assert!(!family.pcs[1].blob(&purged).exists());
+    for id in [&purged, &again] {
+        family.pcs[1].run(["edit", id, "--trash", "on"]).succeeded();
+        family.pcs[1].run(["purge", id, "--yes"]).succeeded();
+    }
+    let bytes = fs::read(family.pcs[0].blob(&again)).unwrap();
+    laptop
+        .client()
+        .ask("POST", "/api/v1/files?name=again.jpg", &[], &bytes);
+    backed_up(&laptop);
+    let files_of = |id: &str| {
+        family::files(&family.folder)
+            .iter()
+            .filter(|file| file.to_string_lossy().contains(id))
+            .count()
+    };
+    assert_eq!(files_of(&purged), 2, "a pending purge deletes nothing");
+    let _node = family.start(0);
+    eventually("only the new copy of the second file is left", || {
+        assert!(files_of(&again) > 0);
+        (files_of(&purged) == 0 && files_of(&again) == 1 && files_of(&format!("{again}-")) == 1)
+            .then_some(())
+    });
+}
+
+#[test]
+fn more_pending_edits_than_fit_in_memory_hold_nothing_up() {
+    let family = Family::without_backup();
+    let node = family.start(0);
+    for _ in 0..400 {
+        let answer = node
+            .client()
+            .ask("POST", "/api/v1/ledger/entries", &[], &vec![7; 60_000]);
+        assert_eq!(answer.json()["state"], "pending");
+    }
+    assert!(node.terminate().success());
+    assert_eq!(family.pcs[0].json(["status"])["pending"], 400);
+    family.pcs[0].run(["devices", "recover"]).succeeded();
+    family.meet();
+}

@@ -1,0 +1,266 @@
+//! Two PCs, their backup, and what all of them should show.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use harness::emulator::Emulator;
+use harness::library::{Household, Node, Ran, eventually, ran};
+use harness::pictures;
+use harness::prng::Prng;
+use harness::program::Program;
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+pub(crate) struct Family {
+    pub(crate) pcs: [Household; 2],
+    pub(crate) folder: PathBuf,
+    pub(crate) variables: Vec<(String, String)>,
+    address: String,
+    dir: TempDir,
+    prng: Prng,
+    photos: BTreeMap<String, Expected>,
+    /// The photos of the last turn.
+    newest: Option<[String; 2]>,
+}
+
+#[derive(Debug, Default)]
+struct Expected {
+    tags: Vec<String>,
+    trashed: bool,
+    /// The entries in its history after the import.
+    edits: usize,
+}
+
+pub(crate) fn ledger(node: &Node) -> Value {
+    node.client().get("/api/v1/ledger").is(200).json()
+}
+
+/// Waits until the device says that the backup has everything.
+pub(crate) fn backed_up(node: &Node) {
+    eventually("the backup is up to date", || {
+        let bucket = &ledger(node)["bucket"];
+        (bucket["waiting"] == 0 && bucket["blocks_behind"] == 0).then_some(())
+    });
+}
+
+/// Waits until the backup's card has these words.
+pub(crate) fn says(node: &Node, words: &str) {
+    eventually(words, || {
+        ledger(node)["bucket"]["trouble"]
+            .as_str()?
+            .contains(words)
+            .then_some(())
+    });
+}
+
+pub(crate) fn agree(nodes: &[Node; 2]) {
+    eventually(
+        "both vote, and have the same tip and nothing pending",
+        || {
+            let [one, other] = nodes.each_ref().map(ledger);
+            let is_done = |ledger: &Value| {
+                ledger["pending"] == 0
+                    && ledger["quorum"] == true
+                    && ledger["device"]["role"] == "voter"
+            };
+            (one["tip"] == other["tip"] && is_done(&one) && is_done(&other)).then_some(())
+        },
+    );
+}
+
+/// The files below a folder, sorted.
+pub(crate) fn files(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|entry| entry.path());
+    let mut found: Vec<_> = paths
+        .flat_map(|path| {
+            if path.is_dir() {
+                files(&path)
+            } else {
+                vec![path]
+            }
+        })
+        .collect();
+    found.sort();
+    found
+}
+
+impl Family {
+    /// Both PCs run this program and are off.
+    pub(crate) fn of(program: &Program) -> Self {
+        let first = Household::found_with(program);
+        let node = first.serve();
+        let second = first.joined("Laptop");
+        let nodes = [node, second.serve()];
+        agree(&nodes);
+        let dir = TempDir::new().unwrap();
+        let folder = dir.path().join("backup");
+        fs::create_dir(&folder).unwrap();
+        fs::copy(first.recovery_key(), dir.path().join("key")).unwrap();
+        for node in nodes {
+            node.terminate();
+        }
+        let address = format!("file://{}", folder.display());
+        Self {
+            pcs: [first, second],
+            folder,
+            variables: Vec::new(),
+            address,
+            dir,
+            prng: Prng::new(38),
+            photos: BTreeMap::new(),
+            newest: None,
+        }
+    }
+
+    pub(crate) fn without_backup() -> Self {
+        Self::of(&Program::built())
+    }
+
+    pub(crate) fn with_folder() -> Self {
+        Self::without_backup().set_backup("no")
+    }
+
+    pub(crate) fn with_cloud(cloud: &Emulator) -> Self {
+        Self {
+            address: cloud.url("home"),
+            variables: cloud.variables(),
+            ..Self::without_backup()
+        }
+        .set_backup("yes")
+    }
+
+    pub(crate) fn set_backup(self, encrypted: &str) -> Self {
+        let nodes = self.meet();
+        self.pcs[0]
+            .run([
+                "household",
+                "--bucket",
+                &self.address,
+                "--encrypt-bucket",
+                encrypted,
+            ])
+            .succeeded();
+        nodes.iter().for_each(backed_up);
+        agree(&nodes);
+        for node in nodes {
+            node.terminate();
+        }
+        self
+    }
+
+    pub(crate) fn start(&self, pc: usize) -> Node {
+        self.pcs[pc].serve_with(self.variables.clone())
+    }
+
+    /// Switches both on, and checks that they agree.
+    pub(crate) fn meet(&self) -> [Node; 2] {
+        let nodes = [self.start(0), self.start(1)];
+        agree(&nodes);
+        (0..2).for_each(|pc| self.expect_decided(pc, &nodes[pc]));
+        nodes
+    }
+
+    /// The PC loses power as soon as it says that the backup is up to date.
+    pub(crate) fn take_turn(&mut self, pc: usize) {
+        let node = self.start(pc);
+        self.expect_all(pc, &node);
+        self.work(&node);
+        self.expect_all(pc, &node);
+        backed_up(&node);
+        node.kill();
+    }
+
+    pub(crate) fn import(&mut self, node: &Node) -> String {
+        let path = format!("/api/v1/files?name={}.jpg", self.photos.len());
+        let answer = node
+            .client()
+            .ask("POST", &path, &[], &pictures::small(&mut self.prng));
+        let id = answer.json()["id"].as_str().unwrap().to_owned();
+        self.photos.insert(id.clone(), Expected::default());
+        id
+    }
+
+    /// Imports and tags new photos. Retags, trashes and undoes on those of the turn before.
+    pub(crate) fn work(&mut self, node: &Node) {
+        let new = [self.import(node), self.import(node)];
+        self.edit(node, &new[0], &json!({"add_tags": ["new"]})).tags = vec!["new".to_owned()];
+        if let Some([tagged, plain]) = self.newest.replace(new) {
+            self.edit(
+                node,
+                &tagged,
+                &json!({"remove_tags": ["new"], "add_tags": ["seen"]}),
+            )
+            .tags = vec!["seen".to_owned()];
+            self.edit(node, &plain, &json!({"trash": true})).trashed = true;
+            self.edit(node, &tagged, &json!({"trash": true})).edits += 1;
+            assert_eq!(
+                node.client()
+                    .send("POST", "/api/v1/undo", &json!({}))
+                    .json()["undone"],
+                1
+            );
+        }
+    }
+
+    fn edit(&mut self, node: &Node, id: &str, change: &Value) -> &mut Expected {
+        let answer = node
+            .client()
+            .send("PATCH", &format!("/api/v1/photos/{id}"), change);
+        assert!(answer.status < 300, "{}", answer.json());
+        let expected = self.photos.get_mut(id).unwrap();
+        expected.edits += 1;
+        expected
+    }
+
+    /// Waits until the PC has every original, and shows every edit once.
+    pub(crate) fn expect_all(&self, pc: usize, node: &Node) {
+        let client = node.client();
+        for (id, expected) in &self.photos {
+            eventually(&format!("PC {pc} shows {id} as {expected:?}"), || {
+                let photo = client.get(&format!("/api/v1/photos/{id}")).json();
+                let history = client.get(&format!("/api/v1/photos/{id}/history")).json();
+                let is_right = photo["tags"] == json!(expected.tags)
+                    && photo["trashed"] == expected.trashed
+                    && history["entries"].as_array()?.len() == expected.edits + 1;
+                (is_right && self.pcs[pc].blob(id).exists()).then_some(())
+            });
+        }
+        self.pcs[pc].finds(
+            "",
+            self.photos.values().filter(|photo| !photo.trashed).count() as u64,
+        );
+        self.pcs[pc].finds("has:conflict", 0);
+    }
+
+    pub(crate) fn expect_decided(&self, pc: usize, node: &Node) {
+        self.expect_all(pc, node);
+        self.pcs[pc].finds("is:pending", 0);
+        self.expect_all(pc, node);
+    }
+
+    pub(crate) fn try_restore(&self) -> (Household, Ran) {
+        let new = Household::nowhere();
+        let mut restore = new.command(["restore", &self.address, "--key"]);
+        let ran = ran(restore
+            .arg(self.dir.path().join("key"))
+            .envs(self.variables.clone()));
+        (new, ran)
+    }
+
+    pub(crate) fn restore(&self) -> Household {
+        let (new, ran) = self.try_restore();
+        ran.succeeded();
+        assert!(self.photos.keys().all(|id| new.blob(id).exists()));
+        new
+    }
+
+    /// The bundles in the folder.
+    pub(crate) fn bundles(&self) -> Vec<PathBuf> {
+        files(&self.folder.join("pending"))
+    }
+}
