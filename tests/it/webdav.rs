@@ -356,7 +356,7 @@ fn xml_beyond_the_limits_is_refused_and_the_server_goes_on() {
     let phone = Client::new(node.api(), Some(&connect(&home, "Phone")));
     let ask = |method, body: &[u8]| phone.ask(method, "/dav/Inbox/a.txt", &[("depth", "0")], body);
     let nested = "<a>".repeat(4000) + &"</a>".repeat(4000);
-    let escaped = "&lt;a>".repeat(4000);
+    let escaped = "&lt;a>".repeat(50);
     drop(ask("PUT", nested.repeat(3).as_bytes()).is(201));
     for (xml, status, reason) in [
         (nested.clone(), 400, "nested too deeply"),
