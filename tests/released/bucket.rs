@@ -4,7 +4,7 @@ use harness::http::Client;
 use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 
-use crate::records::{all_are_as_released, all_originals_are_whole, without_what_came_later};
+use crate::records::{all_are_as_released, all_originals_are_whole, on_a_new_device};
 use crate::release::{Release, for_each_release};
 
 for_each_release!(the_bucket_restores_whole_and_is_used_further);
@@ -38,7 +38,7 @@ fn the_bucket_restores_whole_and_is_used_further(release: &Release) {
     let url = format!("file://{}", dir.path().join("bucket").display());
     let (home, done) = restored(release, &url);
     assert_eq!(done["originals"], release.records().len());
-    all_are_as_released(release, &home, without_what_came_later);
+    all_are_as_released(release, &home, on_a_new_device);
     all_originals_are_whole(release, &home);
     assert_eq!(home.json(["verify", "--deep"])["faults"], json!([]));
 

@@ -198,7 +198,10 @@ fn what_was_enough_to_type_still_is(release: &Release) {
     let dir = tempfile::tempdir().unwrap();
     for (number, (command, help)) in released(release).into_iter().enumerate() {
         // It would measure for a while.
-        if command == "bench ledger" {
+        let is_slow = command == "bench ledger";
+        // Its usage says `[PATH]...`, but only a flag such as `--watch` could take the place of a path.
+        let needs_more = command == "import" && help.least() == Some(Vec::new());
+        if is_slow || needs_more {
             continue;
         }
         let Some(rest) = help.least() else { continue };

@@ -9,7 +9,8 @@ use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 
 use crate::records::{
-    all_are_as_released, all_originals_are_whole, differences, is_whole, without_what_came_later,
+    all_are_as_released, all_originals_are_whole, differences, is_whole, on_a_new_device,
+    without_what_came_later,
 };
 use crate::release::{Release, for_each_release};
 
@@ -191,5 +192,5 @@ fn it_takes_more_devices_in(release: &Release) {
             .all(|id| is_whole(&second.blob(&id), &id));
         all.then_some(())
     });
-    all_are_as_released(release, &second, without_what_came_later);
+    all_are_as_released(release, &second, on_a_new_device);
 }

@@ -98,6 +98,14 @@ pub fn without_what_came_later(before: &Value, record: &mut Value) {
     record["replicas"].as_array_mut().unwrap().retain(known);
 }
 
+/// The same on a new device, which shows faces only once it has copied or computed the findings.
+pub fn on_a_new_device(before: &Value, record: &mut Value) {
+    without_what_came_later(before, record);
+    if record["faces"].is_null() {
+        record["faces"] = before["faces"].clone();
+    }
+}
+
 /// Checks that every original is kept, with the bytes that it is named for.
 pub fn all_originals_are_whole(release: &Release, home: &Household) {
     for id in release.records().keys() {
