@@ -92,6 +92,7 @@ fn disks_in(table: &str) -> Vec<PathBuf> {
     mounts(table)
         .filter(|mount| mount.device.is_some() || WITHOUT_DEVICE.contains(&mount.file_system))
         .map(|mount| mount.point)
+        .filter(|point| !point.starts_with("/run") || point.starts_with("/run/media"))
         .filter(|point| {
             !SYSTEM_FOLDERS
                 .iter()
@@ -122,6 +123,7 @@ mod tests {
 /dev/sda1 /boot/efi vfat rw 0 0
 /dev/loop3 /snap/firefox/1 squashfs ro 0 0
 tmpfs /run tmpfs rw 0 0
+/dev/sda2 /run/netns btrfs rw 0 0
 /dev/fuse /run/user/1000/doc fuse rw 0 0
 /dev/sdb1 /run/media/anna/My\040Disk fuseblk rw 0 0
 //nas/photos /mnt/nas cifs rw 0 0";
