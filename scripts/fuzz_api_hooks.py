@@ -39,3 +39,6 @@ def before_call(_context: schemathesis.HookContext, case: schemathesis.Case, _kw
         case.path_parameters["id"] = random.choice(ids)
     if isinstance(case.body, dict) and isinstance(case.body.get("ids"), list) and random.random() < REAL_SHARE:
         case.body["ids"] = random.sample(real_ids()["photos"], 2)
+    # A random path such as / would become a real backup.
+    if isinstance(case.body, dict) and str(case.body.get("bucket")).strip().startswith("/"):
+        case.body["bucket"] = os.path.abspath("backup")

@@ -8,8 +8,10 @@ use axum::http::StatusCode;
 use axum::routing::{any, post};
 use axum::{Json, Router};
 use kinfolio_http::Problem;
+use kinfolio_http::dto::backup::CloudCredentials;
 use kinfolio_http::dto::household::JoinedBody;
 use kinfolio_library::node::KeyError;
+use kinfolio_library::restore::NOT_RESTORED;
 use kinfolio_library::{Founding, LibraryError};
 use serde::{Deserialize, Serialize};
 
@@ -36,8 +38,8 @@ pub fn router(home: Arc<LibraryHost>) -> Router {
             post(restore).get(restoring).delete(stop),
         )
         .route("/api/v1/{*rest}", any(no_library))
-        .with_state(home)
-        .fallback_service(kinfolio_http::ui())
+        .with_state(Arc::clone(&home))
+        .merge(home.welcome())
 }
 
 /// The route with which a device that was removed from its household starts over. It answers with the old folder.
@@ -121,6 +123,7 @@ fn stopped(code: &str, detail: &str) -> Problem {
 #[serde(deny_unknown_fields)]
 struct Source {
     bucket: String,
+    credentials: Option<CloudCredentials>,
     recovery_key: String,
     device: String,
 }
@@ -134,6 +137,8 @@ struct RestoredBody {
     as_of_ms: Option<i64>,
     /// Descriptions of other branches of the household's history in the bucket, which were not restored.
     others: Vec<String>,
+    /// What no backup holds.
+    not_restored: &'static [&'static str],
 }
 
 /// Progress of a restore in ledger blocks.
@@ -155,7 +160,14 @@ async fn restore(
         )
     })?;
     let url = source.bucket.trim();
-    let restored = home.restore(url, &key, &source.device).await?;
+    let restored = home
+        .restore(
+            url,
+            source.credentials.map(Into::into),
+            &key,
+            &source.device,
+        )
+        .await?;
     let Some(restored) = restored else {
         let detail = "the restore was cancelled and nothing was created; you can start it again";
         return Err(stopped("restoring_stopped", detail));
@@ -165,6 +177,7 @@ async fn restore(
         device: source.device,
         as_of_ms: restored.as_of_ms,
         others: restored.others,
+        not_restored: &NOT_RESTORED,
     };
     Ok((StatusCode::CREATED, Json(body)))
 }

@@ -11,6 +11,7 @@ use axum::Router;
 use kinfolio_common::platform::socket;
 use kinfolio_http::log::{self, Logging};
 use kinfolio_http::{Access, serve};
+use kinfolio_library::bucket::credentials::Credentials;
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::{Invitation, Joined, RecoveryKey};
@@ -165,6 +166,7 @@ impl LibraryHost {
     pub async fn restore(
         &self,
         url: &str,
+        credentials: Option<Credentials>,
         key: &RecoveryKey,
         device: &str,
     ) -> Result<Option<Restored>, LibraryError> {
@@ -176,7 +178,7 @@ impl LibraryHost {
         };
         show(0);
         let restored = tokio::select! {
-            restored = restore::restore(&self.data, url, key, device, &show) => restored.map(Some),
+            restored = restore::restore(&self.data, url, credentials, key, device, &show) => restored.map(Some),
             () = stopped => Ok(None),
         };
         self.restoring.send_replace(None);
@@ -185,6 +187,11 @@ impl LibraryHost {
             self.open_made(&mut log).await?;
         }
         Ok(restored)
+    }
+
+    /// The page, and the routes that find a backup, while there is no library.
+    pub fn welcome(&self) -> Router {
+        kinfolio_http::without_library(self.data.clone())
     }
 
     /// Number of ledger blocks that the current restore has read.

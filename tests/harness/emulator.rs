@@ -15,6 +15,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, Mac};
+use serde_json::{Value, json};
 use sha2::Sha256;
 use tempfile::TempDir;
 use ureq::Agent;
@@ -116,7 +117,18 @@ impl Emulator {
         variables
     }
 
-    /// The same with a key that is none of its account's, and that no message may hold.
+    /// The same as a person enters them, by the names of the API and the form.
+    #[must_use]
+    pub fn credentials(&self) -> Value {
+        let address = &self.address;
+        let (account, endpoint) = match self.cloud {
+            Cloud::Azure => (ACCOUNT, format!("http://{address}/{ACCOUNT}")),
+            Cloud::S3 => ("household", format!("http://{address}")),
+        };
+        json!({ "endpoint": endpoint, "account": account, "secret": KEY })
+    }
+
+    /// The variables with a key that is none of its account's, and that no message may hold.
     #[must_use]
     pub fn wrong_variables(&self) -> Vec<(String, String)> {
         let mut variables = self.endpoint();

@@ -190,7 +190,7 @@ fn every_command_in_the_pages_works() {
                 drop(here.run(&switch, &line.replace(" ID ", &format!(" {id} "))));
             }
         }
-        if line.contains("--bucket file") {
+        if line.contains("--bucket ") {
             eventually("everything is in the backup", || {
                 let status = here.run(&switch, "kinfolio status");
                 let done = status.contains(" 0 waiting") && status.contains("ledger up to date");

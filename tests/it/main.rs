@@ -13,6 +13,7 @@ mod again;
 mod albums;
 mod alike;
 mod away;
+mod backup_setup;
 mod bad_input;
 mod bucket;
 mod cards;

@@ -151,6 +151,81 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/backup/disks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the disks that are connected to this device */
+        get: operations["backup_disks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup/folder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Describes a folder of this device, or the nearest one above it that exists */
+        get: operations["backup_folder"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup/prepare": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Prepares this device for a backup
+         * @description Creates the folder if it is called `Kinfolio Backup`, and tests the place. Credentials that work are saved on this
+         *     device only, and take effect at once. `PATCH /api/v1/household` makes the place the household's backup.
+         */
+        post: operations["prepare_backup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Tests a place for the backup
+         * @description Writes a few small files there and deletes them. Saves nothing. If the place cannot be used, the status is 409.
+         */
+        post: operations["test_backup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/birthdays": {
         parameters: {
             query?: never;
@@ -2172,6 +2247,39 @@ export interface components {
             /** @description Its name. */
             name: string;
         };
+        /** @description A disk or folder of this device. */
+        BackupFolder: {
+            /** @description Where a backup in it is, or should go. */
+            backup: string;
+            /** @description The paths of up to 1,000 folders in it, without hidden ones. */
+            folders: string[];
+            /**
+             * Format: int64
+             * @description The free space.
+             */
+            free_bytes: number;
+            /** @description Whether one is there, of any household. */
+            has_backup: boolean;
+            /** @description Whether the library is on the same disk. */
+            on_library_disk: boolean;
+            /** @description The folder above it. */
+            parent?: string | null;
+            /** @description Its path. */
+            path: string;
+        };
+        /** @description A place for the backup. */
+        BackupLocation: {
+            /** @description The absolute path of a folder, `s3://bucket/prefix` or `az://container/prefix`. */
+            bucket: string;
+            credentials?: null | components["schemas"]["CloudCredentials"];
+        };
+        /** @description What a test has found. */
+        BackupTested: {
+            /** @description Whether the store can vote. Always `false` after a test that only reads. */
+            can_vote: boolean;
+            /** @description Whether a backup is there, of any household. */
+            has_backup: boolean;
+        };
         /**
          * @description What a photo has besides its picture.
          * @enum {string}
@@ -2266,6 +2374,8 @@ export interface components {
              * @description Number of originals that this device could not store because of a problem with the original itself.
              */
             failed: number;
+            /** @description Only in `GET /api/v1/tasks`, and only with a problem: whether this device has no credentials for the cloud. */
+            lacks_credentials?: boolean | null;
             /**
              * Format: int64
              * @description Number of the household's originals that are known to be there; `null` until they are counted.
@@ -2350,6 +2460,17 @@ export interface components {
             more: boolean;
             /** @description Whether the list begins at the start, because this device's ledger is shorter than `since`. */
             restarted: boolean;
+        };
+        /** @description What opens a cloud. */
+        CloudCredentials: {
+            /** @description The access key id of S3, or the storage account of Azure. */
+            account: string;
+            /** @description The server of another provider than Amazon or Microsoft. It needs TLS, unless it begins with `http://`. */
+            endpoint?: string;
+            /** @description The region of S3. */
+            region?: string;
+            /** @description The secret access key of S3; an account key or a SAS token of Azure. */
+            secret: string;
         };
         /** @description Photos that are close together at this zoom level. */
         ClusterBody: {
@@ -2913,7 +3034,7 @@ export interface components {
              */
             add_disk?: boolean | null;
             /**
-             * @description The bucket's address, without secrets; `null` removes the bucket.
+             * @description The bucket's address without secrets, or the absolute path of a folder; `null` removes the bucket.
              * @default null
              */
             bucket?: string | null;
@@ -4787,6 +4908,9 @@ export type AlbumChange = components['schemas']['AlbumChange'];
 export type Albums = components['schemas']['Albums'];
 export type AlikeBody = components['schemas']['AlikeBody'];
 export type AwayDevice = components['schemas']['AwayDevice'];
+export type BackupFolder = components['schemas']['BackupFolder'];
+export type BackupLocation = components['schemas']['BackupLocation'];
+export type BackupTested = components['schemas']['BackupTested'];
 export type Badge = components['schemas']['Badge'];
 export type BirthdayBody = components['schemas']['BirthdayBody'];
 export type BirthdayChange = components['schemas']['BirthdayChange'];
@@ -4799,6 +4923,7 @@ export type Cameras = components['schemas']['Cameras'];
 export type Cards = components['schemas']['Cards'];
 export type ChangeBody = components['schemas']['ChangeBody'];
 export type ChangesBody = components['schemas']['ChangesBody'];
+export type CloudCredentials = components['schemas']['CloudCredentials'];
 export type ClusterBody = components['schemas']['ClusterBody'];
 export type ConflictBody = components['schemas']['ConflictBody'];
 export type Counted = components['schemas']['Counted'];
@@ -5345,6 +5470,145 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["EditsDone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    backup_disks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupFolder"][];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    backup_folder: {
+        parameters: {
+            query: {
+                /**
+                 * @description An absolute path on this device.
+                 * @example /srv/photos
+                 */
+                path: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupFolder"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    prepare_backup: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "bucket": "/media/usb/Family backup"
+                 *     }
+                 */
+                "application/json": components["schemas"]["BackupLocation"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupTested"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    test_backup: {
+        parameters: {
+            query?: {
+                /** @description Test only what a restore needs. */
+                read_only?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "bucket": "/media/usb/Family backup"
+                 *     }
+                 */
+                "application/json": components["schemas"]["BackupLocation"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupTested"];
                 };
             };
             400: components["responses"]["Problem"];

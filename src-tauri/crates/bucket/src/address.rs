@@ -36,8 +36,8 @@ const RETRY_TIME_MAX: Duration = Duration::from_secs(20);
 /// Longest address in bytes. The ledger repeats it in each entry about the bucket.
 const ADDRESS_BYTES_MAX: usize = 100;
 
-/// A bucket's address: `file:///folder`, `az://container/prefix` or `s3://bucket/prefix`. Contains
-/// no secrets: those are in the variables passed to [`crate::Bucket::open`].
+/// A bucket's address: an absolute path, `file:///folder`, `az://container/prefix` or `s3://bucket/prefix`.
+/// Contains no secrets: those are in the variables passed to [`crate::Bucket::open`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
     place: Place,
@@ -57,8 +57,10 @@ impl FromStr for Address {
 
     fn from_str(text: &str) -> Result<Self, BucketError> {
         let bad = |reason| BucketError::BadAddress { reason };
-        let url = Url::parse(text.trim())
-            .map_err(|_| bad("it is not a URL: use file:///…, az://… or s3://…"))?;
+        let of_path = Url::from_file_path(text.trim());
+        // Parsing it again resolves `..`.
+        let url = Url::parse(of_path.as_ref().map_or(text.trim(), Url::as_str))
+            .map_err(|_| bad("it is neither the whole path of a folder, nor az://… or s3://…"))?;
         if !url.username().is_empty() || url.password().is_some() {
             return Err(bad(
                 "it contains a user name or a password: put those in AZURE_* or AWS_* variables",
@@ -75,6 +77,10 @@ impl FromStr for Address {
             ));
         }
         let host = url.host_str().unwrap_or_default().to_owned();
+        // `object_store` panics on a name that does not fit into a request.
+        if host.contains(['"', '`', '{', '}']) {
+            return Err(bad("its name contains a quote or a brace"));
+        }
         let place = match (url.scheme(), host.is_empty()) {
             ("file", true) => {
                 let folder = url
@@ -90,7 +96,7 @@ impl FromStr for Address {
             ("s3", false) => Place::S3(host),
             ("az", true) => return Err(bad("the container is missing: az://container/prefix")),
             ("s3", true) => return Err(bad("the bucket is missing: s3://bucket/prefix")),
-            _ => return Err(bad("it must begin with file:///, az:// or s3://")),
+            _ => return Err(bad("it must be a folder, or begin with az:// or s3://")),
         };
         let prefix = Path::from_url_path(url.path())
             .map_err(|_| bad("its prefix is not a valid object name"))?;
@@ -110,7 +116,7 @@ fn short(address: Address) -> Result<Address, BucketError> {
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.place {
-            Place::Folder(folder) => write!(f, "file://{}", folder.display()),
+            Place::Folder(folder) => write!(f, "file://{}", escaped(&folder.to_string_lossy())),
             Place::Azure(container) => write!(f, "az://{container}"),
             Place::S3(bucket) => write!(f, "s3://{bucket}"),
         }?;
@@ -121,9 +127,32 @@ impl fmt::Display for Address {
     }
 }
 
+/// Escapes only what a URL would read differently. The ledger knows a backup by this text, so spaces and other
+/// characters must stay as released versions wrote them.
+fn escaped(path: &str) -> String {
+    let characters = path.char_indices().map(|(at, character)| {
+        let next_two = path.as_bytes().get(at + 1..at + 3);
+        let is_misread = match character {
+            '%' => next_two.is_some_and(|next| next.iter().all(u8::is_ascii_hexdigit)),
+            '\\' => cfg!(unix),
+            ' ' => at + 1 == path.len(),
+            other => matches!(other, '#' | '?') || other.is_ascii_control(),
+        };
+        match is_misread {
+            true => format!("%{:02X}", u32::from(character)),
+            false => character.to_string(),
+        }
+    });
+    characters.collect()
+}
+
 impl Address {
+    pub(crate) fn is_azure(&self) -> bool {
+        matches!(self.place, Place::Azure(_))
+    }
+
     /// The local folder, if the bucket is one.
-    pub(crate) fn folder(&self) -> Option<&std::path::Path> {
+    pub fn folder(&self) -> Option<&std::path::Path> {
         match &self.place {
             Place::Folder(folder) => Some(folder),
             Place::Azure(_) | Place::S3(_) => None,
@@ -226,7 +255,10 @@ mod tests {
         let check = |text: &str, expect: Result<&str, &str>| {
             let got = text.parse::<Address>();
             match (got, expect) {
-                (Ok(address), Ok(shown)) => assert_eq!(address.to_string(), shown, "{text}"),
+                (Ok(address), Ok(shown)) => {
+                    assert_eq!(address.to_string(), shown, "{text}");
+                    assert_eq!(shown.parse::<Address>().unwrap(), address);
+                }
                 (Err(error), Err(says)) => {
                     let error = error.to_string();
                     assert!(error.contains(says), "{text}: {error}");
@@ -242,8 +274,11 @@ mod tests {
         check("file://mnt/nas", Err("three slashes"));
         check("s3:///prefix", Err("bucket is missing"));
         check("az://", Err("container is missing"));
-        check("https://a.blob.core.windows.net/c", Err("must begin with"));
-        check("/mnt/nas", Err("not a URL"));
+        check("https://a.blob.core.windows.net/c", Err("or begin with"));
+        check("/mnt/usb/../nas/", Ok("file:///mnt/nas"));
+        check("/mnt/Über 100% Fotos", Ok("file:///mnt/Über 100% Fotos"));
+        check("/mnt/#2?/%41\\", Ok("file:///mnt/%232%3F/%2541%5C"));
+        check("mnt/nas", Err("whole path"));
         check("az://me:hunter2@photos/x", Err("password"));
         check(&format!("s3://photos/{}", "x".repeat(90)), Err("100 bytes"));
         check("az://photos?sig=hunter2", Err("`?`"));

@@ -6,11 +6,13 @@
 
 mod aws;
 mod azure;
+mod entered;
 
 use std::collections::BTreeMap;
 
 pub(crate) use aws::settings as aws;
 pub(crate) use azure::settings as azure;
+pub use entered::Credentials;
 
 /// The variable that, set to 1, allows requests to a cloud's metadata address.
 const METADATA: &str = "KINFOLIO_CLOUD_METADATA";

@@ -19,12 +19,20 @@ pub enum BucketError {
         reason: &'static str,
     },
     /// The other settings do not match the address.
-    #[error("the backup {bucket} cannot be opened: {reason}; check the AZURE_* or AWS_* variables")]
+    #[error(
+        "the backup {bucket} cannot be opened: {reason}; check the credentials in the app, or the AZURE_* or AWS_* variables"
+    )]
     BadSetup {
         /// The bucket.
         bucket: String,
         /// What is wrong.
         reason: String,
+    },
+    /// A field of [`crate::Credentials`] cannot be right.
+    #[error("the {field} for the backup is missing or not valid: copy it from your provider again")]
+    BadCredentials {
+        /// Its name. Its value may be a secret.
+        field: &'static str,
     },
     /// The bucket cannot be reached.
     #[error(
@@ -52,7 +60,9 @@ pub enum BucketError {
         bucket: String,
     },
     /// No credentials are set. No request was sent.
-    #[error("this device has no credentials for the backup {bucket}: {how}")]
+    #[error(
+        "this device has no credentials for the backup {bucket}: enter them in the app, or {how}"
+    )]
     NoCredentials {
         /// The bucket.
         bucket: String,
@@ -61,7 +71,7 @@ pub enum BucketError {
     },
     /// The bucket is in another region than the one that is set.
     #[error(
-        "the backup {bucket} is in another region: set AWS_REGION to {}, correct AWS_ENDPOINT if it is set, and start again",
+        "the backup {bucket} is in another region: set AWS_REGION to {}, correct AWS_ENDPOINT if it is set, and start again; or correct the credentials in the app",
         .region.as_deref().unwrap_or("the bucket's region")
     )]
     WrongRegion {
@@ -116,7 +126,7 @@ pub enum BucketError {
     },
     /// The store does not accept the credentials.
     #[error(
-        "the backup {bucket} refuses the credentials ({detail}): they are missing, wrong or expired; set the AZURE_* or AWS_* variables and start again"
+        "the backup {bucket} refuses the credentials ({detail}): they are missing, wrong or expired; enter them in the app, or set the AZURE_* or AWS_* variables and start again"
     )]
     Credentials {
         /// The bucket.

@@ -30,6 +30,7 @@ mod unconditional;
 pub use address::Address;
 pub use bucket::{Bucket, Contents};
 pub use checkpoint::Content;
+pub use credentials::Credentials;
 pub use error::BucketError;
 pub use original::{OriginalId, Put};
 pub use range::Verified;

@@ -131,6 +131,13 @@ pub(crate) async fn guard(State(app): State<Arc<App>>, request: Request, next: N
     }
 }
 
+/// The same for a window without a library.
+pub(crate) async fn guard_window(mut request: Request, next: Next) -> Result<Response, Problem> {
+    check_local(request.headers())?;
+    request.extensions_mut().insert(Caller::Local);
+    Ok(next.run(request).await)
+}
+
 fn check_local(headers: &HeaderMap) -> Result<(), Problem> {
     match text(headers, header::ORIGIN) {
         None => Ok(()),

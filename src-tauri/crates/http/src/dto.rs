@@ -4,6 +4,7 @@ pub mod access;
 pub mod adjustments;
 pub mod albums;
 pub mod alike;
+pub mod backup;
 pub mod change;
 pub mod export;
 pub mod faces;

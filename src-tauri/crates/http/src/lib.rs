@@ -27,6 +27,7 @@ pub mod tls;
 pub mod webhooks;
 
 use std::any::Any;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use axum::extract::{DefaultBodyLimit, Request};
@@ -106,7 +107,16 @@ pub fn router(library: Library, access: Access) -> Router {
         .with_state(app)
 }
 
-/// Only the files of the web UI, for a window that has no library yet.
+/// The files of the web UI and the routes that find a backup, for a window that has no library in `root` yet.
+pub fn without_library(root: PathBuf) -> Router {
+    Router::from(routes::backup::finding())
+        .with_state(routes::backup::Root(root))
+        .layer(middleware::from_fn(access::guard_window))
+        .layer(middleware::from_fn(add_headers))
+        .fallback_service(ui())
+}
+
+/// Only the files of the web UI.
 pub fn ui() -> Router {
     Router::new()
         .fallback(site::serve)

@@ -2,6 +2,7 @@
 
 mod albums;
 mod alike;
+pub(crate) mod backup;
 mod changes;
 mod conditions;
 mod edits;
@@ -129,6 +130,8 @@ pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(household::invitations, household::invite))
         .routes(routes!(household::withdraw))
         .routes(routes!(household::let_in))
+        .merge(backup::finding())
+        .routes(routes!(backup::prepare_backup))
         .routes(routes!(recovery::show))
         .routes(routes!(recovery::save))
         .routes(routes!(tasks::claimed))

@@ -4,15 +4,15 @@
 //! make that faster. Purged originals are deleted there.
 //!
 //! The household's settings name the bucket, unless this device's environment names another one
-//! (`KINFOLIO_BUCKET_URL`). Each device has its own credentials for the cloud, in the `AZURE_*` or
-//! `AWS_*` variables. Problems with the bucket are reported and the work is tried again. Everything
-//! else continues.
+//! (`KINFOLIO_BUCKET_URL`). Each device has its own [`credentials`] for the cloud.
+//! Problems with the bucket are reported and the work is tried again. Everything else continues.
 
 mod branches;
 mod checking;
 mod checkpoint_manifest;
 mod checkpoints;
 mod claim;
+pub mod credentials;
 mod disks;
 mod diverged;
 mod ledger;
@@ -23,6 +23,7 @@ mod original_check;
 mod purging;
 mod segment_position;
 mod segments;
+pub mod setup;
 mod spool;
 mod storing;
 mod upload_queue;
@@ -46,11 +47,12 @@ pub(crate) use branches::{
 };
 pub(crate) use checkpoint_manifest::{CheckpointManifest, last_manifest, read_manifest};
 pub(crate) use checkpoints::may_claim;
+pub(crate) use credentials::connect;
 pub use disks::{Disk, DiskError, Refused, add_disk};
 pub(crate) use disks::{KnownHousehold, disk_of, mark_of};
 pub(crate) use diverged::gone_on;
 pub use link::Status;
-pub(crate) use link::{Link, Work, connect, longest_pause};
+pub(crate) use link::{Link, Work, longest_pause};
 pub(crate) use original_check::{holds_now, lacks};
 pub(crate) use segment_position::last_segment;
 pub use segments::SegmentError;
@@ -156,8 +158,12 @@ pub(crate) const fn original_id(id: PhotoId, generation: Height) -> OriginalId {
 
 /// Rejects a bucket that should be encrypted but holds unencrypted data, or the other way round. A
 /// bucket that cannot be checked is accepted; [`status`] reports its problems later.
-pub(crate) async fn check_kind(address: &str, encrypted: bool) -> Result<(), LibraryError> {
-    let Ok(bucket) = connect(address) else {
+pub(crate) async fn check_kind(
+    library: &Library,
+    address: &str,
+    encrypted: bool,
+) -> Result<(), LibraryError> {
+    let Ok(bucket) = connect(library.layout().root(), address) else {
         return Ok(());
     };
     match tokio::time::timeout(ASK, bucket.contents()).await {

@@ -81,6 +81,11 @@ impl Layout {
         self.root.join("secrets.json")
     }
 
+    /// This device's credentials for clouds, mode 0600.
+    pub(crate) fn backup_credentials(&self) -> PathBuf {
+        self.root.join("backup-credentials.json")
+    }
+
     /// How far this device has delivered each webhook.
     pub fn webhooks(&self) -> PathBuf {
         self.root.join("webhooks.json")

@@ -19,7 +19,8 @@ use kinfolio_catalog::PhotoId;
 use kinfolio_node::{IDENTITY_FOLDER, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
 
-use crate::bucket::{Part, connect, epochs, has_segment, newest_branch, read_segment};
+use crate::bucket::credentials::{self, Credentials, connect_with};
+use crate::bucket::{Part, epochs, has_segment, newest_branch, read_segment};
 use crate::checkpoint::{CheckpointVerification, mark_unproven};
 use crate::device_settings::DeviceSettings;
 use crate::error::LibraryError;
@@ -29,6 +30,9 @@ use crate::library::{Library, node_error, write_durably};
 pub(crate) use continuation::ContinuationCheck;
 use origin::Noted;
 pub(crate) use origin::SourceBucket;
+
+/// What no backup holds, so that people have to set it up again after a restore.
+pub const NOT_RESTORED: [&str; 4] = ["password", "certificate", "webhooks", "watched_folders"];
 
 /// The result of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -123,8 +127,8 @@ pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool, L
 }
 
 /// Restores the library of the household with this recovery key from the bucket at `url`, as a new
-/// device called `device`. The folder `root` must be empty or new. The bucket's credentials come
-/// from the environment. If an earlier restore was interrupted, this starts again. Calls `progress`
+/// device called `device`. The folder `root` must be empty or new. Credentials that were `entered`
+/// are saved. If an earlier restore was interrupted, this starts again. Calls `progress`
 /// with the number of ledger blocks that are here.
 ///
 /// # Errors
@@ -133,13 +137,16 @@ pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool, L
 pub async fn restore(
     root: &Path,
     url: &str,
+    entered: Option<Credentials>,
     key: &RecoveryKey,
     device: &str,
     progress: &(dyn Fn(u64) + Sync),
 ) -> Result<Restored, LibraryError> {
     check_name("a device", device)?;
     // Check the address before anything is created, because most mistakes are there.
-    let bucket = open(url, key).await?;
+    let address = url.parse().map_err(LibraryError::Bucket)?;
+    let entered = entered.or(credentials::saved(root, &address)?);
+    let bucket = open(connect_with(&address, entered.as_ref())?, key).await?;
     let layout = Layout::new(root);
     let mark = layout.restoring();
     let _lock = match layout.is_half_restored() {
@@ -148,6 +155,9 @@ pub async fn restore(
     };
     write_durably(&mark, b"")?;
     create_folders(&layout)?;
+    if let Some(entered) = entered {
+        credentials::save(root, &address, entered)?;
+    }
     let told = epochs(&bucket).await?;
     let newest = newest_branch(&bucket, &told.all, None).await?;
     for other in &newest.others {
@@ -240,9 +250,8 @@ pub async fn originals(
     }
 }
 
-/// The bucket at `url`, if it holds a ledger and the key is right.
-async fn open(url: &str, key: &RecoveryKey) -> Result<Bucket, LibraryError> {
-    let bucket = connect(url)?;
+/// The bucket with its key, if it holds a ledger and the key is right.
+async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket, LibraryError> {
     let bucket = match bucket.contents().await.map_err(LibraryError::Bucket)? {
         Contents::Encrypted => bucket.encrypted(&key.bucket_key()),
         Contents::Plain | Contents::Nothing => bucket,

@@ -15,7 +15,9 @@ export const errorsByCode: Partial<Record<string, string>> = {
   bad_path: 'Das ist kein vollständiger Pfad. Geben Sie den ganzen Pfad ein, zum Beispiel /home/anna/fotos.',
   bad_public_address: 'Diese Adresse ist nicht möglich. Sie sieht so aus: https://fotos.example.org.',
   bad_setting:
-    'Diese Angabe ist nicht möglich. Der Name eines Feldes besteht aus 1 bis 40 Buchstaben, Ziffern, - und _. Ein Zeitraum sieht so aus: 30d. Die Adresse eines Backups sieht so aus: s3://bucket/prefix, az://container/prefix oder file:///ordner.',
+    'Diese Angabe ist nicht möglich. Der Name eines Feldes besteht aus 1 bis 40 Buchstaben, Ziffern, - und _. Ein Zeitraum sieht so aus: 30d. Die Adresse eines Backups sieht so aus: s3://bucket/prefix, az://container/prefix oder /pfad/zum/ordner.',
+  bad_credentials:
+    'Die Zugangsdaten sind unvollständig oder ungültig. Kopieren Sie Server, Region, Konto und Schlüssel noch einmal von Ihrem Anbieter.',
   bad_settings:
     'Die Datei library.toml im Ordner der Bibliothek enthält einen Fehler. Korrigieren Sie ihn, und starten Sie Kinfolio neu.',
   bad_street_map:
@@ -26,7 +28,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
   bucket:
     'Das Backup funktioniert gerade nicht. Kinfolio versucht es weiter. Änderungen bestätigen kann nur ein Backup bei Azure oder S3.',
   bucket_address:
-    'Das ist keine gültige Adresse für ein Backup. Sie sieht so aus: s3://bucket/prefix, az://container/prefix oder file:///ordner.',
+    'Das ist keine gültige Adresse für ein Backup. Sie sieht so aus: s3://bucket/prefix, az://container/prefix oder /pfad/zum/ordner.',
   bucket_archived:
     'Diese Datei ist im Backup archiviert und nicht lesbar. Stellen Sie sie bei Ihrem Anbieter wieder her, und schalten Sie dort die Regel ab, die Dateien archiviert.',
   bucket_checksum:
@@ -34,7 +36,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
   bucket_clock:
     'Das Backup lehnt dieses Gerät ab, weil seine Uhr falsch geht. Stellen Sie Uhrzeit und Zeitzone richtig ein.',
   bucket_credentials:
-    'Der Backup-Speicher lehnt die Zugangsdaten ab. Prüfen Sie auf diesem Gerät die Umgebungsvariablen AZURE_… oder AWS_…, und starten Sie Kinfolio neu.',
+    'Der Backup-Speicher lehnt die Zugangsdaten ab. Geben Sie sie unter Haushalt → Backup neu ein.',
   bucket_delete_denied:
     'Dieses Gerät darf im Backup nichts löschen. Endgültig gelöschte Fotos bleiben deshalb dort. Erlauben Sie das Löschen bei Ihrem Anbieter.',
   bucket_locked:
@@ -42,9 +44,9 @@ export const errorsByCode: Partial<Record<string, string>> = {
   bucket_missing:
     'Diesen Speicherort für das Backup gibt es nicht. Prüfen Sie die Adresse, oder legen Sie ihn an.',
   bucket_no_credentials:
-    'Dieses Gerät hat keine Zugangsdaten für das Backup. Setzen Sie die Umgebungsvariablen AZURE_… oder AWS_…, und starten Sie Kinfolio neu.',
+    'Dieses Gerät hat keine Zugangsdaten für das Backup. Geben Sie sie unter Haushalt → Backup ein.',
   bucket_region:
-    'Das Backup liegt in einer anderen Region. Setzen Sie die Umgebungsvariable AWS_REGION auf diese Region, und starten Sie Kinfolio neu.',
+    'Das Backup liegt in einer anderen Region. Geben Sie die Zugangsdaten unter Haushalt → Backup mit dieser Region ein.',
   bucket_role:
     'Das Backup ist kein Gerät. Sie können nur festlegen, ob es Änderungen bestätigt, oder es entfernen.',
   bucket_unreachable: 'Das Backup antwortet nicht. Prüfen Sie die Verbindung.',

@@ -10,6 +10,7 @@ use kinfolio_http::dto::household::{
     HouseholdBody, HouseholdChange, HouseholdChanged, SettingConflictBody, SettingValue,
 };
 use kinfolio_http::dto::ledger::MemberBody;
+use kinfolio_library::bucket::setup::{Address, is_on_library_disk, typed_address};
 
 use super::copies::before_placing;
 use super::devices::named;
@@ -21,7 +22,7 @@ use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct HouseholdArgs {
-    /// The bucket: file:///…, az://container/prefix or s3://bucket/prefix without secrets, or none
+    /// The bucket: a folder, az://container/prefix or s3://bucket/prefix without secrets, or none
     #[arg(long, value_name = "URL")]
     pub(crate) bucket: Option<String>,
     /// Whether to encrypt what is stored in the bucket
@@ -83,18 +84,27 @@ pub(crate) async fn run(
     output: &Output,
 ) -> Result<ExitCode, Failure> {
     let api = Api::open(root).await?;
-    let done = change_and_list(&api, args, output).await;
+    let done = change_and_list(&api, root, args, output).await;
     api.close().await;
     done.map(|()| ExitCode::SUCCESS)
 }
 
-async fn change_and_list(api: &Api, args: &HouseholdArgs, output: &Output) -> Result<(), Failure> {
+async fn change_and_list(
+    api: &Api,
+    root: &Path,
+    args: &HouseholdArgs,
+    output: &Output,
+) -> Result<(), Failure> {
     if args.changes_anything() {
+        let typed = args.bucket.as_deref().filter(|bucket| *bucket != "none");
+        let address = typed.map(typed_address).and_then(Result::ok);
+        // The API says what is wrong with an address.
+        let bucket = address
+            .as_ref()
+            .map(Address::to_string)
+            .or(typed.map(str::to_owned));
         let body = HouseholdChange {
-            bucket: args
-                .bucket
-                .clone()
-                .map(|bucket| Some(bucket).filter(|bucket| bucket != "none")),
+            bucket: args.bucket.is_some().then_some(bucket),
             bucket_encrypted: args.encrypt_bucket.map(Into::into),
             bucket_voter: args.bucket_voter.map(Into::into),
             add_disk: args.add_disk.then_some(true),
@@ -112,6 +122,9 @@ async fn change_and_list(api: &Api, args: &HouseholdArgs, output: &Output) -> Re
         };
         before_placing(api, &body.placements, output, args.yes).await?;
         let changed: HouseholdChanged = api.patch("/api/v1/household", &body).await?;
+        if let Some(folder) = address.as_ref().and_then(Address::folder) {
+            warn_about(folder, root);
+        }
         if changed.state == State::Pending {
             print_error(
                 "kinfolio: this takes effect as soon as a majority of the household's devices can be reached",
@@ -120,6 +133,20 @@ async fn change_and_list(api: &Api, args: &HouseholdArgs, output: &Output) -> Re
     }
     let agreed: HouseholdBody = api.get("/api/v1/household").await?;
     output.print(&agreed, describe)
+}
+
+fn warn_about(folder: &Path, root: &Path) {
+    let warning = if !folder.is_dir() {
+        "does not exist, so nothing is backed up yet: connect its disk, or create the folder"
+    } else if is_on_library_disk(root, folder) {
+        "is on the same disk as the library. If that disk fails, both are lost: choose another disk"
+    } else {
+        return;
+    };
+    print_error(&format!(
+        "kinfolio: {} {warning}",
+        safe(&folder.to_string_lossy())
+    ));
 }
 
 /// Resolves device names and id prefixes to devices.

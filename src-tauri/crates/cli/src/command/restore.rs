@@ -9,6 +9,7 @@ use std::time::Instant;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kinfolio_http::dto::moment;
+use kinfolio_library::bucket::setup::typed_address;
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
 use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
@@ -21,7 +22,7 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
-    /// The household's bucket, as in KINFOLIO_BUCKET_URL; credentials come from the environment
+    /// The household's backup: a folder, az://… or s3://…; credentials come from the environment
     #[arg(value_name = "BUCKET_URL")]
     pub(crate) bucket: String,
     /// File with the output of `kinfolio recovery-key`; - reads it from stdin
@@ -57,6 +58,8 @@ struct RestoredBody {
     configured_bucket: Option<String>,
     /// Whether this device has not written to the household yet.
     restored: bool,
+    /// What no backup holds.
+    not_restored: &'static [&'static str],
     seconds: f64,
 }
 
@@ -73,13 +76,14 @@ pub(crate) async fn run(
 ) -> Result<ExitCode, Failure> {
     let begun = Instant::now();
     let key = key(&args.key)?;
+    let address = typed_address(&args.bucket)?.to_string();
     let device = args.device.clone().unwrap_or_else(device_name);
     let bar = bar(*output);
-    let (mut from_checkpoint, others) = match restore::is_made_from(root, &args.bucket, &key)? {
+    let (mut from_checkpoint, others) = match restore::is_made_from(root, &address, &key)? {
         true => (false, Vec::new()),
         false => {
             let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
-            let restored = restore::restore(root, &args.bucket, &key, &device, &show).await;
+            let restored = restore::restore(root, &address, None, &key, &device, &show).await;
             let Restored {
                 household,
                 from_checkpoint,
@@ -128,8 +132,9 @@ pub(crate) async fn run(
         trouble: originals.trouble,
         others,
         configured_bucket: bucket
-            .filter(|bucket| bucket.trim_end_matches('/') != args.bucket.trim_end_matches('/')),
+            .filter(|bucket| bucket.trim_end_matches('/') != address.trim_end_matches('/')),
         restored,
+        not_restored: &restore::NOT_RESTORED,
         seconds: begun.elapsed().as_secs_f64(),
     };
     output.print(&body, describe)?;
@@ -227,6 +232,11 @@ fn describe(body: &RestoredBody) -> String {
         counted(body.height + 1, "block", "blocks"),
         counted(body.originals, "original", "originals"),
         body.seconds
+    );
+    let _ = writeln!(
+        text,
+        "Not restored, because no backup holds them: {}. Set up again those that you used.",
+        body.not_restored.join(", ").replace('_', " ")
     );
     if body.restored {
         text.push_str(

@@ -6,7 +6,9 @@ use kinfolio_library::access::Scope;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 8] = [
+const ADMIN_ONLY: [&str; 10] = [
+    "backup/disks",
+    "backup/folder",
     "phones",
     "watched",
     "cards",

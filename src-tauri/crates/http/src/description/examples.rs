@@ -90,6 +90,7 @@ fn body(schema: &str) -> Option<Value> {
         "FieldBody" => json!({ "name": "Box", "type": "number" }),
         "FieldChange" => json!({ "type": "choice", "choices": ["Attic", "Cellar"] }),
         "HouseholdChange" => json!({ "scrub_every": "14d" }),
+        "BackupLocation" => json!({ "bucket": "/media/usb/Family backup" }),
         "SettingChoice" => json!({ "edit": format!("{DEVICE}-1-7") }),
         "RecoveryKeyFile" => json!({ "path": "/media/usb/recovery-key.txt" }),
         "ImportBody" => json!({ "paths": ["/media/card/DCIM"], "albums": ["Holidays"] }),

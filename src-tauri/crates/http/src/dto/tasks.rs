@@ -42,6 +42,9 @@ pub struct BucketBody {
     pub votes: bool,
     /// The problem and what to do; `null` if no problem is known.
     pub trouble: Option<String>,
+    /// Only in `GET /api/v1/tasks`, and only with a problem: whether this device has no credentials for the cloud.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lacks_credentials: Option<bool>,
     /// Number of the household's originals that are known to be there; `null` until they are counted.
     pub originals: Option<u64>,
     /// Number of the household's originals that are not known to be there, whether or not the bucket responds; `null`
@@ -108,6 +111,7 @@ impl From<Status> for BucketBody {
             encrypted: status.encrypted,
             votes: status.votes,
             trouble: status.trouble,
+            lacks_credentials: None,
             originals: status.originals,
             waiting: status.waiting,
             stored: status.stored,

@@ -7,7 +7,7 @@ use axum::extract::State;
 use kinfolio_library::{bucket, household_tasks};
 
 use crate::App;
-use crate::dto::tasks::{TaskBody, Tasks};
+use crate::dto::tasks::{BucketBody, TaskBody, Tasks};
 use crate::problem::Problem;
 
 /// Lists tasks that only one device does for the household
@@ -21,8 +21,16 @@ use crate::problem::Problem;
 )]
 pub(crate) async fn claimed(State(app): State<Arc<App>>) -> Result<Json<Tasks>, Problem> {
     let held = household_tasks::list(&app.library).await?;
+    let root = app.library.layout().root();
+    let described = |status: bucket::Status| {
+        let failing = status.trouble.as_ref().and(status.bucket.as_ref());
+        BucketBody {
+            lacks_credentials: failing.map(|url| bucket::credentials::are_missing(root, url)),
+            ..status.into()
+        }
+    };
     Ok(Json(Tasks {
         tasks: held.iter().map(TaskBody::new).collect(),
-        bucket: bucket::status(&app.library).map(Into::into),
+        bucket: bucket::status(&app.library).map(described),
     }))
 }

@@ -140,6 +140,18 @@ async fn a_signed_in_browser_gives_the_token_again_before_it_hands_over_the_libr
             let_in.as_str(),
             json!({ "check_words": "a-b-c" }),
         ),
+        (Method::GET, "/api/v1/backup/disks", json!({})),
+        (Method::GET, "/api/v1/backup/folder?path=/", json!({})),
+        (
+            Method::POST,
+            "/api/v1/backup/test",
+            json!({ "bucket": backup }),
+        ),
+        (
+            Method::POST,
+            "/api/v1/backup/prepare",
+            json!({ "bucket": backup }),
+        ),
         (Method::PATCH, household, json!({ "bucket": backup })),
         (Method::PATCH, household, json!({ "bucket": null })),
         (

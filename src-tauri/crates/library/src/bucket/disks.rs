@@ -368,7 +368,7 @@ mod tests {
         let library = Library::open(&root).await.unwrap();
         let address = format!("file://{}", nas.display());
         // Both opened it before it had a marker.
-        let open = || connect(&address).unwrap().guarded(&address, false);
+        let open = || connect(&nas, &address).unwrap().guarded(&address, false);
         let (fast, late) = (open(), open());
         let first = put_mark(&library, &fast, true).await.unwrap();
         assert_eq!(first.as_deref(), Some(&*address));

@@ -14,6 +14,7 @@ use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::watch;
 
 use super::branches::Part;
+use super::credentials::connect;
 use super::disks::{Disk, KnownHousehold, Refused};
 use super::ledger::Kept;
 use crate::error::LibraryError;
@@ -227,7 +228,7 @@ impl Link {
 
     /// The bucket with its key, if it needs one, and what is wrong with its encryption.
     async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>), LibraryError> {
-        let bucket = connect(url)?;
+        let bucket = connect(&self.root, url)?;
         let should_encrypt = self.should_encrypt();
         let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
         let wrong = bucket.unfit(contents, should_encrypt);
@@ -246,6 +247,12 @@ impl Link {
             }
         };
         Ok((bucket, wrong))
+    }
+
+    /// Opens the bucket again when it is next needed, and ends the pauses after errors.
+    pub(super) fn reconnect(&self) {
+        self.lock().opened = None;
+        self.recovered.send_modify(|times| *times += 1);
     }
 
     /// How much of the ledger it is known to hold.
@@ -368,17 +375,6 @@ pub(crate) fn longest_pause(error: &LibraryError, usual: Duration) -> Duration {
         | LibraryError::Disk(_) => usual.min(AWAY_PAUSE_MAX),
         _ => usual,
     }
-}
-
-/// The bucket at this address, with the credentials from this process's environment. Sends no
-/// request.
-pub(crate) fn connect(url: &str) -> Result<Bucket, LibraryError> {
-    let variables = std::env::vars_os()
-        .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
-    let opened = url
-        .parse::<Address>()
-        .and_then(|address| Bucket::open(&address, variables));
-    opened.map_err(LibraryError::Bucket)
 }
 
 #[cfg(test)]

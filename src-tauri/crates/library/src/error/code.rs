@@ -185,6 +185,7 @@ impl LibraryError {
 fn bucket_code(error: &BucketError) -> Code {
     match error {
         BucketError::BadAddress { .. } => Code::BadInput("bucket_address"),
+        BucketError::BadCredentials { .. } => Code::BadInput("bad_credentials"),
         BucketError::Encrypted { .. } | BucketError::WrongKey { .. } => Code::Conflict("wrong_key"),
         BucketError::NotEncrypted { .. } => Code::Conflict("bucket_plain"),
         BucketError::NotPlain { .. } => Code::Conflict("bucket_encrypted"),

@@ -100,7 +100,7 @@ pub async fn change_settings(
         let before = settings(library);
         let encrypted = change.bucket_encrypted.unwrap_or(before.bucket_encrypted);
         if let Some(bucket) = change.bucket.clone().unwrap_or(before.bucket) {
-            check_kind(&bucket, encrypted).await?;
+            check_kind(library, &bucket, encrypted).await?;
         }
     }
     for &device in change.placements.keys() {

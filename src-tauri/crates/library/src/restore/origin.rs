@@ -62,7 +62,7 @@ impl Noted {
 
     /// Opens that bucket for the library in `root`.
     pub(super) async fn open(&self, root: &Path) -> Result<Bucket, LibraryError> {
-        let bucket = connect(&self.bucket)?;
+        let bucket = connect(root, &self.bucket)?;
         let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
         match contents {
             Contents::Encrypted => {

@@ -64,7 +64,7 @@ pub struct PlacementBody {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct HouseholdChange {
-    /// The bucket's address, without secrets; `null` removes the bucket.
+    /// The bucket's address without secrets, or the absolute path of a folder; `null` removes the bucket.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
     #[schema(value_type = Option<String>)]
     pub bucket: Option<Option<String>>,

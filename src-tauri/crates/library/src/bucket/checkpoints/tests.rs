@@ -51,7 +51,7 @@ async fn what_was_interrupted_goes_on_or_is_cleared_away() {
     let folder = tempfile::tempdir().unwrap();
     let (root, nas) = (folder.path().join("here"), folder.path().join("nas"));
     fs::create_dir(&nas).unwrap();
-    let bucket = connect(&format!("file://{}", nas.display())).unwrap();
+    let bucket = connect(&nas, &format!("file://{}", nas.display())).unwrap();
     let founding = Founding {
         household: "Test".to_owned(),
         device: "Here".to_owned(),
