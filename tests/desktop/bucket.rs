@@ -38,7 +38,7 @@ fn what_is_set_in_the_app_is_in_force_on_the_other_device() -> Result<(), Failur
     page.wait("[data-testid=bucket-fault]")?;
     page.picture("settings-1-no-address")?;
     page.clear(&field)?;
-    page.type_into(&field, &address)?;
+    page.type_into(&field, &place.to_string_lossy())?;
     page.click(&page.wait("[data-testid=bucket-save]")?)?;
     page.wait("[data-testid=bucket-after]:not([data-standing=looking])")?;
     page.picture("settings-2-bucket-in-use")?;
@@ -134,7 +134,7 @@ fn everything_comes_back_from_the_bucket_in_the_app() -> Result<(), Failure> {
             Ok(said.iter().any(|one| one.contains(words)).then_some(()))
         })
     };
-    says("There is no backup at this address")?;
+    says("This folder does not exist")?;
     page.picture("restore-2-no-bucket")?;
     fill(page, "input[name=bucket]", &address)?;
     says("key of another household")?;

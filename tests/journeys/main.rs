@@ -5,6 +5,7 @@
 
 mod access;
 mod alone;
+mod backup;
 mod clock;
 mod editing;
 mod first_day;

@@ -10,6 +10,7 @@ import { albums, links } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
 import { rowOf } from './row';
 import { arrivals } from './arrivals';
+import { backup } from './backup';
 import { people } from './people';
 import { streets } from './streets';
 import type {
@@ -288,6 +289,7 @@ export class HttpClient {
   readonly links = links;
   readonly streets = streets;
   readonly arrivals = arrivals;
+  readonly backup = backup;
   readonly people = people;
 }
 

@@ -280,7 +280,11 @@ export class MemoryHousehold {
 
   changeHouseholdSettings(change: HouseholdSettingsChange): EditState {
     this.refuse();
-    if (change.bucket !== null && change.bucket !== undefined && !/^(file|az|s3):\/\//.test(change.bucket)) {
+    if (
+      change.bucket !== null &&
+      change.bucket !== undefined &&
+      !/^((file|az|s3):\/)?\//.test(change.bucket)
+    ) {
       const reason = 'begin it with file:///, az:// or s3://';
       throw new BackendError('bad_setting', `the bucket's address is not valid: ${reason}`, {
         status: 400,
@@ -345,7 +349,13 @@ export class MemoryHousehold {
     if (stopped) throw new BackendError('restoring_stopped', 'It was stopped.', { status: 409 });
     this.here.name = source.device;
     const others = ['it was left at block 12, where “Laptop” went on alone'];
-    return { household: 'The Millers', device: source.device, as_of_ms: Date.UTC(2026, 2, 12), others };
+    return {
+      household: 'The Millers',
+      device: source.device,
+      as_of_ms: Date.UTC(2026, 2, 12),
+      others,
+      not_restored: ['password', 'watched_folders'],
+    };
   }
 
   restoring(): RestoreProgress {

@@ -3,6 +3,7 @@ import { BackendError, type Backend, type Desktop } from './backend';
 import { MemoryAccess } from './memory-access';
 import { MemoryArrivals } from './memory-arrivals';
 import { MemoryAlbums, MemoryLinks, MemoryStreets } from './memory-albums';
+import { MemoryBackup } from './memory-backup';
 import { MemoryExports } from './memory-exports';
 import { MemoryHousehold } from './memory-household';
 import { MemoryImports, planned, uploaded } from './memory-imports';
@@ -69,6 +70,7 @@ export class MemoryBackend implements Backend {
   readonly links = new MemoryLinks();
   readonly streets = new MemoryStreets();
   readonly arrivals = new MemoryArrivals();
+  readonly backup = new MemoryBackup((token) => this.expectToken(token));
   readonly videos = new MemoryVideos();
   private readonly options: Required<MemoryOptions>;
   private readonly listeners = new Set<(event: BackendEvent) => void>();

@@ -3,7 +3,15 @@
  * RFC 3339 in the camera's local time, with the offset `-00:00` if none is known. Sizes are in bytes, positions
  * `[lat, lon]` in degrees, ids and hashes lower-case hex.
  */
-import type { ExportJob, FacetsBody, FormatBody, ImportJob, PhraseBody, Row } from '../generated/api';
+import type {
+  BackupLocation,
+  ExportJob,
+  FacetsBody,
+  FormatBody,
+  ImportJob,
+  PhraseBody,
+  Row,
+} from '../generated/api';
 
 export type * from '../generated/api';
 export type {
@@ -113,7 +121,7 @@ export interface Joined {
 }
 
 /** The source of a restore. These routes also exist before there is a library. */
-export type RestoreSource = { bucket: string; recovery_key: string; device: string };
+export type RestoreSource = BackupLocation & { recovery_key: string; device: string };
 export interface Restored {
   household: string;
   device: string;
@@ -121,6 +129,8 @@ export interface Restored {
   as_of_ms: number | null;
   /** Descriptions of other branches of the household's history in the bucket. */
   others: string[];
+  /** What no backup holds. */
+  not_restored: ('password' | 'certificate' | 'webhooks' | 'watched_folders')[];
 }
 /** The progress of a restore, in ledger blocks. */
 export interface RestoreProgress {

@@ -6,13 +6,15 @@
   import BackupRefused from './BackupRefused.svelte';
   import { isOwn, standing } from './bucket';
   import './card.css';
+  import { kindOf, shownAddress } from './location.svelte';
 
   interface Props {
     shared: HouseholdSettings;
     bucket: BucketState;
+    oncredentials: () => void;
   }
 
-  const { shared, bucket }: Props = $props();
+  const { shared, bucket, oncredentials }: Props = $props();
 
   const stands = $derived(standing(bucket));
   const waiting = $derived(bucket.waiting ?? 0);
@@ -29,13 +31,15 @@
         <span class="dot"></span>
         {t(`bucket.stands.${stands}`)}
       </p>
-      <p class="address" dir="ltr" title={bucket.bucket}>{bucket.bucket ?? t('bucket.none')}</p>
+      <p class="address" dir="ltr" title={bucket.bucket}>{shownAddress(bucket.bucket ?? t('bucket.none'))}</p>
       <p class="address" data-testid="bucket-kind">
         {t(bucket.encrypted ? 'bucket.encrypted' : 'bucket.encrypted.not')}{bucket.votes
           ? ` · ${t('bucket.vote.on')}`
           : ''}
       </p>
-      {#if bucket.trouble && !bucket.refused}
+      {#if bucket.lacks_credentials}
+        <p class="trouble" role="alert" data-testid="bucket-no-credentials">{t('credentials.missing')}</p>
+      {:else if bucket.trouble && !bucket.refused}
         <p class="trouble" role="alert" dir="auto">{texts.capitalised(bucket.trouble)}</p>
       {/if}
       {#if isOwn(shared, bucket)}
@@ -76,6 +80,11 @@
       {/if}
     </dl>
     {#if disks.length > 1}<BackupDisks {disks} />{/if}
+    {#if kindOf(bucket.bucket ?? '') !== 'file'}
+      <button class="button" data-testid="bucket-credentials" onclick={oncredentials}
+        >{t('credentials.open')}</button
+      >
+    {/if}
   </div>
 </article>
 

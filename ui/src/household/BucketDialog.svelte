@@ -6,9 +6,12 @@
   import Dialog from '../design/Dialog.svelte';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { ADDRESS_TYPED_MAX, isOwn, standing } from './bucket';
+  import { isOwn, standing } from './bucket';
   import { whyNot } from './household.svelte';
+  import { LocationForm, shownAddress } from './location.svelte';
+  import LocationFields from './LocationFields.svelte';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
+  import VoteOffer from './VoteOffer.svelte';
 
   interface Props {
     shared: HouseholdSettings;
@@ -19,12 +22,13 @@
 
   const app = getApp();
   const { settings } = app.household;
-  const id = $props.id();
+  const token = app.household.token.once();
   /** How often to check whether the bucket responds. */
   const LOOK_MS = 1000;
 
   const before = untrack(() => shared.bucket ?? '');
-  let address = $state(before);
+  let form = $state(new LocationForm(before));
+  let canVote = $state(false);
   const wasEncrypted = untrack(() => before !== '' && shared.bucket_encrypted);
   let encrypted = $state(before === '' || wasEncrypted);
   let hasKey = $state(false);
@@ -34,16 +38,21 @@
   /** Whether the error is about the encryption checkbox. */
   let unfit = $state(false);
   let saved = $state<'not yet' | 'in force' | 'waits'>('not yet');
-  let field = $state<HTMLInputElement>();
+  let field = $state<LocationFields>();
 
   /** Without the recovery key, nobody can read an encrypted backup once the devices are lost. */
   const needsKey = $derived(encrypted && !wasEncrypted);
-  const isComplete = $derived(address.trim() !== '' && (hasKey || !needsKey));
+  const isComplete = $derived(form.isFilled && (hasKey || !needsKey));
   const bucket = $derived(settings.bucket);
   const stands = $derived(bucket ? standing(bucket) : 'looking');
 
+  // An error is about the place that was entered then.
+  $effect(() => {
+    void form.value;
+    fault = null;
+  });
+
   onMount(() => {
-    field?.focus();
     const looking = setInterval(() => {
       if (saved === 'in force') void settings.load();
     }, LOOK_MS);
@@ -54,11 +63,14 @@
     busy = true;
     fault = null;
     try {
-      const state = await settings.change(update);
+      const location = form.value;
+      const prepare = (given?: string) => app.backend.backup.prepare(location, given);
+      canVote = update.bucket !== null && (await token.with(prepare)).can_vote;
+      const state = await settings.change(update, token);
       saved = state === 'pending' ? 'waits' : 'in force';
       if (saved === 'in force' && update.bucket === null) onclose();
     } catch (error) {
-      fault = t('bucket.wrong', { reason: whyNot(error) });
+      fault = form.why(error) ?? t('bucket.wrong', { reason: whyNot(error) });
       unfit = ['bucket_plain', 'bucket_encrypted'].includes(codeOf(error));
       if (!unfit) field?.focus();
     } finally {
@@ -69,7 +81,7 @@
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
     if (busy || !isComplete) return;
-    void save({ bucket: address.trim(), bucket_encrypted: encrypted });
+    void save({ bucket: form.value.bucket, bucket_encrypted: encrypted });
   }
 </script>
 
@@ -77,34 +89,13 @@
   {#if saved === 'not yet'}
     <form {onsubmit} aria-busy={busy}>
       <p class="lead">{t('bucket.dialog.lead')}</p>
-      <label class="field">
-        <span>{t('bucket.address')}</span>
-        <input
-          bind:this={field}
-          bind:value={address}
-          class="input"
-          name="bucket"
-          dir="ltr"
-          placeholder="s3://photos/home"
-          maxlength={ADDRESS_TYPED_MAX}
-          autocomplete="off"
-          autocapitalize="off"
-          spellcheck="false"
-          readonly={busy}
-          aria-invalid={fault !== null}
-          aria-describedby="{id}-address"
-          required
-          oninput={() => (fault = null)}
-        />
-      </label>
-      <div class="beneath" id="{id}-address">
-        {#if fault && !unfit}
-          <p class="fault" role="alert" data-testid="bucket-fault">{fault}</p>
-        {:else}
-          <p>{t('bucket.address.how')}</p>
-          <p>{t('bucket.credentials')}</p>
-        {/if}
-      </div>
+      <LocationFields
+        bind:this={field}
+        bind:form
+        {token}
+        fault={unfit ? null : fault}
+        testid="bucket-fault"
+      />
       <label class="choice">
         <input
           type="checkbox"
@@ -132,6 +123,7 @@
           >
         {/if}
       {/if}
+      {#if before}<p class="beneath">{t('bucket.leave.hint')}</p>{/if}
       <div class="end">
         {#if before}
           <button
@@ -149,7 +141,6 @@
           {t(busy ? 'settings.saving' : 'settings.save')}
         </button>
       </div>
-      {#if before}<p class="beneath">{t('bucket.leave.hint')}</p>{/if}
     </form>
   {:else}
     <div class="after" role="status" data-testid="bucket-after" data-standing={stands}>
@@ -165,9 +156,11 @@
         <p>{t('bucket.saved.looking')}</p>
         <IndefiniteProgress label={t('bucket.saved.looking')} />
       {:else}
-        <p>{t('bucket.saved', { bucket: texts.isolated(bucket?.bucket ?? '') })}</p>
+        <p>{t('bucket.saved', { bucket: texts.isolated(shownAddress(bucket?.bucket ?? '')) })}</p>
         <p>{t('bucket.saved.after')}</p>
       {/if}
+      {#if form.kind !== 'file' && shared.placements.length > 1}<p>{t('credentials.others')}</p>{/if}
+      {#if canVote}<VoteOffer />{/if}
     </div>
     <div class="end">
       {#if stands === 'trouble'}
@@ -211,12 +204,6 @@
     background: var(--danger-soft);
     color: var(--ink);
     user-select: text;
-  }
-
-  .beneath {
-    display: grid;
-    gap: var(--space-2);
-    overflow-wrap: anywhere;
   }
 
   .choice .fault {

@@ -14,6 +14,7 @@
   import { standing } from './bucket';
   import BucketCard from './BucketCard.svelte';
   import BucketDialog from './BucketDialog.svelte';
+  import CredentialsDialog from './CredentialsDialog.svelte';
   import ConflictsLine from './ConflictsLine.svelte';
   import { loneOriginals } from './copies';
   import { inOrder } from './device';
@@ -35,7 +36,7 @@
   let adding = $state(false);
   let removing = $state.raw<Member | null>(null);
   let backup = $state<HTMLElement>();
-  let asking = $state<'bucket' | 'key' | 'recover' | null>(null);
+  let asking = $state<'bucket' | 'credentials' | 'key' | 'recover' | null>(null);
 
   const ledger = $derived(app.ledger);
   const heard = $derived(ledger ? statusText(ledger, texts, app.settled) : null);
@@ -154,7 +155,11 @@
       {/each}
       {#if settings.shared && settings.bucket}
         <li bind:this={backup}>
-          <BucketCard shared={settings.shared} bucket={settings.bucket} />
+          <BucketCard
+            shared={settings.shared}
+            bucket={settings.bucket}
+            oncredentials={() => (asking = 'credentials')}
+          />
         </li>
       {/if}
       {#if devices.length === 1 && mayChange(ledger.standing)}
@@ -223,6 +228,9 @@
 {/if}
 {#if asking === 'bucket' && settings.shared}
   <BucketDialog shared={settings.shared} onclose={() => (asking = null)} />
+{/if}
+{#if asking === 'credentials' && settings.bucket?.bucket}
+  <CredentialsDialog address={settings.bucket.bucket} onclose={() => (asking = null)} />
 {/if}
 {#if asking === 'key' && ledger}
   <RecoveryKeyDialog household={ledger.household} onclose={() => (asking = null)} />

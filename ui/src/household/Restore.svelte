@@ -5,9 +5,10 @@
   import type { Restored, RestoreProgress } from '../backend/types';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t } from '../i18n/i18n';
-  import { ADDRESS_TYPED_MAX } from './bucket';
   import { isTooLong } from './device';
   import DeviceField from './DeviceField.svelte';
+  import { LocationForm } from './location.svelte';
+  import LocationFields from './LocationFields.svelte';
   import { KEY_FILE_BYTES_MAX, looksLikeKey, pastedKey } from './recovery-key';
 
   interface Props {
@@ -26,18 +27,24 @@
   const ABOUT_KEY = ['bad_key', 'wrong_key'];
   const ABOUT_NAME = ['bad_name', 'name_taken'];
 
-  let bucket = $state('');
+  let form = $state(new LocationForm());
   let key = $state('');
   let fault = $state<{ at: At; message: string } | null>(null);
   let progress = $state.raw<RestoreProgress | null>(null);
   /** Whether an earlier page started this restore. This page then has to read the result. */
   let taken = $state(false);
   let stopping = $state(false);
-  let bucketField = $state<HTMLInputElement>();
+  let bucketField = $state<LocationFields>();
   let keyField = $state<HTMLTextAreaElement>();
   let deviceField = $state<DeviceField>();
 
-  const complete = $derived([bucket, key, device].every((one) => one.trim() !== '') && !isTooLong(device));
+  const complete = $derived([form.name, key, device].every((one) => one.trim() !== '') && !isTooLong(device));
+
+  // An error is about the place that was entered then.
+  $effect(() => {
+    void form.value;
+    fault = null;
+  });
 
   onMount(() => {
     bucketField?.focus();
@@ -79,7 +86,7 @@
     progress = null;
     stopping = false;
     try {
-      const source = { bucket: bucket.trim(), recovery_key, device: device.trim() };
+      const source = { ...form.value, recovery_key, device: device.trim() };
       const restored = await app.backend.desktop?.restoreHousehold(source);
       if (restored) onrestored(restored);
     } catch (error) {
@@ -123,10 +130,6 @@
       case 'bad_key':
       case 'wrong_key':
       case 'no_ledger':
-      case 'bucket_address':
-      case 'bucket_missing':
-      case 'bucket_unreachable':
-      case 'bucket_credentials':
       case 'restoring_stopped':
       case 'disk_full':
         return t(`restore.wrong.${code}`);
@@ -134,7 +137,7 @@
       case 'name_taken':
         return t(`join.wrong.${code}`);
       default:
-        return t('restore.failed', { reason: messageOf(error) });
+        return form.why(error) ?? t('restore.failed', { reason: messageOf(error) });
     }
   }
 
@@ -160,32 +163,14 @@
       </button>
     </div>
   {:else}
-    <label class="field">
-      <span>{t('bucket.address')}</span>
-      <input
-        bind:this={bucketField}
-        bind:value={bucket}
-        class="input"
-        name="bucket"
-        dir="ltr"
-        placeholder="s3://photos/home"
-        maxlength={ADDRESS_TYPED_MAX}
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-        aria-invalid={fault?.at === 'bucket'}
-        aria-describedby="{id}-bucket"
-        required
-        oninput={() => (fault = null)}
-      />
-    </label>
-    <p class="beneath" id="{id}-bucket">
-      {#if fault?.at === 'bucket'}
-        <span class="fault" role="alert" data-testid="restore-fault">{fault.message}</span>
-      {:else}
-        {t('restore.bucket.how')}
-      {/if}
-    </p>
+    <LocationFields
+      bind:this={bucketField}
+      bind:form
+      token={app.household.token}
+      restoring
+      fault={fault?.at === 'bucket' ? fault.message : null}
+      testid="restore-fault"
+    />
     <label class="field">
       <span>{t('key.title')}</span>
       <textarea

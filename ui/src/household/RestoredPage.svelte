@@ -12,6 +12,7 @@
   const { restored }: Props = $props();
 
   const app = getApp();
+  const without = $derived(restored.not_restored.map((name) => t(`restored.without.${name}`)));
   let open: HTMLButtonElement;
 
   onMount(() => open.focus());
@@ -40,6 +41,9 @@
       </ul>
     </div>
   {/if}
+  <p class="note" data-testid="restored-without">
+    {t('restored.without', { things: texts.list(without, 'conjunction') })}
+  </p>
   <p class="note">{t('restored.note')}</p>
   <button
     bind:this={open}

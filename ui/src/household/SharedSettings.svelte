@@ -5,6 +5,7 @@
   import { t, texts } from '../i18n/i18n';
   import { interval, intervals, NEVER, offlineLimits, timeZones } from './bucket';
   import { whyNot } from './household.svelte';
+  import { shownAddress } from './location.svelte';
 
   interface Props {
     shared: HouseholdSettings;
@@ -124,7 +125,7 @@
         <h3>{t('bucket.title')}</h3>
         {#if shared.bucket}
           <p data-testid="agreed-bucket">
-            <bdi dir="ltr">{shared.bucket}</bdi>
+            <bdi dir="ltr">{shownAddress(shared.bucket)}</bdi>
             · {t(shared.bucket_encrypted ? 'bucket.encrypted' : 'bucket.encrypted.not')}
           </p>
         {:else}

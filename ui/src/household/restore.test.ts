@@ -20,7 +20,7 @@ async function openRestore(): Promise<MemoryBackend> {
 }
 
 async function restore(key = KEY): Promise<void> {
-  await fireEvent.input(screen.getByLabelText('Backup address'), { target: { value: 's3://home' } });
+  await fireEvent.input(screen.getByLabelText('Backup folder'), { target: { value: 's3://home' } });
   await fireEvent.input(screen.getByLabelText('Recovery key'), { target: { value: key } });
   await fireEvent.click(screen.getByRole('button', { name: 'Restore everything' }));
 }
@@ -38,7 +38,7 @@ afterEach(() => {
 describe('bringing everything back', () => {
   it('shows how far it is, what was not taken, and then the library', async () => {
     const backend = await openRestore();
-    expect(document.activeElement).toBe(screen.getByLabelText('Backup address'));
+    expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
     expect(await faults()).toEqual([]);
     backend.others.restoringSteps = 1000;
     await restore();
@@ -50,6 +50,7 @@ describe('bringing everything back', () => {
     expect(restored.textContent).toContain('The Millers\u2069 is back');
     expect(screen.getByTestId('restored-as-of').textContent).toContain('2026');
     expect(screen.getByTestId('restored-others').textContent).toContain('left at block 12');
+    expect(screen.getByTestId('restored-without').textContent).toContain('password and watched folders');
     await fireEvent.click(screen.getByTestId('restored-open'));
     expect(await screen.findByTestId('ledger-line')).toBeTruthy();
   });
@@ -60,7 +61,7 @@ describe('bringing everything back', () => {
     await restore();
     await fireEvent.click(await screen.findByTestId('restore-stop'));
     expect((await screen.findByTestId('restore-fault')).textContent).toContain('start again');
-    expect(screen.getByLabelText<HTMLInputElement>('Backup address').value).toBe('s3://home');
+    expect(screen.getByLabelText<HTMLInputElement>('Backup folder').value).toBe('s3://home');
   });
 
   it('that a page before this one began goes on being shown, to its end', async () => {
@@ -73,17 +74,17 @@ describe('bringing everything back', () => {
     await waitFor(() => expect(screen.queryByTestId('restore-progress')).toBeNull());
   });
 
-  const CASES: [string, 'Backup address' | 'Recovery key' | 'Device name', RegExp][] = [
+  const CASES: [string, 'Backup folder' | 'Recovery key' | 'Device name', RegExp][] = [
     ['bad_key', 'Recovery key', /typing mistake/],
     ['wrong_key', 'Recovery key', /another household/],
-    ['no_ledger', 'Backup address', /no Kinfolio backup/],
-    ['bucket_address', 'Backup address', /not a backup address/],
-    ['bucket_missing', 'Backup address', /no backup at this address/],
-    ['bucket_unreachable', 'Backup address', /is not responding/],
-    ['bucket_credentials', 'Backup address', /rejected the credentials.*AWS_/],
+    ['no_ledger', 'Backup folder', /no Kinfolio backup/],
+    ['bucket_address', 'Backup folder', /path is incomplete/],
+    ['bucket_missing', 'Backup folder', /folder does not exist/],
+    ['bucket_unreachable', 'Backup folder', /is not responding/],
+    ['bucket_credentials', 'Backup folder', /not allowed/],
     ['bad_name', 'Device name', /name cannot be used/],
-    ['disk_full', 'Backup address', /disk is full/],
-    ['bucket', 'Backup address', /Nothing was restored: it broke/],
+    ['disk_full', 'Backup folder', /disk is full/],
+    ['bucket', 'Backup folder', /Nothing was restored: it broke/],
   ];
   for (const [code, label, words] of CASES) {
     it(`says beside the field what ${code} means`, async () => {

@@ -1,7 +1,7 @@
 /** The shared settings of the household, and the status of its bucket on this device. */
 import { messageOf, type Backend } from '../backend/backend';
 import type { HouseholdSettings, HouseholdSettingsChange, BucketState, EditState } from '../backend/types';
-import type { TokenAgain } from './token.svelte';
+import type { TokenAgain, TokenSource } from './token.svelte';
 
 export class SettingsState {
   /** Null until they are loaded. */
@@ -47,9 +47,9 @@ export class SettingsState {
   }
 
   /** Throws on failure. */
-  async change(change: HouseholdSettingsChange): Promise<EditState> {
+  async change(change: HouseholdSettingsChange, source: TokenSource = this.token): Promise<EditState> {
     try {
-      const state = await this.token.with((token) => this.backend.changeHouseholdSettings(change, token));
+      const state = await source.with((token) => this.backend.changeHouseholdSettings(change, token));
       await this.load();
       return state;
     } catch (error) {

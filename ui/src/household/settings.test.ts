@@ -8,6 +8,7 @@ import type { BucketState } from '../backend/types';
 import { Texts } from '../i18n/i18n';
 import { Root } from '../test-app';
 import { interval, intervals, standing } from './bucket';
+import { LocationForm } from './location.svelte';
 import { fileName, grouped } from './recovery-key';
 
 let app: App | undefined;
@@ -36,7 +37,7 @@ async function faults(): Promise<string[]> {
 
 async function setBucket(address: string): Promise<void> {
   await fireEvent.click(screen.getByTestId('change-bucket'));
-  await fireEvent.input(await screen.findByLabelText('Backup address'), {
+  await fireEvent.input(await screen.findByLabelText('Backup folder'), {
     target: { value: address },
   });
   const encrypted = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Encrypt/ });
@@ -115,7 +116,7 @@ describe('the bucket', () => {
     expect(screen.queryByTestId('bucket-card')).toBeNull();
     await fireEvent.click(screen.getByTestId('change-bucket'));
     expect(await faults()).toEqual([]);
-    await fireEvent.input(screen.getByLabelText('Backup address'), {
+    await fireEvent.input(screen.getByLabelText('Backup folder'), {
       target: { value: ' s3://home ' },
     });
     expect(screen.getByTestId('bucket-save')).toHaveProperty('disabled', true);
@@ -152,7 +153,7 @@ describe('the bucket', () => {
     await setBucket('ftp://home');
     const fault = await screen.findByTestId('bucket-fault');
     expect(fault.textContent).toContain('begin it with file:///');
-    expect(document.activeElement).toBe(screen.getByLabelText('Backup address'));
+    expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
   });
 
   it('that does not answer is saved, and says what is wrong', async () => {
@@ -164,7 +165,7 @@ describe('the bucket', () => {
     expect(after.textContent).toContain('does not answer');
     expect(screen.getByTestId('bucket-card').dataset['standing']).toBe('trouble');
     await fireEvent.click(screen.getByTestId('bucket-again'));
-    expect(screen.getByLabelText<HTMLInputElement>('Backup address').value).toBe('s3://away');
+    expect(screen.getByLabelText<HTMLInputElement>('Backup folder').value).toBe('s3://away');
   });
 
   it('is given up without anything being deleted', async () => {
@@ -184,6 +185,69 @@ describe('the bucket', () => {
     backend.others.set(1, { reachable: false });
     await setBucket('s3://home');
     expect((await screen.findByTestId('bucket-after')).textContent).toContain('takes effect once');
+  });
+});
+
+describe('the place of the backup', () => {
+  const click = async (testid: string) => fireEvent.click(await screen.findByTestId(testid));
+  const enter = (label: string, value: string) =>
+    fireEvent.input(screen.getByLabelText(label), { target: { value } });
+
+  async function enterCloud(secret: string) {
+    await click('change-bucket');
+    await click('location-s3');
+    await enter('Bucket name', 'home');
+    await enter('Secret key', secret);
+    await fireEvent.click(screen.getByRole('checkbox', { name: /^Encrypt/ }));
+  }
+
+  it('is a chosen folder or a disk, with a warning about that of the library', async () => {
+    const backend = await openHousehold();
+    await click('change-bucket');
+    await click('location-choose');
+    await screen.findByTestId('location-same-disk');
+    await fireEvent.click(screen.getByRole('button', { name: /USB.*2 TB free/ }));
+    await waitFor(() => expect(screen.queryByTestId('location-same-disk')).toBeNull());
+    await fireEvent.click(screen.getByRole('checkbox', { name: /^Encrypt/ }));
+    await click('bucket-save');
+    await click('bucket-done');
+    expect(backend.others.householdSettings().bucket).toBe('/media/USB/Kinfolio Backup');
+    expect(screen.queryByTestId('bucket-credentials')).toBeNull();
+  });
+
+  it('is not saved with a wrong key, and a test counts only for what was tested', async () => {
+    const backend = await openHousehold();
+    await enterCloud('right');
+    await click('location-test');
+    await screen.findByText('The connection works.');
+    await enter('Secret key', 'wrong');
+    expect(screen.getByTestId('location-result').textContent).toBe('');
+    await click('bucket-save');
+    expect((await screen.findByTestId('bucket-fault')).textContent).toContain('rejected');
+    expect(backend.others.householdSettings().bucket).toBeNull();
+    expect(await faults()).toEqual([]);
+  });
+
+  it.each([
+    [1, true, false],
+    [2, true, true],
+    [2, false, false],
+    [3, true, false],
+  ])('of %i devices that can vote (%s) is offered the vote: %s', async (devices, canVote, isOffered) => {
+    const backend = await openHousehold({ devices });
+    backend.backup.canVote = canVote;
+    await enterCloud('right');
+    await click('bucket-save');
+    await screen.findByTestId('bucket-after');
+    expect(backend.backup.prepared).toMatchObject([
+      { bucket: 's3://home', credentials: { secret: 'right' } },
+    ]);
+    expect(screen.queryByTestId('vote-offer') !== null).toBe(isOffered);
+  });
+
+  it('keeps its address as it is written, unless it is changed', () => {
+    const form = new LocationForm('file:///media/100% %232/');
+    expect([form.name, form.value.bucket]).toEqual(['/media/100% #2/', 'file:///media/100% %232/']);
   });
 });
 

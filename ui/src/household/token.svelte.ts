@@ -1,6 +1,6 @@
 /**
  * Asks for the API token again before actions that could expose the whole library. A session is not enough for them.
- * The token is sent with that one request and never stored.
+ * The token is sent with that one request, or with those of one dialog, and never stored.
  */
 import { BackendError, codeOf } from '../backend/backend';
 import { t } from '../i18n/i18n';
@@ -10,6 +10,8 @@ export interface TokenQuestion {
   give: (token: string) => Promise<void>;
   leave: () => void;
 }
+
+export type TokenSource = Pick<TokenAgain, 'with'>;
 
 const WRONG: readonly string[] = ['unauthorized', 'token_needed_again', 'insufficient_scope'];
 /** The characters that are allowed in a header. Every token consists of them. */
@@ -27,6 +29,23 @@ export class TokenAgain {
       if (codeOf(error) !== 'token_needed_again') throw error;
     }
     return this.ask(act);
+  }
+
+  /** For a dialog with several requests: asks once, and keeps the token as long as the dialog keeps the result. */
+  once(): TokenSource {
+    let known: string | undefined;
+    return {
+      with: (act) =>
+        this.with(async (token = known) => {
+          known = token;
+          try {
+            return await act(token);
+          } catch (error) {
+            if (WRONG.includes(codeOf(error))) known = undefined;
+            throw error;
+          }
+        }),
+    };
   }
 
   private ask<T>(act: (token: string) => Promise<T>): Promise<T> {

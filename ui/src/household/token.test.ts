@@ -56,7 +56,8 @@ describe('a browser that is signed in', () => {
   it('changes nothing without it, and says so', async () => {
     const backend = await openHousehold();
     await fireEvent.click(screen.getByTestId('change-bucket'));
-    const address = await screen.findByLabelText('Backup address');
+    await fireEvent.click(within(await screen.findByTestId('token-dialog')).getByText('Cancel'));
+    const address = await screen.findByLabelText('Backup folder');
     await fireEvent.input(address, { target: { value: 'file:///backup' } });
     await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
     await fireEvent.click(screen.getByTestId('bucket-save'));

@@ -8,6 +8,8 @@ const KEYS = Object.keys(en) as Key[];
 /** Names and words that are the same in both languages. */
 const SAME: Key[] = [
   'page.videos',
+  'location.kind.az',
+  'location.region',
   'app.name',
   'tile.video',
   'tile.file',

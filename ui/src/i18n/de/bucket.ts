@@ -19,6 +19,11 @@ export const bucket: In<typeof english> = {
   'bucket.vote.off': 'Bestätigt keine Änderungen',
   'bucket.vote.lead':
     'Wenn auch das Backup Änderungen bestätigt, können Sie auf einem von zwei Geräten Änderungen speichern, während das andere aus ist.',
+  'bucket.vote.offer':
+    'Bei zwei Geräten ist eine Änderung erst endgültig, wenn beide eingeschaltet sind. Diese Cloud kann Änderungen anstelle des ausgeschalteten Geräts bestätigen.',
+  'bucket.vote.both':
+    'Schalten Sie dafür das andere Gerät ein. Das geht auch später, in den Einstellungen des Haushalts.',
+  'bucket.vote.given': 'Das Backup bestätigt jetzt Änderungen.',
   'bucket.vote.give': 'Änderungen bestätigen lassen',
   'bucket.vote.end': 'Nicht mehr bestätigen lassen',
   'bucket.encrypted': 'verschlüsselt',
@@ -26,11 +31,6 @@ export const bucket: In<typeof english> = {
   'bucket.dialog': 'Backup des Haushalts',
   'bucket.dialog.lead':
     'Das Backup enthält alle Originale und alle Änderungen. Sollten Sie alle Geräte verlieren, können Sie damit und mit dem Wiederherstellungsschlüssel alles zurückholen.',
-  'bucket.address': 'Adresse des Backups',
-  'bucket.address.how':
-    'file:///ordner für eine Festplatte oder ein NAS, az://container/prefix für Azure, s3://bucket/prefix für S3.',
-  'bucket.credentials':
-    'Schreiben Sie kein Passwort in die Adresse. Für einen Cloud-Speicher setzen Sie auf jedem Gerät die Umgebungsvariablen AZURE_… oder AWS_…, bevor Sie Kinfolio starten.',
   'bucket.encrypt': 'Backup verschlüsseln',
   'bucket.encrypt.hint':
     'Nur möglich, wenn der Speicherort leer ist. Zum Lesen brauchen Sie den Wiederherstellungsschlüssel. Ein vorhandenes Backup bleibt, wie es ist, ob verschlüsselt oder nicht.',
@@ -50,6 +50,67 @@ export const bucket: In<typeof english> = {
   'bucket.saved': 'Das Backup liegt jetzt in {bucket}.',
   'bucket.saved.after': 'Originale und Änderungen werden im Hintergrund dorthin kopiert.',
   'bucket.again': 'Adresse ändern',
+  'location.kind': 'Wo das Backup liegt',
+  'location.kind.file': 'Festplatte',
+  'location.kind.s3': 'S3-Cloud',
+  'location.kind.az': 'Azure',
+  'location.lead.s3':
+    'Für Amazon, Backblaze, Hetzner und andere. Die Angaben finden Sie auf der Website Ihres Anbieters.',
+  'location.lead.az': 'Für Azure Blob Storage von Microsoft. Die Angaben finden Sie im Azure-Portal.',
+  'location.name.file': 'Backup-Ordner',
+  'location.name.s3': 'Name des Buckets',
+  'location.name.az': 'Name des Containers',
+  'location.disks': 'Angeschlossene Festplatten',
+  'location.system': 'Systemfestplatte',
+  'location.free': '{size} frei',
+  'location.has.backup': 'enthält ein Backup',
+  'location.has.library': 'enthält Ihre Bibliothek',
+  'location.looking': 'Festplatten werden gesucht …',
+  'location.again': 'Erneut nach Festplatten suchen',
+  'location.choose': 'Wählen …',
+  'location.choose.title': 'Backup-Ordner wählen',
+  'location.up': 'Einen Ordner nach oben',
+  'location.use': 'Diesen Ordner verwenden',
+  'location.back': 'Festplatten',
+  'location.same.disk':
+    'Dieser Ordner liegt auf derselben Festplatte wie Ihre Bibliothek. Geht sie kaputt, verlieren Sie beides. Eine andere Festplatte ist sicherer.',
+  'location.endpoint': 'Server (Endpunkt)',
+  'location.endpoint.s3': 'Bei Amazon leer',
+  'location.endpoint.az': 'Bleibt meist leer',
+  'location.region': 'Region',
+  'location.account.s3': 'Zugriffsschlüssel-ID',
+  'location.account.az': 'Speicherkonto',
+  'location.secret.s3': 'Geheimer Schlüssel',
+  'location.secret.az': 'Schlüssel oder SAS-Token',
+  'location.private':
+    'Diese Zugangsdaten bleiben auf diesem Gerät. Notieren Sie sie: Zum Wiederherstellen werden sie gebraucht.',
+  'location.test': 'Verbindung testen',
+  'location.testing': 'Wird getestet …',
+  'location.works': 'Die Verbindung funktioniert.',
+  'location.folder.bucket_address':
+    'Dieser Pfad ist unvollständig oder zu lang. Wählen Sie eine Festplatte oder einen Ordner mit kürzerem Pfad.',
+  'location.folder.bucket_missing':
+    'Diesen Ordner gibt es nicht. Schließen Sie seine Festplatte an, oder wählen Sie einen anderen Ordner.',
+  'location.folder.bucket_credentials':
+    'Kinfolio darf diesen Ordner nicht verwenden. Wählen Sie einen anderen.',
+  'location.cloud.bucket_address':
+    'Dieser Name ist nicht möglich. Geben Sie nur den Namen ein, etwa familien-fotos.',
+  'location.cloud.bucket_missing':
+    'Bei Ihrem Anbieter gibt es keinen Speicher mit diesem Namen. Prüfen Sie den Namen, oder legen Sie ihn dort zuerst an.',
+  'location.cloud.bucket_credentials':
+    'Die Cloud lehnt diese Zugangsdaten ab. Prüfen Sie, ob sie stimmen und zum Lesen und Schreiben berechtigen.',
+  'location.cloud.bucket_unreachable':
+    'Das Backup antwortet nicht. Prüfen Sie, ob dieses Gerät online ist und der Server stimmt.',
+  'location.cloud.bucket_no_credentials': 'Geben Sie die Zugangsdaten Ihres Anbieters ein.',
+  'location.cloud.bucket_region':
+    'Der Bucket liegt in einer anderen Region. Geben Sie die ein, die Ihr Anbieter anzeigt.',
+  'credentials.missing': 'Dieses Gerät braucht die Zugangsdaten für die Cloud.',
+  'credentials.open': 'Zugangsdaten eingeben …',
+  'credentials.title': 'Bei der Cloud anmelden',
+  'credentials.lead':
+    'Ihr Haushalt sichert nach {bucket}. Jedes Gerät braucht dafür einmal die Zugangsdaten.',
+  'credentials.others':
+    'Geben Sie die Zugangsdaten auch auf Ihren anderen Geräten ein, unter Haushalt → Backup.',
   'disk.refused.empty':
     'Der Backup-Ordner ist leer. Ist die Backup-Festplatte angeschlossen? Bis dahin wird nichts gesichert, und kein Gerät löscht Originale, die auf dieses Backup angewiesen sind.',
   'disk.refused.foreign':
@@ -117,8 +178,6 @@ export const bucket: In<typeof english> = {
   'restore.door': 'Alles aus dem Backup wiederherstellen',
   'restore.door.lead':
     'Wenn alle Geräte verloren sind und Sie das Backup und den Wiederherstellungsschlüssel haben',
-  'restore.bucket.how':
-    'Die Adresse, die Ihr Haushalt verwendet hat: file:///…, az://… oder s3://…. Für einen Cloud-Speicher setzen Sie auf diesem Gerät die Umgebungsvariablen AZURE_… oder AWS_….',
   'restore.key.how': 'Alle 72 Zeichen, wie gedruckt oder gespeichert.',
   'restore.key.file': 'Aus einer Datei …',
   'restore.go': 'Alles wiederherstellen',
@@ -139,14 +198,6 @@ export const bucket: In<typeof english> = {
   'restore.wrong.wrong_key':
     'Das ist der Schlüssel eines anderen Haushalts. Prüfen Sie, ob Schlüssel und Adresse zusammengehören.',
   'restore.wrong.no_ledger': 'An dieser Adresse liegt kein Backup von Kinfolio. Prüfen Sie die Adresse.',
-  'restore.wrong.bucket_address':
-    'Das ist keine gültige Adresse für ein Backup. Sie beginnt mit file:///, az:// oder s3:// und enthält kein Passwort.',
-  'restore.wrong.bucket_missing':
-    'An dieser Adresse liegt kein Backup, oder die Festplatte ist nicht angeschlossen. Prüfen Sie Festplatte und Adresse.',
-  'restore.wrong.bucket_unreachable':
-    'Das Backup antwortet nicht. Prüfen Sie, ob dieses Gerät online ist und die Adresse stimmt.',
-  'restore.wrong.bucket_credentials':
-    'Der Cloud-Speicher lehnt die Zugangsdaten ab. Sie fehlen, sind falsch oder abgelaufen. Setzen Sie die Umgebungsvariablen AZURE_… oder AWS_… neu, und starten Sie Kinfolio noch einmal.',
   'restore.wrong.restoring_stopped':
     'Abgebrochen. Es wurde nichts wiederhergestellt; Sie können jederzeit neu beginnen.',
   'restore.wrong.disk_full':
@@ -159,6 +210,12 @@ export const bucket: In<typeof english> = {
     'Die letzte Änderung in diesem Backup ist vom {date}. Spätere Änderungen fehlen. Falls Sie eine weitere Backup-Festplatte haben, ist sie vielleicht aktueller.',
   'restored.others':
     'Das Backup enthält mehrere Stände dieses Haushalts. Der neueste wurde wiederhergestellt. Der andere:',
+  'restored.without':
+    'Nicht im Backup sind {things}. Falls Sie etwas davon verwendet haben, richten Sie es neu ein.',
+  'restored.without.password': 'Ihr Passwort',
+  'restored.without.certificate': 'das Zertifikat für Handys und Browser',
+  'restored.without.webhooks': 'Webhooks',
+  'restored.without.watched_folders': 'überwachte Ordner',
   'restored.note':
     'Sobald Sie hier etwas ändern, ist dieses Gerät das einzige im Haushalt, und die alten Geräte werden entfernt. Falls eines der alten Geräte noch funktioniert, ändern Sie hier nichts, sondern treten Sie dessen Haushalt bei.',
   'restored.open': 'Bibliothek öffnen',

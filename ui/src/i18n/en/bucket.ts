@@ -15,6 +15,11 @@ export const bucket = {
   'bucket.vote.off': 'Doesn’t confirm changes',
   'bucket.vote.lead':
     'If the backup confirms changes too, you can save changes on one of two devices while the other one is off.',
+  'bucket.vote.offer':
+    'With two devices, a change is final only once both are on. This cloud can confirm changes in place of the one that is off.',
+  'bucket.vote.both':
+    'Turn on the other device to set this up. You can also do it later, in the household settings.',
+  'bucket.vote.given': 'The backup now confirms changes.',
   'bucket.vote.give': 'Let it confirm changes',
   'bucket.vote.end': 'Stop confirming changes',
   'bucket.encrypted': 'encrypted',
@@ -22,11 +27,6 @@ export const bucket = {
   'bucket.dialog': 'Back up the household',
   'bucket.dialog.lead':
     'The backup holds every original and all changes. If you lose all devices, you can restore everything with the backup and the recovery key.',
-  'bucket.address': 'Backup address',
-  'bucket.address.how':
-    'file:///folder for a disk or NAS, az://container/prefix for Azure, s3://bucket/prefix for S3.',
-  'bucket.credentials':
-    'Don’t put a password in the address. For cloud storage, set the AZURE_… or AWS_… environment variables on each device before you start Kinfolio.',
   'bucket.encrypt': 'Encrypt the backup',
   'bucket.encrypt.hint':
     'Only for an empty backup location. You need the recovery key to read it. An existing backup stays as it is, encrypted or not.',
@@ -46,6 +46,60 @@ export const bucket = {
   'bucket.saved': 'Backing up to {bucket}.',
   'bucket.saved.after': 'Originals and changes are copied there in the background.',
   'bucket.again': 'Change the address',
+  'location.kind': 'Where the backup is kept',
+  'location.kind.file': 'Disk',
+  'location.kind.s3': 'S3 cloud',
+  'location.kind.az': 'Azure',
+  'location.lead.s3':
+    'For Amazon, Backblaze, Hetzner and others. Your provider’s website shows these details.',
+  'location.lead.az': 'For Microsoft’s Azure Blob Storage. The Azure portal shows these details.',
+  'location.name.file': 'Backup folder',
+  'location.name.s3': 'Bucket name',
+  'location.name.az': 'Container name',
+  'location.disks': 'Connected disks',
+  'location.system': 'System disk',
+  'location.free': '{size} free',
+  'location.has.backup': 'holds a backup',
+  'location.has.library': 'holds your library',
+  'location.looking': 'Looking for disks…',
+  'location.again': 'Look for disks again',
+  'location.choose': 'Choose…',
+  'location.choose.title': 'Choose the backup folder',
+  'location.up': 'Up one folder',
+  'location.use': 'Use this folder',
+  'location.back': 'Show disks',
+  'location.same.disk':
+    'This folder is on the same disk as your library. If that disk fails, you lose both. Another disk is safer.',
+  'location.endpoint': 'Server (endpoint)',
+  'location.endpoint.s3': 'Empty for Amazon',
+  'location.endpoint.az': 'Usually empty',
+  'location.region': 'Region',
+  'location.account.s3': 'Access key ID',
+  'location.account.az': 'Storage account',
+  'location.secret.s3': 'Secret key',
+  'location.secret.az': 'Key or SAS token',
+  'location.private': 'These sign-in details stay on this device. Keep a copy: you need them to restore.',
+  'location.test': 'Test connection',
+  'location.testing': 'Testing…',
+  'location.works': 'The connection works.',
+  'location.folder.bucket_address':
+    'This path is incomplete or too long. Choose a disk, or a folder with a shorter path.',
+  'location.folder.bucket_missing': 'This folder does not exist. Connect its disk, or choose another folder.',
+  'location.folder.bucket_credentials': 'Kinfolio is not allowed to use this folder. Choose another one.',
+  'location.cloud.bucket_address': 'This name cannot be used. Enter only the name, such as family-photos.',
+  'location.cloud.bucket_missing':
+    'Your provider has no storage with this name. Check the name, or create it there first.',
+  'location.cloud.bucket_credentials':
+    'The cloud rejected these sign-in details. Check them, and that they allow reading and writing.',
+  'location.cloud.bucket_unreachable':
+    'The backup is not responding. Check that this device is online and that the server is right.',
+  'location.cloud.bucket_no_credentials': 'Enter the sign-in details from your provider.',
+  'location.cloud.bucket_region': 'The bucket is in another region. Enter the one that your provider shows.',
+  'credentials.missing': 'This device needs the sign-in details for the cloud.',
+  'credentials.open': 'Enter sign-in details…',
+  'credentials.title': 'Sign in to the cloud',
+  'credentials.lead': 'Your household backs up to {bucket}. Each device needs the sign-in details once.',
+  'credentials.others': 'Enter the sign-in details on your other devices too, under Household → Backup.',
   'disk.refused.empty':
     'The backup folder is empty. Is the backup disk connected? Until it is, nothing is backed up, and no device removes originals that rely on this backup.',
   'disk.refused.foreign':
@@ -111,8 +165,6 @@ export const bucket = {
   'restore.ask': 'Lost all devices?',
   'restore.door': 'Restore everything from the backup',
   'restore.door.lead': 'For when all devices are lost and you have the backup and its recovery key',
-  'restore.bucket.how':
-    'The address that your household used: file:///…, az://… or s3://…. For cloud storage, set the AZURE_… or AWS_… environment variables on this device.',
   'restore.key.how': 'All 72 characters, as printed or saved.',
   'restore.key.file': 'From a file…',
   'restore.go': 'Restore everything',
@@ -130,14 +182,6 @@ export const bucket = {
   'restore.wrong.wrong_key':
     'This is the key of another household. Check that the key and the address belong together.',
   'restore.wrong.no_ledger': 'There is no Kinfolio backup at this address. Check the address.',
-  'restore.wrong.bucket_address':
-    'This is not a backup address. A backup address starts with file:///, az:// or s3:// and contains no password.',
-  'restore.wrong.bucket_missing':
-    'There is no backup at this address, or its disk is not connected. Check the disk and the address.',
-  'restore.wrong.bucket_unreachable':
-    'The backup is not responding. Check that this device is online and that the address is right.',
-  'restore.wrong.bucket_credentials':
-    'The cloud storage rejected the credentials. They are missing, wrong or expired. Set the AZURE_… or AWS_… environment variables again and restart Kinfolio.',
   'restore.wrong.restoring_stopped': 'Stopped. Nothing was restored; you can start again at any time.',
   'restore.wrong.disk_full': 'This device’s disk is full. Free some space and start again.',
   'restore.failed': 'Nothing was restored: {reason}',
@@ -148,6 +192,11 @@ export const bucket = {
     'The latest change in this backup is from {date}. Later changes are missing. If you have another backup disk, it may be more recent.',
   'restored.others':
     'The backup holds more than one version of this household. The latest one was restored. The other one:',
+  'restored.without': 'A backup does not hold {things}. If you used them, set them up again.',
+  'restored.without.password': 'your password',
+  'restored.without.certificate': 'the certificate for phones and browsers',
+  'restored.without.webhooks': 'webhooks',
+  'restored.without.watched_folders': 'watched folders',
   'restored.note':
     'Once you change something here, this device becomes the only one in the household and the old devices are removed. If one of the old devices still works, don’t change anything here: join that household instead.',
   'restored.open': 'Open the library',

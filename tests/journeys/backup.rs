@@ -1,0 +1,171 @@
+//! A parent sets up the backup on a disk or in a cloud, and gets everything back from there.
+
+use std::fs;
+
+use harness::desktop::{Failure, Page};
+use harness::emulator::{Cloud, Emulator};
+use harness::library::{Household, eventually};
+use harness::session::{Kind, Preferences, UiSession, resize};
+
+use crate::in_window_and_browser;
+use crate::looks::faults;
+use crate::steps::{click, library_of, named, until_gone, until_said};
+
+in_window_and_browser!(in_a_folder, in_a_cloud_that_votes, on_the_second_pc);
+
+const WELL: &str = "[data-testid=bucket-card][data-standing=well]";
+
+/// Checks the page with axe-core, and keeps pictures: light and dark, and in a browser also as narrow as a phone.
+fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
+    let page = &session.page;
+    for theme in ["dark", "light"] {
+        page.eval(&format!(
+            "document.documentElement.dataset.theme = '{theme}'"
+        ))?;
+        page.until("the end of transitions", || {
+            Ok((page.eval("return document.getAnimations().length")? == 0).then_some(()))
+        })?;
+        assert_eq!(faults(page)?, [""; 0], "{name}, {theme}");
+        session.picture(&format!("backup-{name}-{theme}"))?;
+        if session.address().is_some() {
+            resize(page, 375, 800)?;
+            session.picture(&format!("backup-{name}-{theme}-phone"))?;
+            resize(page, 1280, 800)?;
+        }
+    }
+    Ok(())
+}
+
+fn fill(page: &Page, name: &str, text: &str) -> Result<(), Failure> {
+    let field = page.wait(&format!("form [name={name}]"))?;
+    page.clear(&field)?;
+    page.type_into(&field, text)
+}
+
+fn enter_credentials(page: &Page, emulator: &Emulator) -> Result<(), Failure> {
+    for (name, value) in emulator.credentials().as_object().into_iter().flatten() {
+        fill(page, name, value.as_str().unwrap_or_default())?;
+    }
+    Ok(())
+}
+
+fn enter_and_test_s3(page: &Page, emulator: &Emulator) -> Result<(), Failure> {
+    page.click(&page.wait("label:has([data-testid=location-s3])")?)?;
+    fill(page, "bucket", "photos/home")?;
+    enter_credentials(page, emulator)?;
+    click(page, "location-test")?;
+    page.wait("[data-testid=location-result][data-works=true]")
+        .map(drop)
+}
+
+fn open_dialog(session: &UiSession) -> Result<(), Failure> {
+    let page = &session.page;
+    click(page, "ledger-line")?;
+    click(page, "change-bucket")?;
+    session.give_token_again()?;
+    until_gone(page, "token-dialog")?;
+    until_said(page, "location-again", "again")?;
+    page.click(&page.wait("input[name=has-key]")?)
+}
+
+fn in_a_folder(kind: Kind) -> Result<(), Failure> {
+    let session = UiSession::at(kind, library_of(2), Preferences::default())?;
+    let (page, disk) = (&session.page, session.household.folder("disk"));
+    let backup = disk.join("Family/Kinfolio Backup");
+    fs::create_dir_all(disk.join("Family"))?;
+    open_dialog(&session)?;
+    if kind == Kind::Browser {
+        fill(page, "bucket", &disk.to_string_lossy())?;
+        // The warning moves the button.
+        page.wait(&named("location-same-disk"))?;
+        click(page, "location-choose")?;
+        page.wait(&named("location-folder"))?;
+        look(&session, "chooser")?;
+        click(page, "location-folder")?;
+        until_gone(page, "location-folder")?;
+        click(page, "location-use")?;
+    } else {
+        fill(page, "bucket", &backup.to_string_lossy())?;
+    }
+    page.wait(&named("location-same-disk"))?;
+    look(&session, "folder")?;
+    click(page, "bucket-save")?;
+    page.wait(WELL)?;
+    assert!(backup.join("encrypted").exists());
+    Ok(())
+}
+
+fn in_a_cloud_that_votes(kind: Kind) -> Result<(), Failure> {
+    let emulator = Emulator::start(Cloud::S3);
+    let first = library_of(2);
+    let _node = first.serve();
+    let session = UiSession::at(kind, first.joined("Laptop"), Preferences::default())?;
+    let page = &session.page;
+    open_dialog(&session)?;
+    enter_and_test_s3(page, &emulator)?;
+    look(&session, "cloud")?;
+    click(page, "bucket-save")?;
+    let give = page.wait("[data-testid=vote-give]:enabled")?;
+    page.wait(WELL)?;
+    look(&session, "vote")?;
+    page.click(&give)?;
+    page.wait(&named("vote-given"))?;
+    eventually("the cloud votes", || {
+        (first.json(["household"])["bucket_voter"] == true).then_some(())
+    });
+    Ok(())
+}
+
+fn on_the_second_pc(kind: Kind) -> Result<(), Failure> {
+    let emulator = Emulator::start(Cloud::Azure);
+    let first = Household::found();
+    let _node = first.serve_with(emulator.variables());
+    first.json(["household", "--bucket", &emulator.url("home")]);
+    let german = Preferences {
+        german: true,
+        dark: false,
+    };
+    let session = UiSession::at(kind, first.joined("Laptop"), german)?;
+    let page = &session.page;
+    click(page, "ledger-line")?;
+    page.wait(&named("bucket-no-credentials"))?;
+    page.eval("document.querySelector('[data-testid=bucket-card]').scrollIntoView()")?;
+    look(&session, "card")?;
+    click(page, "bucket-credentials")?;
+    enter_credentials(page, &emulator)?;
+    look(&session, "credentials")?;
+    click(page, "credentials-go")?;
+    session.give_token_again()?;
+    page.wait(WELL).map(drop)
+}
+
+#[test]
+fn back_from_a_cloud_at_the_welcome_page() -> Result<(), Failure> {
+    let emulator = Emulator::start(Cloud::S3);
+    let lost = library_of(2);
+    let node = lost.serve_with(emulator.variables());
+    lost.json(["household", "--bucket", &emulator.url("home")]);
+    eventually("the backup has all", || {
+        let told = &lost.ask_node("/api/v1/tasks")["bucket"];
+        (told["originals"] == 2 && told["blocks_behind"] == 0).then_some(())
+    });
+    node.kill();
+
+    let session = UiSession::at_a_new_window(Preferences::default())?;
+    let page = &session.page;
+    click(page, "door-restore")?;
+    until_said(page, "location-again", "again")?;
+    assert!(page.all(".fault")?.is_empty());
+    look(&session, "restore-disk")?;
+    enter_and_test_s3(page, &emulator)?;
+    fill(page, "key", fs::read_to_string(lost.recovery_key())?.trim())?;
+    look(&session, "restore-cloud")?;
+    page.click(&page.wait("button[type=submit]")?)?;
+    until_said(page, "restored-without", "watched folders")?;
+    look(&session, "restored")?;
+    eventually("the originals come with the saved credentials", || {
+        let verified = session.household.run(["verify", "--deep", "--json"]);
+        (verified.code == Some(0) && verified.json()["originals"] == 2).then_some(())
+    });
+    Ok(())
+}
