@@ -91,7 +91,7 @@ fn build(
     let drag = Arc::new(DragOut::new(Arc::clone(&home)));
     let page = Page {
         home: Arc::clone(&home),
-        first_start: first_start::router(Arc::clone(&home)),
+        first_start: first_start::router(&home),
         shell: desktop_integration::router(Arc::clone(desktop_integration))
             .merge(drag_out::router(Arc::clone(&drag)))
             .merge(first_start::starting_over(Arc::clone(&home)))

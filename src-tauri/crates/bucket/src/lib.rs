@@ -33,6 +33,7 @@ pub use address::Address;
 pub use bucket::{Bucket, Contents};
 pub use bundle::BundleFile;
 pub use checkpoint::Content;
+pub use credentials::Credentials;
 pub use error::BucketError;
 pub use inventory::Inventory;
 pub use original::{OriginalId, Put};

@@ -111,6 +111,9 @@ fn advance(library: &Library) -> Result<Vec<PhotoId>, LibraryError> {
         let all = waiting(Positions::new())?;
         update.drop_pending()?;
         while update.next_height() <= all.height {
+            if library.closing().is_cancelled() {
+                return Err(LibraryError::Closing);
+            }
             let blocks = next_blocks(node, update.next_height(), all.height)?;
             if blocks.is_empty() {
                 // The ledger was just replaced, and the next update starts from that.

@@ -1,7 +1,8 @@
 //! Tables with two layers: the decided rows, and over them the rows that pending edits have written or hidden.
 //!
 //! The rest of the catalogue reads and writes them like plain tables, so blocks and pending edits are applied by the
-//! same code, and neither needs memory. Pending edits never change a decided row, and their layer is dropped as a whole.
+//! same code, and neither needs memory. Pending edits never change a decided row, and their layer is dropped as a
+//! whole.
 
 use std::borrow::Borrow;
 use std::cmp::Ordering;

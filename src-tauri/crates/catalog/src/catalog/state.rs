@@ -6,8 +6,8 @@ use crate::label::LabelRename;
 use crate::merge::Stamp;
 use crate::photo_id::PhotoId;
 
-/// The position of an edit: its block's height, and its index in that block. Each pending batch has a height of its own,
-/// above all blocks.
+/// The position of an edit: its block's height, and its index in that block. Each pending batch has a height of its
+/// own, above all blocks.
 pub(super) type EditPosition = (Height, u32);
 
 /// One edit of an action: its position, and the photo that it added, or `None` if it changed photos.

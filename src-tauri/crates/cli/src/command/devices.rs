@@ -116,8 +116,8 @@ async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<(), Fai
                 "{name:?} is removed: its key is refused from now on. To join again it needs an invitation.\n"
             ),
             kinfolio_http::dto::State::Pending => format!(
-                "{name:?} will be removed as soon as a majority of the household's devices can be reached. If it is gone for good \
-                 and no majority is left, run this command again with --gone.\n"
+                "{name:?} will be removed as soon as a majority of the household's devices can be reached. If it is \
+                 gone for good and no majority is left, run this command again with --gone.\n"
             ),
         }
     })

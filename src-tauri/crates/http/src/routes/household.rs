@@ -206,8 +206,8 @@ pub(crate) async fn remove_device(
 
 /// Accepts or dismisses the late changes of a removed device
 ///
-/// These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos, and
-/// nothing else. Dismissed ones stay in the bucket, and can still be accepted.
+/// These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos,
+/// and nothing else. Dismissed ones stay in the bucket, and can still be accepted.
 #[utoipa::path(
     post,
     path = "/api/v1/devices/{id}/late-changes",

@@ -216,14 +216,15 @@ impl Bundles {
             .collect();
         let outdated = pending::outdated_voter(library, &authors)?;
         let covered = self.covered();
-        let trouble = self.listing.iter().filter(|((range, _), _)| !covered.has(range)).find_map(|((range, _), finding)| {
-            let why = match (finding, &outdated) {
-                (Finding::Refused(error @ BundleError::Newer), _) => format!("{error}: update Kinfolio on this device"),
-                (Finding::Refused(error), _) => format!("{error}: switch that device on with the backup connected, so that it stores its changes again"),
-                (Finding::Open, Some(outdated)) => format!("{outdated} runs an older version of Kinfolio: update it there"),
-                _ => return None,
-            };
-            Some(format!("a file with changes from {} in the backup {bucket} is not used, because {why}", name(range)))
+        let mut unused = self
+            .listing
+            .iter()
+            .filter(|((range, _), _)| !covered.has(range));
+        let trouble = unused.find_map(|((range, _), finding)| {
+            let (name, why) = (name(range), why_unused(*finding, outdated.as_deref())?);
+            Some(format!(
+                "a file with changes from {name} in the backup {bucket} is not used, because {why}"
+            ))
         });
         match trouble {
             Some(trouble) => library
@@ -233,6 +234,23 @@ impl Bundles {
         }
         Ok(())
     }
+}
+
+/// The reason and the remedy, unless a bundle only waits for its turn.
+fn why_unused(finding: Finding, outdated: Option<&str>) -> Option<String> {
+    Some(match finding {
+        Finding::Refused(error @ BundleError::Newer) => {
+            format!("{error}: update Kinfolio on this device")
+        }
+        Finding::Refused(error) => format!(
+            "{error}: switch that device on with the backup connected, so that it stores them again"
+        ),
+        Finding::Open => format!(
+            "{} runs an older version of Kinfolio: update it there",
+            outdated?
+        ),
+        Finding::Good | Finding::Late => return None,
+    })
 }
 
 /// The edits in good bundles: the end of each run of them, by its author and start.

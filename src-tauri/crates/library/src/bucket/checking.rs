@@ -1,6 +1,6 @@
-//! Checks all originals that a backup should hold: with each scrub, and if there is a reason for doubt, such as a missing
-//! marker, an older copy or a missing original. Missing and damaged originals are removed from the records in the
-//! ledger, so that they are stored again.
+//! Checks all originals that a backup should hold: with each scrub, and if there is a reason for doubt, such as a
+//! missing marker, an older copy or a missing original. Missing and damaged originals are removed from the records in
+//! the ledger, so that they are stored again.
 //!
 //! The progress is saved on disk for each backup. The check continues after a restart, and when the disk is connected
 //! again. It finds the length of every original in one listing, and hashes a random sample.

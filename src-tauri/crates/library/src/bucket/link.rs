@@ -17,6 +17,7 @@ use tokio::sync::watch;
 
 use super::branches::Part;
 use super::bundles::{Bundles, LateChanges};
+use super::credentials::connect;
 use super::disks::address_of;
 use super::disks::{Disk, KnownHousehold, Refused};
 use super::ledger::Kept;
@@ -71,6 +72,8 @@ pub struct Status {
     pub(crate) backed_up: Option<(u64, usize)>,
     /// Whether it is a folder on the file system of the library, so that one broken disk ends both.
     pub is_on_own_disk: bool,
+    /// Originals that have arrived on this device without a new photo, such as lost ones that were imported again.
+    pub(crate) arrived: u64,
     /// Changes of removed devices that wait for a person.
     pub late: Vec<LateChanges>,
 }
@@ -249,7 +252,7 @@ impl Link {
 
     /// The bucket with its key, if it needs one, and what is wrong with its encryption.
     async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>), LibraryError> {
-        let bucket = connect(url)?;
+        let bucket = connect(&self.root, url)?;
         let should_encrypt = self.should_encrypt();
         let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
         let wrong = bucket.unfit(contents, should_encrypt);
@@ -268,6 +271,12 @@ impl Link {
             }
         };
         Ok((bucket, wrong))
+    }
+
+    /// Opens the bucket again when it is next needed, and ends the pauses after errors.
+    pub(super) fn reconnect(&self) {
+        self.lock().opened = None;
+        self.recovered.send_modify(|times| *times += 1);
     }
 
     /// How much of the ledger it is known to hold.
@@ -405,17 +414,6 @@ pub(crate) fn longest_pause(error: &LibraryError, usual: Duration) -> Duration {
         | LibraryError::Disk(_) => usual.min(AWAY_PAUSE_MAX),
         _ => usual,
     }
-}
-
-/// The bucket at this address, with the credentials from this process's environment. Sends no
-/// request.
-pub(crate) fn connect(url: &str) -> Result<Bucket, LibraryError> {
-    let variables = std::env::vars_os()
-        .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
-    let opened = url
-        .parse::<Address>()
-        .and_then(|address| Bucket::open(&address, variables));
-    opened.map_err(LibraryError::Bucket)
 }
 
 #[cfg(test)]

@@ -54,7 +54,7 @@ pub(super) struct Storing {
     /// The bucket that they wait for.
     address: Option<String>,
     waiting: UploadQueue,
-    /// How many originals the downloads had found or brought here at the last round.
+    /// How many originals had been downloaded or had come back at the last look.
     downloaded: u64,
 }
 
@@ -69,7 +69,8 @@ impl Worker for Storing {
         if is_new {
             (self.address, self.waiting) = (address, UploadQueue::default());
         }
-        let downloaded = library.download_progress().borrow().here;
+        let downloaded = link.status().map_or(0, |status| status.arrived)
+            + library.download_progress().borrow().here;
         if self.waiting.len() == 0
             && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
         {

@@ -298,6 +298,9 @@ pub(crate) async fn record(
     held: &[PhotoId],
     dropped: &[PhotoId],
 ) -> Result<CommitState, LibraryError> {
+    library
+        .bucket()
+        .note(|status| status.arrived += held.len() as u64);
     let verified_ms = now_ms();
     let edit = |held: &[PhotoId], dropped: &[PhotoId]| LibraryEdit::Kept {
         held: held.to_vec(),

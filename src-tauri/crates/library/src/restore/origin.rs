@@ -68,7 +68,7 @@ impl Noted {
 
 /// Opens a backup of the library in `root` that is only read.
 pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket, LibraryError> {
-    let bucket = connect(address)?;
+    let bucket = connect(root, address)?;
     let contents = bucket.contents().await.map_err(LibraryError::Bucket)?;
     match contents {
         Contents::Encrypted => {
