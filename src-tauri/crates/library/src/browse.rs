@@ -175,7 +175,7 @@ pub struct Replica {
 /// The catalogue cannot be read.
 pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>, LibraryError> {
     let here = library.device();
-    let places = Places::of(library);
+    let places = Places::of(library).with_all_members();
     let copies = library
         .read(move |view| places.copies(view, &id))
         .await?

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
+use std::time::Instant;
 
 use kinfolio_catalog::{Catalog, Revision};
 use kinfolio_common::files;
@@ -80,6 +81,7 @@ struct Inner {
     indexed: watch::Receiver<Followed>,
     /// What the catalogue showed when the library was opened.
     opened_at: OnceLock<Revision>,
+    started: Instant,
     access: AccessState,
     secrets: Arc<Secrets>,
     uploads: resumable::Active,
@@ -208,6 +210,11 @@ impl Library {
     /// The height that the catalogue shows.
     pub fn height(&self) -> u64 {
         self.inner.showing.borrow().height.unwrap_or(0)
+    }
+
+    /// How long it has been open.
+    pub(crate) fn uptime(&self) -> Duration {
+        self.inner.started.elapsed()
     }
 
     /// Events from now on.

@@ -71,6 +71,15 @@ impl Places {
         }
     }
 
+    /// Also counts the earlier devices of a restored household, which are members until its first change.
+    pub(crate) fn with_all_members(self) -> Self {
+        let members = self.library.node().status().members;
+        Self {
+            devices: members.iter().map(|member| member.id).collect(),
+            ..self
+        }
+    }
+
     /// The copies of one original. What the records say about this device is compared with its disk.
     pub(crate) fn copies(&self, view: &View, id: &PhotoId) -> Result<Copies, LibraryError> {
         let mut recorded = view.recorded_copies(id, &self.devices)?;

@@ -11,9 +11,11 @@ use crate::edit::CommitState;
 use crate::error::LibraryError;
 use crate::library::Library;
 
-/// How long to wait for other devices to appear. A device that was just started has not connected
-/// to them yet.
-const LOOK_AROUND: Duration = Duration::from_secs(5);
+/// How long after its start a device may still be looking for the others.
+const FIRST_LOOK: Duration = Duration::from_secs(5);
+
+/// How long it waits for them later. It dials an absent device every two seconds.
+const LATER_LOOK: Duration = Duration::from_millis(2500);
 
 /// Begins a new epoch with this device as the only voter, see [`Node::recover`]. If `named` is
 /// given, it must be this household's name.
@@ -35,7 +37,8 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
             }
         }
     };
-    if tokio::time::timeout(LOOK_AROUND, gathered).await.is_ok() {
+    let look = FIRST_LOOK.saturating_sub(library.uptime()).max(LATER_LOOK);
+    if tokio::time::timeout(look, gathered).await.is_ok() {
         return Err(LibraryError::Submit(SubmitError::HasQuorum));
     }
     let recovered = library.node().recover().await;

@@ -4,6 +4,7 @@
 use std::fs::{self, File, TryLockError};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
+use std::time::Instant;
 
 use kinfolio_catalog::{Catalog, CatalogError};
 use kinfolio_common::platform;
@@ -153,6 +154,7 @@ impl Parts {
             node: self.node.clone(),
         };
         let inner = Inner {
+            started: Instant::now(),
             access: AccessState::read(&self.layout),
             secrets: self.secrets,
             recognition: self.recognition,

@@ -213,7 +213,7 @@ fn wrong_queries_say_where_and_why() {
     check(
         "is:odd",
         3,
-        "favorite, trashed, pending, safe, only-copy, lost, video or duplicate",
+        "favorite, trashed, pending, video or duplicate",
     );
     check("iso:high", 4, "`high` is not a whole number");
     check("iso:>", 5, "`` is not a whole number");
