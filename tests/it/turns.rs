@@ -123,9 +123,12 @@ fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
         fs::rename(path, &paths[1 - pc]).unwrap();
     }
     // Now one of the two paths becomes the household's, and the other PC has to remember its own.
+    let drawer = family.folder.with_file_name("drawer");
+    fs::rename(&paths[0], &drawer).unwrap();
     for node in family.meet() {
         node.terminate();
     }
+    fs::rename(&drawer, &paths[0]).unwrap();
     for pc in [0, 1, 0] {
         family.take_turn(pc);
         fs::rename(&paths[pc], &paths[1 - pc]).unwrap();
@@ -214,4 +217,18 @@ fn more_pending_edits_than_fit_in_memory_hold_nothing_up() {
     assert_eq!(family.pcs[0].json(["status"])["pending"], 400);
     family.pcs[0].run(["devices", "recover"]).succeeded();
     family.meet();
+}
+
+#[test]
+fn a_disk_is_found_at_another_mount_point() {
+    let mut family = Family::with_folder();
+    family.take_turn(0);
+    let disk = family.folder.with_file_name("usb");
+    fs::create_dir(&disk).unwrap();
+    fs::rename(&family.folder, disk.join("backup")).unwrap();
+    family
+        .variables
+        .push(("KINFOLIO_MOUNTS".to_owned(), disk.display().to_string()));
+    family.take_turn(1);
+    family.take_turn(0);
 }

@@ -60,6 +60,17 @@ fn a_bundle_of_a_later_version_is_left_alone() {
 }
 
 #[test]
+fn a_deleted_bundle_is_missed_and_stored_again() {
+    let mut family = Family::with_folder();
+    family.take_turn(0);
+    family.take_turn(0);
+    fs::remove_file(family.bundles().remove(0)).unwrap();
+    says(&family.start(1), "earlier changes are missing");
+    family.take_turn(0);
+    family.take_turn(1);
+}
+
+#[test]
 fn a_disk_that_is_pulled_out_in_a_write_gets_everything_when_it_is_back() {
     let mut family = Family::with_folder();
     let (node, away) = (family.start(0), family.folder.with_file_name("away"));

@@ -60,6 +60,7 @@ pub(crate) use diverged::gone_on;
 pub use link::Status;
 pub(crate) use link::{Link, Work, longest_pause};
 pub(crate) use local::{FoundFolder, LocalFile};
+pub(crate) use new_blocks::fetch as fetch_new_blocks;
 pub(crate) use original_check::{holds_now, lacks};
 pub(crate) use previews::fetch as fetch_previews;
 pub(crate) use segment_position::last_segment;

@@ -15,6 +15,7 @@ use kinfolio_node::{
     BUNDLE_BYTES_MAX, BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role,
 };
 
+use super::new_blocks;
 use super::{Work, ledger};
 use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;
@@ -115,8 +116,15 @@ impl Bundles {
         let is_wanted = |range: &EditRange, holding| {
             outdated.is_none() || range.author.device == here || holding != Holding::Missing
         };
-        let is_new =
+        let mut is_new =
             pending::take(node, bucket, &mut self.listing, Intake::InOrder, is_wanted).await?;
+        // The rest may build on blocks that are only in the bucket. Other work reports what is wrong with those.
+        if self.with(Finding::Open).next().is_some()
+            && new_blocks::fetch(library).await.is_ok_and(|is_new| is_new)
+        {
+            is_new |=
+                pending::take(node, bucket, &mut self.listing, Intake::InOrder, is_wanted).await?;
+        }
         if is_new {
             shown::update(library).await?;
         }
@@ -216,11 +224,12 @@ impl Bundles {
             .collect();
         let outdated = pending::outdated_voter(library, &authors)?;
         let covered = self.covered();
-        let mut unused = self
+        let unused = self
             .listing
             .iter()
-            .filter(|((range, _), _)| !covered.has(range));
-        let trouble = unused.find_map(|((range, _), finding)| {
+            .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range));
+        // A refused bundle is the reason why others wait.
+        let trouble = unused.min_by_key(|(_, finding)| **finding == Finding::Open).and_then(|((range, _), finding)| {
             let (name, why) = (name(range), why_unused(*finding, outdated.as_deref())?);
             Some(format!(
                 "a file with changes from {name} in the backup {bucket} is not used, because {why}"
@@ -236,7 +245,7 @@ impl Bundles {
     }
 }
 
-/// The reason and the remedy, unless a bundle only waits for its turn.
+/// Why a bundle is not used, and the remedy.
 fn why_unused(finding: Finding, outdated: Option<&str>) -> Option<String> {
     Some(match finding {
         Finding::Refused(error @ BundleError::Newer) => {
@@ -245,6 +254,10 @@ fn why_unused(finding: Finding, outdated: Option<&str>) -> Option<String> {
         Finding::Refused(error) => format!(
             "{error}: switch that device on with the backup connected, so that it stores them again"
         ),
+        Finding::Open if outdated.is_none() => {
+            "earlier changes are missing there: switch that device on with the backup connected"
+                .to_owned()
+        }
         Finding::Open => format!(
             "{} runs an older version of Kinfolio: update it there",
             outdated?

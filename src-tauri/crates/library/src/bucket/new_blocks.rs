@@ -56,12 +56,9 @@ impl Worker for NewBlocks {
     }
 }
 
-/// Downloads the new blocks now, if this device has no quorum.
-pub(super) async fn fetch(library: &Library) -> Result<(), LibraryError> {
-    if is_alone(library) {
-        look(library, &mut None).await?;
-    }
-    Ok(())
+/// Downloads the new blocks now, if this device has no quorum. Returns whether there were any.
+pub(crate) async fn fetch(library: &Library) -> Result<bool, LibraryError> {
+    Ok(is_alone(library) && look(library, &mut None).await?)
 }
 
 /// Whether no reachable group of devices is sure to know everything that was decided, while this

@@ -277,8 +277,12 @@ impl Downloads {
 
     /// Downloads the missing files that are available.
     async fn fetch(&mut self, library: &Library) -> Result<(), LibraryError> {
+        let unavailable = self.unavailable(library).await?;
         // The latest photos first, because people look at those.
-        let wanted = self.missing.iter();
+        let wanted = self
+            .missing
+            .iter()
+            .filter(|(id, _)| !unavailable.contains(id));
         let mut wanted: Vec<_> = wanted
             .map(|(&id, one)| (id, one.height, one.added_by))
             .collect();

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use kinfolio_node::{DeviceId, Recovered, SubmitError};
+use tokio::time::timeout;
 
 use super::remove;
 use super::{member, status};
@@ -38,7 +39,12 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
         }
     };
     let look = FIRST_LOOK.saturating_sub(library.uptime()).max(LATER_LOOK);
-    if tokio::time::timeout(look, gathered).await.is_ok() {
+    // The new epoch should build on the blocks that only the backup has. It does not depend on that backup.
+    let (gathered, _) = tokio::join!(
+        timeout(look, gathered),
+        timeout(look, bucket::fetch_new_blocks(library))
+    );
+    if gathered.is_ok() {
         return Err(LibraryError::Submit(SubmitError::HasQuorum));
     }
     let recovered = library.node().recover().await;
@@ -53,7 +59,7 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
 pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState, LibraryError> {
     let before = status(library);
     if !member(&before, device)?.reachable && !before.quorum {
-        // The backup may have blocks that the new epoch should build on.
+        // A slow backup gets more time here than the recovery gives it.
         bucket::take_before_removal(library, device).await;
         match recover(library, None).await {
             Ok(_) | Err(LibraryError::Submit(SubmitError::HasQuorum)) => {}

@@ -1,11 +1,15 @@
 //! The files of pending photos. They are in no block, so they are found in the catalogue and recorded one by one.
 
+use std::collections::BTreeSet;
+
+use kinfolio_catalog::PhotoId;
 use kinfolio_node::Height;
 
 use super::{DownloadKind, Downloads, MISSING_MAX, Missing};
 use crate::error::LibraryError;
 use crate::exchange::placement;
 use crate::exchange::suspect_copies::is_whole;
+use crate::exchange::within_reach;
 use crate::library::Library;
 
 /// Photos checked in one step. Their copies are recorded after each.
@@ -61,6 +65,36 @@ impl Downloads {
             }
         }
         Ok(true)
+    }
+
+    /// The missing pending photos that are not worth a request. Their records reach a cloud days before the last
+    /// original does, and it charges for each attempt.
+    pub(super) async fn unavailable(
+        &self,
+        library: &Library,
+    ) -> Result<BTreeSet<PhotoId>, LibraryError> {
+        let pending = self
+            .missing
+            .iter()
+            .filter(|(_, one)| one.height == Height::MAX);
+        let pending: Vec<_> = pending.map(|(&id, _)| id).collect();
+        // A restore also takes an original whose device was lost before it could record the upload.
+        if pending.is_empty()
+            || library.node().is_restored()
+            || !within_reach(library, None).is_empty()
+        {
+            return Ok(BTreeSet::new());
+        }
+        let look = library.read(move |view| {
+            let mut unavailable = BTreeSet::new();
+            for id in pending {
+                if view.stored(&id)?.is_empty() && view.generation(&id)? == 0 {
+                    unavailable.insert(id);
+                }
+            }
+            Ok(unavailable)
+        });
+        Ok(look.await?.value)
     }
 
     /// Records that this device holds the originals of pending photos that have arrived.
