@@ -462,8 +462,9 @@ impl<S: Store> Engine<S> {
         self.peers.forked_at(block.height() - 1);
         self.review_waiting();
         if author_device == self.me.device {
-            // No other device votes on this branch, so lost votes cannot matter on it.
-            if self.is_healing() {
+            // No other device votes on this branch, so lost votes cannot matter on it. That is
+            // not so if an earlier incarnation started it and may have decided more blocks.
+            if self.is_healing() && block.header().proposer == self.me {
                 self.resume_voting()?;
             }
         } else if voted {
