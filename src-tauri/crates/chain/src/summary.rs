@@ -71,6 +71,15 @@ impl Summary {
             || self.seen.iter().any(|last| edit.is_at_or_before(last))
     }
 
+    /// Whether it is ordered after this pending edit. Unlike [`Summary::has_seen`], this also orders two incarnations
+    /// with the same counter, of which a note can name only one.
+    pub fn comes_after(&self, edit: &EditId) -> bool {
+        self.seen
+            .iter()
+            .chain([&self.range.first()])
+            .any(|last| edit.device == last.device && edit <= last)
+    }
+
     pub(crate) fn encode(&self, to: &mut Writer) {
         to.raw(&self.range.to_bytes());
         to.u32(self.branch);

@@ -52,12 +52,12 @@ impl Waiting {
     ) -> Vec<BundlePlan> {
         let mut plans = Vec::<BundlePlan>::new();
         let mut last = BTreeMap::new();
-        for batch in self.batches.iter().filter(|batch| !batch.summary.is_copy) {
+        for batch in &self.batches {
             let (range, bytes) = (batch.summary.range, batch.summary.bytes);
             let follows = last.insert(range.author.device, range.last());
             let Some(author) = members
                 .member(range.author.device)
-                .filter(|_| is_wanted(&range))
+                .filter(|_| !batch.summary.is_copy && is_wanted(&range))
             else {
                 continue;
             };

@@ -171,6 +171,9 @@ pub enum NodeError {
         /// The device that has seen it.
         by: DeviceId,
     },
+    /// This device has taken edits of its own from a bundle that are newer than its library.
+    #[error("this library is an earlier copy and has just got its later changes back: try again")]
+    BehindItself,
     /// This device changes to the branch of another one, which left this branch below the tip. The
     /// ledger is rebuilt up to that height.
     #[error(

@@ -347,7 +347,6 @@ impl EventLoop {
     /// Carries out the results of the turn. Messages go first, so that they travel while the disk
     /// syncs; then the sync. The tip is published before its watchers are notified.
     fn end_turn(&mut self) {
-        self.restart_if_behind();
         self.recover();
         let mut actions = Vec::new();
         self.attempt(|engine, clock| {

@@ -4,6 +4,7 @@
 //! The new ledger replaces the old one completely or not at all. Interrupted steps are repeated or
 //! finished when the ledger is next opened.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -14,13 +15,16 @@ use kinfolio_chain::store::files::{Files, SystemFiles};
 use kinfolio_chain::store::salvage::{self, OrphanedBlocks, Salvage};
 use kinfolio_chain::store::unsynced_tail::UnsyncedTail;
 use kinfolio_chain::store::{LogEnd, MissingVotes, StoreError};
-use kinfolio_chain::{Batch, ChainState, Height, Role};
+use kinfolio_chain::{Batch, ChainState, Height, Role, Summary};
 
 use crate::error::{NodeError, io};
 use crate::{LEDGER_FOLDER, identity};
 
 /// The new ledger, until it replaces the old one.
 const DRAFT: &str = "ledger.healed";
+
+/// A file in a damaged ledger whose history this device has left since. Its blocks would lead back there.
+const ABANDONED: &str = "abandoned";
 
 /// What is wrong with a ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -161,6 +165,11 @@ pub(crate) fn heal(
     }
     if fault != LedgerFault::Damaged {
         identity::mark_new_history(root)?;
+        if let Some(damaged) = last_kept(root, LedgerFault::Damaged) {
+            let mark = damaged.join(ABANDONED);
+            std::fs::write(&mark, []).map_err(io("could not create", &mark))?;
+            identity::sync_folder(&damaged)?;
+        }
     }
     if fault == LedgerFault::Forked {
         identity::mark_outvoted(root)?;
@@ -210,9 +219,30 @@ pub fn cut_at_fork(
     };
     let edits = std::mem::take(&mut salvage.pending).into_iter();
     let (shared, left): (Vec<_>, Vec<_>) = edits.partition(|batch| batch.branch <= branch.number);
-    let (own, others): (Vec<_>, Vec<_>) = left
+    let (own, mut others): (Vec<_>, Vec<_>) = left
         .into_iter()
         .partition(|batch| batch.author.device == me);
+    // Edits of this device may build on what it has carried, whether or not that was decided since. So that is adopted.
+    let seen: BTreeSet<_> = own
+        .iter()
+        .filter_map(Batch::note)
+        .flat_map(|note| note.seen)
+        .collect();
+    let was_carried = |batch: &mut Batch| {
+        let summary = Summary::of(batch);
+        let first = summary.range.first();
+        summary.is_copy
+            || seen
+                .range(first..)
+                .next()
+                .is_some_and(|last| last.device == first.device)
+    };
+    let mut carried: Vec<_> = others.extract_if(.., was_carried).collect();
+    carried.extend(
+        salvage
+            .carried
+            .extract_if(.., |batch| batch.branch > branch.number),
+    );
     if !others.is_empty() {
         let edits: usize = others.iter().map(|batch| batch.payloads.len()).sum();
         tracing::warn!(
@@ -231,11 +261,9 @@ pub fn cut_at_fork(
             batch.payloads,
         )
     });
-    // Edits of this device may build on the carried ones, so those are adopted.
-    let carried = salvage
-        .carried
-        .extract_if(.., |batch| batch.branch > branch.number);
-    let adopted = carried.map(|batch| batch.adopt(key, branch, batch.base.min(fork)));
+    let adopted = carried
+        .iter()
+        .map(|batch| batch.adopt(key, branch, batch.base.min(fork)));
     salvage.pending = shared.into_iter().chain(again).chain(adopted).collect();
     Ok(salvage)
 }
@@ -250,7 +278,8 @@ pub(crate) fn outvoted(root: &Path, chain: &ChainState) -> Result<Vec<Batch>, St
 
 /// The blocks after the first corruption in the damaged ledger that was last moved away.
 pub(crate) fn orphaned_blocks(root: &Path) -> OrphanedBlocks {
-    let Some(last) = last_kept(root, LedgerFault::Damaged) else {
+    let last = last_kept(root, LedgerFault::Damaged);
+    let Some(last) = last.filter(|last| !last.join(ABANDONED).exists()) else {
         return OrphanedBlocks::default();
     };
     OrphanedBlocks::of(&SystemFiles, &last).unwrap_or_else(|error| {

@@ -96,6 +96,11 @@ impl Entry {
         self.stored().is_some_and(|stored| stored.is_carried)
     }
 
+    /// Whether `device` wrote it and has to deliver it unchanged.
+    pub(crate) fn is_original_of(&self, device: DeviceId) -> bool {
+        self.device() == device && !self.is_carried() && !self.summary.is_copy
+    }
+
     pub(crate) fn device(&self) -> DeviceId {
         self.summary.range.author.device
     }
@@ -148,8 +153,14 @@ impl Mempool {
     ) -> Result<Vec<(Ticket, Receipt)>, StoreError> {
         let summary = stored.summary.clone();
         let first = summary.range.first();
-        // An original has everything that its copy has.
-        if summary.is_copy && self.get(first).is_some_and(Entry::is_assigned) {
+        // An original has everything that its copy has, and one that is not carried is never adopted instead.
+        let is_better = |known: &Entry| match summary.is_copy {
+            true => known.is_assigned(),
+            false => {
+                stored.is_carried && known.stored().is_some() && known.is_original_of(first.device)
+            }
+        };
+        if self.get(first).is_some_and(is_better) {
             return Ok(Vec::new());
         }
         let batch = (summary.changes_members && !stored.is_carried).then(|| stored.read());
@@ -320,7 +331,7 @@ impl Mempool {
     /// after the gap can never enter the chain.
     pub(crate) fn gap(&self, chain: &ChainState) -> Option<Gap> {
         self.heads()
-            .filter(|entry| entry.device() == self.me)
+            .filter(|entry| entry.is_original_of(self.me))
             .find_map(|entry| {
                 let (author, to) = (entry.summary.range.author, entry.summary.range.start);
                 let from = chain.next_seq(author.device, author.incarnation);

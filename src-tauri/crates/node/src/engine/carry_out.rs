@@ -151,13 +151,17 @@ impl<S: Store> Engine<S> {
         let told = told.into_iter();
         self.actions
             .extend(told.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
+        if before.0 > 0 && self.mempool.stored() == 0 {
+            // The pending log is deleted now, and the blocks become this device's only copy of its edits.
+            self.store.sync()?;
+        }
         self.store.settle(&self.state)?;
         if self.state.config_hash() != members {
             self.keep_trusting();
             if self.state.is_removed(self.me.device) {
                 self.be_removed();
             }
-            self.forget_strangers();
+            self.forget_strangers(clock)?;
             // A device whose vote was needed for this decision may soon be gone.
             self.durable.learned();
         }

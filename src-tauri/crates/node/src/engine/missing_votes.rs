@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::store::salvage::OrphanedBlocks;
 use kinfolio_chain::store::{MissingVotes, Record, Store};
-use kinfolio_chain::{ChainState, Configuration, DeviceId, Height};
+use kinfolio_chain::{ChainState, Configuration, DeviceId, Height, Incarnation, Owner};
 use kinfolio_consensus::Begin;
 use kinfolio_transport::{Hello, Ledger, Sighting};
 
@@ -90,11 +90,7 @@ impl<S: Store> Engine<S> {
                 self.be_superseded(from);
                 return Ok(());
             }
-            self.store.append(&Record::Incarnation(seen.incarnation))?;
-            self.store
-                .append(&Record::MissingVotes(MissingVotes::Unknown))?;
-            self.store.sync()?;
-            return Err(NodeError::WentBack { by: from });
+            return self.continue_after(seen.incarnation, from);
         }
         let (height, _) = self.durable.tip();
         if seen.height > height && self.has_all_votes() {
@@ -103,6 +99,26 @@ impl<S: Store> Engine<S> {
             self.forget_votes()?;
         }
         Ok(())
+    }
+
+    /// Whether this is another incarnation of this device that is not older than the present one.
+    pub(super) fn is_later_self(&self, author: Owner) -> bool {
+        author != self.me
+            && author.device == self.me.device
+            && author.incarnation.counter >= self.me.incarnation.counter
+    }
+
+    /// Ends this incarnation, so that the next one comes after the one that device `by` knows.
+    pub(super) fn continue_after(
+        &mut self,
+        known: Incarnation,
+        by: DeviceId,
+    ) -> Result<(), NodeError> {
+        self.store.append(&Record::Incarnation(known))?;
+        self.store
+            .append(&Record::MissingVotes(MissingVotes::Unknown))?;
+        self.store.sync()?;
+        Err(NodeError::WentBack { by })
     }
 
     /// Gives no vote in this incarnation, as if all votes were lost. The log does not record that
@@ -119,7 +135,9 @@ impl<S: Store> Engine<S> {
     /// # Errors
     /// If the log cannot be written.
     pub fn forget_votes(&mut self) -> Result<(), NodeError> {
-        if !self.has_all_votes() {
+        // A copy that was made during a repair knows its votes only up to then.
+        let is_repaired = self.is_healing() && self.missing_votes != MissingVotes::Unknown;
+        if !self.has_all_votes() && !is_repaired {
             return Ok(());
         }
         self.start_incarnation()?;

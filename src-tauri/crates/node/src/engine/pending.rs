@@ -1,5 +1,6 @@
 //! Pending edits: stores those of this device, takes those of others from bundles, and lists them all.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kinfolio_chain::store::{Store, StoredBatch};
@@ -47,7 +48,7 @@ impl<S: Store> Engine<S> {
     pub fn waiting(&self, from: &Positions) -> Waiting {
         let stored = self
             .mempool
-            .in_order(from, |entry| entry.stored().is_some());
+            .in_order(&self.state, from, |entry| entry.stored().is_some());
         Waiting {
             height: self.state.height(),
             batches: stored.filter_map(Entry::stored).cloned().collect(),
@@ -124,36 +125,37 @@ impl<S: Store> Engine<S> {
             // The edits of a removed device may never be accepted, so nothing waits for them.
             let mut needed = summary.seen.iter().chain(&follows).chain(&previous);
             let lacks = needed.any(|&edit| self.holding(EditRange::of(edit)) == Holding::Missing);
+            // What neither its author nor a majority has is lost, and must not hold up the rest for ever.
+            let lacks = lacks && !(author.device == self.me.device && self.has_quorum());
             if intake == Intake::InOrder && (is_ahead || lacks || self.is_leaving(author.device)) {
                 break;
             }
             taken.push(batch);
         }
         if !taken.is_empty() {
+            self.sync_chain()?;
             self.store_pending(clock, &taken, true)?;
             self.send_again();
+            if self.is_behind_itself() {
+                // This incarnation is about to end, so its callers get their answers now.
+                self.sign_fresh(clock);
+                self.store_fresh(clock)?;
+            }
         }
         Ok(Ok(taken.len()))
     }
 
     /// Whether this device carries edits of its own that are not older than this incarnation: its library was put
-    /// back. It must then be opened again, so that new edits come after them.
+    /// back. It must be opened again before it signs any more, so that new edits come after them.
     pub fn is_behind_itself(&self) -> bool {
-        self.mempool.heads().any(|entry| {
-            let author = entry.summary.range.author;
-            entry.is_carried()
-                && author.device == self.me.device
-                && author.incarnation.counter >= self.me.incarnation.counter
-        })
+        self.mempool
+            .heads()
+            .any(|entry| entry.is_carried() && self.is_later_self(entry.summary.range.author))
     }
 
     /// Stores what this device has signed as pending, and acknowledges it.
     pub(super) fn store_fresh(&mut self, clock: Clock) -> Result<(), NodeError> {
-        // The next incarnation must get a higher number, and the blocks that the edits build on must last.
-        self.start_incarnation()?;
-        if !self.durable.incarnation_durable() || self.durable.tip().0 < self.state.height() {
-            self.store.sync()?;
-        }
+        self.sync_chain()?;
         let fresh: Vec<_> = self
             .mempool
             .fresh()
@@ -161,6 +163,15 @@ impl<S: Store> Engine<S> {
             .cloned()
             .collect();
         self.store_pending(clock, &fresh, false)
+    }
+
+    /// The next incarnation must get a higher number, and the blocks that pending edits build on must last.
+    fn sync_chain(&mut self) -> Result<(), NodeError> {
+        self.start_incarnation()?;
+        if !self.durable.incarnation_durable() || self.durable.tip().0 < self.state.height() {
+            self.store.sync()?;
+        }
+        Ok(())
     }
 
     pub(super) fn store_pending(
@@ -185,22 +196,38 @@ impl<S: Store> Engine<S> {
                 self.mempool.push_stored(clock.now, stored)?;
             }
         }
-        self.forget_strangers();
+        self.forget_strangers(clock)?;
         self.review_waiting();
         Ok(())
     }
 
     /// Drops the batches of devices that are not members, unless they can be adopted. A removed device keeps its own.
-    pub(super) fn forget_strangers(&mut self) {
-        let (me, members) = (self.me.device, self.trusted_devices().clone());
-        self.mempool.retain(|entry| {
-            let author = entry.device();
-            let stays = author == me || entry.is_carried() || entry.summary.is_copy || members.member(author).is_some();
-            if !stays && entry.is_assigned() {
-                let edits = entry.summary.edits();
+    pub(super) fn forget_strangers(&mut self, clock: Clock) -> Result<(), NodeError> {
+        // During a repair, the trusted devices include removed ones.
+        let is_stranger = |device| {
+            self.state.is_removed(device) || self.trusted_devices().member(device).is_none()
+        };
+        let authors = self.mempool.heads().map(Entry::device);
+        let strangers: BTreeSet<_> = authors
+            .filter(|&one| one != self.me.device && is_stranger(one))
+            .collect();
+        if strangers.is_empty() {
+            return Ok(());
+        }
+        // Any gossip may build on their edits. It comes again, behind the copies of what its sender carries.
+        self.mempool
+            .retain(|entry| entry.is_assigned() && !strangers.contains(&entry.device()));
+        for stored in self.store.pending() {
+            let (author, edits) = (stored.summary.range.author.device, stored.summary.edits());
+            if !strangers.contains(&author) || stored.is_settled(&self.state) {
+                continue;
+            }
+            if stored.is_carried || stored.summary.is_copy {
+                self.mempool.push_stored(clock.now, stored)?;
+            } else {
                 tracing::warn!(%author, edits, "edits of a device that is not a member here are left out");
             }
-            stays
-        });
+        }
+        Ok(())
     }
 }

@@ -1,11 +1,11 @@
 //! Handles messages of other devices: checks each one first, and refuses an invalid one with a
 //! reason.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, Block, BlockHash, DeviceId, Height, Refusal};
+use kinfolio_chain::{Batch, Block, BlockHash, DeviceId, Height, Refusal, Summary};
 use kinfolio_consensus::{Input, Message, Proposer};
 use kinfolio_transport::{Hello, Ledger, PeerMessage, Protocol, RefusalCode};
 
@@ -78,7 +78,7 @@ impl<S: Store> Engine<S> {
             // This device votes on nothing in a branch that it is about to leave.
             PeerMessage::Synod(_) if !self.may_lead(from) => {}
             PeerMessage::Synod(message) => return self.on_synod(clock, from, message),
-            PeerMessage::Edits(batches) => self.on_edits(clock, from, batches),
+            PeerMessage::Edits(batches) => self.on_edits(clock, from, batches)?,
             PeerMessage::Tip { height, hash } => self.on_tip(from, height, hash)?,
             PeerMessage::Fetch { from: low, limit } => self.on_fetch(from, low, limit)?,
             PeerMessage::Blocks(blocks) => return self.on_blocks(clock, from, blocks),
@@ -283,7 +283,13 @@ impl<S: Store> Engine<S> {
         self.state.check_knowing(block, &known)
     }
 
-    fn on_edits(&mut self, clock: Clock, from: DeviceId, batches: Vec<Batch>) {
+    fn on_edits(
+        &mut self,
+        clock: Clock,
+        from: DeviceId,
+        batches: Vec<Batch>,
+    ) -> Result<(), NodeError> {
+        let mut refused = BTreeMap::new();
         for batch in batches {
             let is_stored = self
                 .mempool
@@ -294,11 +300,24 @@ impl<S: Store> Engine<S> {
             }
             if let Err(refusal) = self.state.check_batch_alone(&batch) {
                 self.refuse(from, RefusalCode::Edits, refusal.to_string());
+                let first = Summary::of(&batch).range.first();
+                if self.state.is_removed(batch.author.device) {
+                    refused.entry(first.device).or_insert(first);
+                }
+            } else if refused
+                .values()
+                .any(|edit| Summary::of(&batch).comes_after(edit))
+            {
+                // The sender adopts what this builds on once it has the blocks, and sends both again.
+                break;
+            } else if self.is_healing() && self.is_later_self(batch.author) {
+                return self.continue_after(batch.author.incarnation, from);
             } else if !self.mempool.push(clock.now, batch, Vec::new()) {
                 // The rest may build on it. All of it is gossiped again later.
-                return;
+                break;
             }
         }
+        Ok(())
     }
 
     /// A device's chain reaches `height`. Missing blocks are fetched, and existing ones must be the

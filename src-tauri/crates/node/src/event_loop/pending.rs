@@ -4,10 +4,9 @@ use kinfolio_chain::{Bundle, BundleError, EditId, EditRange};
 use tokio::sync::oneshot;
 
 use super::EventLoop;
-use super::recovery::Repair;
 use super::request::Waiter;
-use crate::engine::{Holding, Intake, Waiting};
-use crate::error::SubmitError;
+use crate::engine::{Engine, Holding, Intake, Waiting};
+use crate::error::{NodeError, SubmitError};
 use crate::mempool::Positions;
 
 type Reply<T> = oneshot::Sender<Result<T, SubmitError>>;
@@ -70,19 +69,18 @@ impl EventLoop {
                 if let Some(Waiter::Carry(reply)) = self.waiters.remove(&ticket) {
                     drop(reply.send(Ok(taken)));
                 }
+                self.restart_if_behind();
             }
         }
     }
 
     /// Starts a new incarnation if this one is older than edits of this device that it has taken from a bundle.
-    pub(super) fn restart_if_behind(&mut self) {
-        let is_quiet = self.waiters.is_empty() && self.syncing.is_none();
-        if let Some(engine) = self
-            .engine
-            .take_if(|engine| is_quiet && engine.is_behind_itself())
-        {
-            self.counts = engine.counts();
-            self.repair = Some(Repair::Reopen);
+    /// This cannot wait for a quiet moment: the next edit may already build on them.
+    fn restart_if_behind(&mut self) {
+        if self.engine.as_ref().is_some_and(Engine::is_behind_itself) {
+            self.end_turn();
+            self.attempt(|_, _| Err(NodeError::BehindItself));
+            self.recover();
         }
     }
 }

@@ -26,7 +26,7 @@ pub(super) enum Repair {
 impl Repair {
     pub(super) fn of(error: &NodeError) -> Option<Self> {
         match error {
-            NodeError::WentBack { .. } => Some(Self::Reopen),
+            NodeError::WentBack { .. } | NodeError::BehindItself => Some(Self::Reopen),
             NodeError::GoBack { to, chosen, .. } => {
                 let to = chosen.then_some(*to);
                 LedgerFault::of(error).map(|fault| Self::Part(fault, to))

@@ -2,11 +2,12 @@
 //!
 //! A batch comes after the earlier ones of its device, and after those that its author had seen. Of the batches whose
 //! turn it can be, the one with the lowest base goes first, then the one with the lowest device id. So further batches
-//! never change the order of two others.
+//! never change the order of two others. Nor does an original whose adopted copy is decided: only its author still
+//! has it, and it goes before all of them.
 
 use std::collections::{BTreeMap, VecDeque};
 
-use kinfolio_chain::{DeviceId, Owner};
+use kinfolio_chain::{ChainState, DeviceId, Owner};
 
 use super::{Entry, Mempool};
 
@@ -17,6 +18,7 @@ impl Mempool {
     /// The batches from these positions on that `is_wanted` accepts, in order.
     pub(crate) fn in_order<'a>(
         &'a self,
+        chain: &'a ChainState,
         from: &Positions,
         is_wanted: fn(&Entry) -> bool,
     ) -> impl Iterator<Item = &'a Entry> + use<'a> {
@@ -35,6 +37,10 @@ impl Mempool {
                     .flatten()
                     .map(|(_, entry)| entry)
                     .filter(move |entry| is_wanted(entry))
+                    .map(|entry| {
+                        let is_adopted = chain.adopted_from(entry.summary.range.last()).is_some();
+                        (entry, (!is_adopted, entry.summary.base))
+                    })
             })
             .collect();
         let mut heads: Vec<_> = queues.iter_mut().map(Iterator::next).collect();
@@ -43,15 +49,16 @@ impl Mempool {
                 let mut others = heads
                     .iter()
                     .flatten()
+                    .map(|(other, _)| other)
                     .filter(|other| other.device() != entry.device());
-                others.any(|other| entry.summary.has_seen(&other.summary.range.first()))
+                others.any(|other| entry.summary.comes_after(&other.summary.range.first()))
             };
             // Notes that contradict each other make all heads wait. Then one of them goes anyway.
             let keys = heads.iter().enumerate();
-            let keys = keys
-                .filter_map(|(at, head)| head.map(|head| (must_wait(head), head.summary.base, at)));
+            let keys =
+                keys.filter_map(|(at, head)| head.map(|(head, rank)| (must_wait(head), rank, at)));
             let (_, _, at) = keys.min()?;
-            std::mem::replace(&mut heads[at], queues[at].next())
+            std::mem::replace(&mut heads[at], queues[at].next()).map(|(entry, _)| entry)
         })
     }
 }
