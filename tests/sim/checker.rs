@@ -6,7 +6,8 @@ use std::fmt;
 
 use bytes::Bytes;
 use kinfolio_chain::{
-    Block, BlockHash, ConfigHash, DeviceId, EditId, EpochId, EpochStart, Height, Payload,
+    Batch, Block, BlockHash, ConfigHash, DeviceId, EditId, EpochId, EpochStart, Height, Note,
+    Owner, Payload, Summary,
 };
 use kinfolio_consensus::{Ballot, Message};
 use kinfolio_node::Receipt;
@@ -53,6 +54,8 @@ pub struct Checker {
     /// Who began which line, and when by its clock.
     beginners: BTreeMap<EpochId, (DeviceId, i64)>,
     pub adoptions: u64,
+    /// Incarnations since whose start their device has neither sent a message nor proposed their changes itself.
+    pub isolated: BTreeSet<Owner>,
 }
 
 /// Where everything stands in a chain.
@@ -80,6 +83,7 @@ impl Checker {
     ) -> Result<(), Violation> {
         let (height, hash) = (block.height(), block.hash());
         self.hash(who, branches, height, hash)?;
+        self.check_member_changes(block)?;
         if let Some(epoch) = block.epoch() {
             let begun = (epoch.device(), block.header().timestamp_ms);
             self.beginners.insert(line_at(branches, height), begun);
@@ -87,11 +91,7 @@ impl Checker {
         if let Some(known) = self.decided.get_mut(&(line_at(branches, height), height))
             && known.texts.is_empty()
         {
-            let texts = block.edits().filter_map(|edit| match edit.payload {
-                Payload::Opaque(text) if !text.is_empty() => Some(text),
-                _ => None,
-            });
-            known.texts = texts.collect();
+            known.texts = block.batches().iter().flat_map(texts_of).cloned().collect();
         }
         let below = height.checked_sub(1);
         let below = below.and_then(|below| self.decided.get(&(line_at(branches, below), below)));
@@ -101,6 +101,33 @@ impl Checker {
         must(below.hash == block.header().prev, || {
             format!("block {height} of {who} does not stand on the block below it")
         })
+    }
+
+    /// A device has sent a message.
+    pub fn took_part(&mut self, device: DeviceId) {
+        self.isolated.retain(|one| one.device != device);
+    }
+
+    /// A change of the members that only a backup can have passed on has no effect.
+    fn check_member_changes(&mut self, block: &Block) -> Result<(), Violation> {
+        for summary in block
+            .batches()
+            .iter()
+            .map(Summary::of)
+            .filter(|one| one.changes_members)
+        {
+            let author = summary.range.author;
+            if author.device == block.header().proposer.device {
+                self.isolated.remove(&author);
+            }
+            must(!summary.is_copy && !self.isolated.contains(&author), || {
+                format!(
+                    "block {} changes the members without the change's author",
+                    block.height()
+                )
+            })?;
+        }
+        Ok(())
     }
 
     fn hash(
@@ -230,6 +257,7 @@ impl Checker {
         blocks: &[Block],
     ) -> Result<Places, Violation> {
         let mut places = Places::default();
+        let mut originals = BTreeSet::new();
         for block in blocks {
             self.block(who, branches, block)?;
             for edit in block.edits() {
@@ -243,16 +271,25 @@ impl Checker {
                 must(again.is_none(), || {
                     format!("edit {} stands twice in the chain of {who}", edit.id)
                 })?;
-                if let Some(text) = text
-                    && !text.is_empty()
-                {
-                    let again = places.texts.insert(text.to_vec(), block.height());
-                    must(again.is_none(), || {
-                        format!(
-                            "“{}” stands twice in the chain of {who}",
-                            text.escape_ascii()
-                        )
-                    })?;
+            }
+            for batch in block.batches() {
+                let is_copy = Summary::of(batch).is_copy;
+                for text in texts_of(batch) {
+                    // Only an original may follow, and only its adopted copy.
+                    let is_first = places.texts.insert(text.to_vec(), block.height()).is_none();
+                    must(
+                        if is_copy {
+                            is_first
+                        } else {
+                            originals.insert(text)
+                        },
+                        || {
+                            format!(
+                                "“{}” stands twice in the chain of {who}",
+                                text.escape_ascii()
+                            )
+                        },
+                    )?;
                 }
             }
         }
@@ -304,6 +341,14 @@ impl Checker {
             here.flat_map(|((_, height), one)| one.texts.iter().map(|text| (&text[..], *height)));
         texts.collect()
     }
+}
+
+/// What the edits of a batch say, without notes and empty ones.
+fn texts_of(batch: &Batch) -> impl Iterator<Item = &Bytes> {
+    batch.payloads.iter().filter_map(|payload| match payload {
+        Payload::Opaque(text) if !text.is_empty() && Note::of(payload).is_none() => Some(text),
+        _ => None,
+    })
 }
 
 fn edits_of(receipt: &Receipt) -> impl Iterator<Item = (EditId, Option<Height>)> + '_ {

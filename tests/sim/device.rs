@@ -19,10 +19,11 @@ use kinfolio_chain::{
 use kinfolio_node::engine::{Clock, Engine, Event, Heard};
 use kinfolio_node::{NodeError, Ticket};
 
+use crate::backup::FileName;
 use crate::disk::{SimDisk, Snapshot};
 use crate::household::{FOLDER, name};
 use crate::plan::{Plan, Time};
-use crate::world::BucketChannel;
+use crate::world::{BucketChannel, View};
 
 /// What became of a device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,10 +45,14 @@ pub struct Branches {
     pub seen: Vec<EpochStart>,
     /// Whether a person has told it to begin one, or to follow another device.
     pub told: bool,
+    /// Whether it is about to begin one. It refuses to be told again meanwhile.
+    pub is_recovering: bool,
     /// Whether it had a quorum at the end of its last turn, and has not heard since who comes or goes.
     pub has_quorum: bool,
     /// Whether it went back to where its line was left.
     pub cut_at_fork: bool,
+    /// Whether it ever did. A device that knew its longer chain may take it for one that was put back.
+    pub was_ever_cut: bool,
     /// Whom it follows once it is there again.
     pub follows: Option<DeviceId>,
     /// Whether it has noted that it is to ask for a vote.
@@ -56,6 +61,14 @@ pub struct Branches {
     pub quorum: Option<(i64, Vec<DeviceId>, usize)>,
     /// What it has brought from lines that it left.
     pub owes: BTreeMap<EditId, Owed>,
+}
+
+impl Branches {
+    /// Its disk has lost what it owed, and with whom it has decided.
+    fn forget(&mut self) {
+        self.owes.clear();
+        (self.has_quorum, self.quorum) = (false, None);
+    }
 }
 
 /// An edit that must enter the chain.
@@ -170,6 +183,11 @@ pub struct Device {
     pub waiting: BTreeMap<Ticket, Request>,
     /// Its questions to the bucket.
     pub channel: BucketChannel,
+    /// Whether it is another device's turn.
+    pub is_switched_off: bool,
+    /// The bundles that it has written or found intact since it started.
+    pub good_bundles: BTreeSet<FileName>,
+    pub view: View,
 }
 
 impl Device {
@@ -206,6 +224,9 @@ impl Device {
             members_seen: None,
             waiting: BTreeMap::new(),
             channel: BucketChannel::default(),
+            is_switched_off: false,
+            good_bundles: BTreeSet::new(),
+            view: View::default(),
         }
     }
 
@@ -244,16 +265,17 @@ impl Device {
         members: &Configuration,
     ) -> Result<(), NodeError> {
         let files = self.disk.files();
-        let (store, mut recovered) = DiskStore::open_in(files, &self.folder, plan.segment_bytes)?;
+        let (store, recovered) = DiskStore::open_in(files, &self.folder, plan.segment_bytes)?;
         let end = store.opened_at();
         let is_shorter = plan.notes_ends && self.outside.ends.last().is_beyond(end);
-        if plan.sentinel && (self.starts != self.outside.starts || is_shorter) {
-            recovered.missing_votes = MissingVotes::Unknown;
-        }
+        let is_put_back = plan.sentinel && (self.starts != self.outside.starts || is_shorter);
         let key = self.key.clone();
         let clock = self.clock(now);
         let mut engine =
             Engine::open_with_mutant(clock, key, nonce, store, recovered, members, plan.mutant)?;
+        if is_put_back {
+            engine.forget_votes()?;
+        }
         engine.store().tell(self.outside.begin(end));
         self.starts = self.outside.starts;
         engine.prune_after(plan.prune_after);
@@ -290,6 +312,8 @@ impl Device {
         self.starts = backup.starts;
         self.damaged = None;
         self.restored = true;
+        self.view = View::default();
+        self.branches.forget();
         self.injured = true;
     }
 
@@ -325,6 +349,8 @@ impl Device {
             salvage.missing_votes = MissingVotes::Unknown;
         }
         self.lost_pending |= salvage.corruptions.iter().any(is_about_pending);
+        self.view.damaged();
+        self.branches.forget();
         // An attempt that failed half-way has left files behind.
         self.heals += 1;
         let rebuilt = PathBuf::from(format!("{FOLDER}-{}", self.heals));
@@ -342,6 +368,7 @@ impl Device {
         let rebuilt = PathBuf::from(format!("{FOLDER}-{}", self.heals));
         salvage.rebuild(&files, &self.folder, &rebuilt, founding)?;
         self.folder = rebuilt;
+        self.damaged = None;
         self.branches.cut_at_fork = true;
         Ok(())
     }
@@ -352,6 +379,8 @@ impl Device {
             self.heard = engine.last_heard().clone();
         }
         self.misses.clear();
+        self.branches.is_recovering = false;
+        self.good_bundles.clear();
         self.channel = BucketChannel::default();
         self.life += 1;
         self.inbox.clear();

@@ -15,6 +15,8 @@ use crate::prng::Prng;
 /// Where each device keeps its ledger.
 pub const FOLDER: &str = "/ledger";
 
+pub const RECOVERY_KEY: [u8; 32] = [7; 32];
+
 /// A device's key.
 pub fn key(prng: &mut Prng) -> SigningKey {
     let mut bytes = [0; 32];
@@ -48,7 +50,7 @@ pub fn found(founder: &SigningKey, members: Vec<Member>) -> (Owner, Arc<Block>) 
     let founding = Founding {
         household: "Simulated".to_owned(),
         nonce: [7; 32],
-        recovery: RecoveryKey::new([7; 32]).public_key(),
+        recovery: RecoveryKey::new(RECOVERY_KEY).public_key(),
         members,
     };
     let block = founding_block(founder, owner, 0, founding);

@@ -34,6 +34,16 @@ pub enum Fault {
     DiskRestored,
     /// The bucket is out of reach, for one device or for all.
     BucketAway,
+    /// A bundle in the backup is damaged or lost.
+    BundleSpoiled,
+    /// A device is gone for good.
+    Destroyed,
+    /// A person removes such a device.
+    RemoveGone,
+    /// A person has a device continue alone, though the others are only switched off.
+    Recover,
+    /// A person renames a device, which is a change of the members.
+    Rename,
 }
 
 impl Fault {
@@ -68,6 +78,25 @@ pub struct BucketPlan {
     pub swaps: bool,
 }
 
+/// How devices take turns with a backup that has no vote.
+#[derive(Clone, Copy, Debug)]
+pub struct Schedule {
+    /// How often one more device is on in a turn.
+    pub together_permille: u64,
+    /// How often the others see a bundle only later.
+    pub late_permille: u64,
+    pub ending: Ending,
+}
+
+/// What happens after the last turn.
+#[derive(Clone, Copy, Debug)]
+pub enum Ending {
+    AllOn,
+    OneDestroyed,
+    /// All devices are destroyed, and a new one is made from the backup.
+    Restored,
+}
+
 /// One simulation.
 #[derive(Clone, Debug)]
 pub struct Plan {
@@ -86,6 +115,7 @@ pub struct Plan {
     /// Whether most voters are lost now and then, and a person has one of the rest go on.
     pub losses: bool,
     pub bucket: Option<BucketPlan>,
+    pub schedule: Option<Schedule>,
     pub writers: usize,
     pub readers: usize,
     /// Mean time between an answer and its client's next request.
@@ -280,6 +310,39 @@ impl Plan {
         }
     }
 
+    /// A household whose devices take turns. In half of them, no two are on together before the end.
+    pub fn taking_turns(seed: u64) -> Self {
+        let mut prng = Prng::new(seed ^ 0x7a45);
+        let mut plan = Self::with_losses(seed);
+        let more = [
+            Fault::BitRot,
+            Fault::DiskRestored,
+            Fault::BucketAway,
+            Fault::BundleSpoiled,
+            Fault::Destroyed,
+            Fault::Recover,
+            Fault::Rename,
+        ];
+        plan.faults
+            .extend(more.into_iter().filter(|_| prng.permille(300)));
+        if plan.faults.contains(&Fault::Destroyed) {
+            plan.faults.push(Fault::RemoveGone);
+        }
+        Self {
+            voters: [1, 2, 2, 2, 2, 3, 3, 4][prng.index(8)],
+            writers: prng.between(1, 3) as usize,
+            readers: prng.below(2) as usize,
+            think: prng.between(200, 1_200) * MILLIS,
+            edit_bytes: if prng.permille(100) { 6 << 10 } else { 40 },
+            schedule: Some(Schedule {
+                together_permille: prng.below(2) * prng.between(200, 600),
+                late_permille: prng.below(2) * prng.below(400),
+                ending: [Ending::AllOn, Ending::OneDestroyed, Ending::Restored][prng.index(3)],
+            }),
+            ..plan
+        }
+    }
+
     /// A small household with a short history, of any of these kinds: few devices, edits and faults, so
     /// that a million of them can be run. What takes many of either does not come up.
     pub fn short(seed: u64) -> Self {
@@ -338,6 +401,7 @@ impl Plan {
             changes: prng.permille(500),
             losses: false,
             bucket: None,
+            schedule: None,
             writers: prng.between(1, 6) as usize,
             readers: prng.between(0, 3) as usize,
             think: prng.between(5, 150) * MILLIS,

@@ -13,6 +13,7 @@ use crate::world::World;
 const MIXED: u64 = 600;
 const LOSSES: u64 = 150;
 const BUCKET: u64 = 150;
+const TURNS: u64 = 400;
 const SHORT: u64 = 2_000;
 
 /// How often it is told how far a long run is, in seeds.
@@ -29,6 +30,8 @@ enum Kind {
     Bucket,
     /// Small ones of all kinds, with short histories.
     Short,
+    /// Whose devices take turns.
+    Turns,
 }
 
 impl Kind {
@@ -38,14 +41,21 @@ impl Kind {
             Self::Losses => "losses",
             Self::Bucket => "bucket",
             Self::Short => "short",
+            Self::Turns => "turns",
         }
     }
 
     fn told() -> Option<Self> {
         let name = std::env::var("KINFOLIO_PLAN").ok()?;
-        let all = [Self::Mixed, Self::Losses, Self::Bucket, Self::Short];
+        let all = [
+            Self::Mixed,
+            Self::Losses,
+            Self::Bucket,
+            Self::Short,
+            Self::Turns,
+        ];
         let kind = all.into_iter().find(|kind| kind.name() == name);
-        Some(kind.expect("KINFOLIO_PLAN is mixed, losses, bucket or short"))
+        Some(kind.expect("KINFOLIO_PLAN is mixed, losses, bucket, short or turns"))
     }
 
     fn plan(self, seed: u64) -> Plan {
@@ -54,6 +64,7 @@ impl Kind {
             Self::Losses => Plan::with_losses(seed),
             Self::Bucket => Plan::with_bucket(seed),
             Self::Short => Plan::short(seed),
+            Self::Turns => Plan::taking_turns(seed),
         }
     }
 }
@@ -94,7 +105,10 @@ fn run_many(
                 Err(violation) => {
                     eprintln!("{violation}\nreplay: {}", how_to_replay(kind, seed));
                     results.1.push((seed, violation));
-                    failed.store(results.1.len() >= 5, Ordering::Relaxed);
+                    failed.store(
+                        results.1.len() >= number("KINFOLIO_FAILURES_MAX").unwrap_or(5) as usize,
+                        Ordering::Relaxed,
+                    );
                 }
             }
         }
@@ -187,6 +201,28 @@ fn households_whose_bucket_votes_stay_whole_and_each_device_goes_on_with_it() {
 }
 
 #[test]
+fn devices_that_take_turns_lose_nothing_and_keep_the_order() {
+    let expected = [
+        "batches carried",
+        "batches adopted",
+        "originals after their copies",
+        "late batches accepted",
+        "bundles that wait: Missing",
+        "bundles refused: Damaged",
+        "downloads of blocks",
+        "devices that found their own later edits",
+        "devices gone back to a fork",
+        "shown orders compared with the chain",
+        "faults: RemoveGone",
+        "faults: Rename",
+        "endings: AllOn",
+        "endings: OneDestroyed",
+        "endings: Restored",
+    ];
+    come_to_rest(Kind::Turns, TURNS, &expected.map(str::to_owned));
+}
+
+#[test]
 #[ignore = "replays the seed that KINFOLIO_SEED names, with all that happens told"]
 fn replay() {
     let seed = number("KINFOLIO_SEED").expect("KINFOLIO_SEED names the seed");
@@ -209,9 +245,10 @@ fn soak() {
     let began = Instant::now();
     let told = Kind::told();
     let kind_of = |seed: u64| {
-        told.unwrap_or(match seed % 4 {
+        told.unwrap_or(match seed % 5 {
             0 => Kind::Losses,
             1 => Kind::Bucket,
+            2 => Kind::Turns,
             _ => Kind::Mixed,
         })
     };

@@ -2,14 +2,18 @@
 //! one seed. The same seed gives the same run.
 
 mod bucket;
+mod carrying;
 mod faults;
+mod forks;
 mod links;
 mod load;
 mod losses;
 mod members;
 mod rest;
 mod rounds;
+mod schedule;
 mod turns;
+mod views;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
@@ -19,6 +23,7 @@ use kinfolio_chain::{Block, Configuration, DeviceId, Role};
 use kinfolio_node::engine::Mark;
 use kinfolio_transport::PeerMessage;
 
+use crate::backup::SimBackup;
 use crate::checker::{Checker, Violation, must};
 use crate::device::{Device, Fate};
 use crate::disk::Reach;
@@ -31,6 +36,7 @@ pub use bucket::BucketChannel;
 use links::Link;
 use load::Client;
 use members::Household;
+pub use views::View;
 
 /// What has happened by the end of a run without a violation.
 pub type Outcome = Tally;
@@ -92,6 +98,8 @@ enum Due {
     },
     BucketLost(DeviceId),
     News,
+    Backup,
+    Switch,
     Parted,
     Fault,
     Loss,
@@ -164,6 +172,8 @@ pub struct World {
     household: Household,
     founding: Arc<Block>,
     store: SimStore,
+    backup: SimBackup,
+    views: views::Views,
     /// Who cannot reach the bucket.
     bucket_away: BTreeSet<usize>,
     /// Those that answer nobody any more.
@@ -208,6 +218,8 @@ impl World {
             household: Household::new(configuration),
             founding,
             store: SimStore::new(plan.bucket.is_none_or(|bucket| bucket.swaps)),
+            backup: SimBackup::default(),
+            views: views::Views::default(),
             bucket_away: BTreeSet::new(),
             buckets_lost: BTreeSet::new(),
             plan,
@@ -249,7 +261,11 @@ impl World {
         } else if self.plan.changes {
             self.due(self.plan.fault_every, Due::Members);
         }
-        if self.plan.losses {
+        if self.plan.schedule.is_some() {
+            let together = self.prng.below(2) * self.prng.below(SECONDS);
+            self.due(together, Due::Switch);
+            self.due(0, Due::Backup);
+        } else if self.plan.losses {
             let at = self.about(4 * SECONDS);
             self.due(at, Due::Loss);
         }
@@ -305,6 +321,8 @@ impl World {
             Due::BucketChannel { device, life } => self.try_bucket_again(device, life)?,
             Due::BucketLost(bucket) => self.lose_bucket(bucket),
             Due::News => self.look_for_news()?,
+            Due::Backup => self.visit_backup()?,
+            Due::Switch => self.switch_devices(),
             Due::Parted => self.must_have_committed()?,
             Due::Fault => self.next_fault()?,
             Due::Loss => self.lose_most(),
@@ -314,7 +332,10 @@ impl World {
             Due::GiveUp { request } => self.give_up(request),
             Due::Members => self.change_members(),
             Due::Gone { device } => self.see_off(device),
-            Due::Rest => self.heal(),
+            Due::Rest => {
+                self.end_schedule()?;
+                self.heal();
+            }
             Due::LookAround => self.look_around()?,
             Due::Round => self.next_round(),
         }

@@ -346,7 +346,7 @@ impl World {
         self.buckets_lost.insert(bucket);
     }
 
-    fn is_alone(&self, index: usize) -> bool {
+    pub(super) fn is_alone(&self, index: usize) -> bool {
         let others = self.running().into_iter().filter(|&one| one != index);
         let meets = others.clone().any(|one| self.is_linked(index, one));
         let engine = self.devices[index].engine.as_ref();

@@ -6,7 +6,7 @@ use kinfolio_chain::Role;
 use super::{Due, World};
 use crate::checker::Violation;
 use crate::disk::Torn;
-use crate::plan::{Fault, MILLIS, SECONDS};
+use crate::plan::{Fault, MILLIS, SECONDS, Time};
 
 impl World {
     pub(super) fn next_fault(&mut self) -> Result<(), Violation> {
@@ -59,16 +59,7 @@ impl World {
                     self.prng.below(1_000_000_000) as i64 - 500_000_000;
                 self.set_alarm(device);
             }
-            Fault::Partition => {
-                let side = self.prng.number();
-                let is_left = |index: usize| side >> (index % 64) & 1 == 1;
-                let all = 0..self.devices.len();
-                let ways = all
-                    .clone()
-                    .flat_map(|from| all.clone().map(move |to| (from, to)));
-                let ways = ways.filter(|&(from, to)| is_left(from) != is_left(to));
-                self.block(ways.collect(), lasts);
-            }
+            Fault::Partition => self.partition(lasts),
             Fault::OneWay => {
                 let to = running[self.prng.index(running.len())];
                 if to == device {
@@ -94,14 +85,30 @@ impl World {
                 self.due(lasts, Due::EndOf { fault, device });
             }
             Fault::BucketAway => self.bucket_goes_away(device, lasts),
+            Fault::BundleSpoiled => return Ok(self.spoil_bundle()),
+            Fault::Destroyed => return Ok(self.prng.permille(300) && self.destroy(device)),
+            Fault::RemoveGone => return self.remove_gone(device),
+            Fault::Recover => self.recover(device),
+            Fault::Rename => self.rename(device),
             Fault::BitRot => return Ok(self.rot(device)),
             Fault::DiskRestored => return Ok(self.put_back(device)),
         }
         Ok(true)
     }
 
+    fn partition(&mut self, lasts: Time) {
+        let side = self.prng.number();
+        let is_left = |index: usize| side >> (index % 64) & 1 == 1;
+        let all = 0..self.devices.len();
+        let ways = all
+            .clone()
+            .flat_map(|from| all.clone().map(move |to| (from, to)));
+        let ways = ways.filter(|&(from, to)| is_left(from) != is_left(to));
+        self.block(ways.collect(), lasts);
+    }
+
     /// The machine loses power, and has it again later.
-    fn crash(&mut self, index: usize) -> bool {
+    pub(super) fn crash(&mut self, index: usize) -> bool {
         // Pages out of order look like rot, which may cost the household the device; not where it decides
         // alone.
         let holes = self.is_expendable(index) || self.decides_alone(index);
@@ -126,7 +133,7 @@ impl World {
     }
 
     /// A clean exit.
-    fn quit(&mut self, index: usize) {
+    pub(super) fn quit(&mut self, index: usize) {
         if let Some(engine) = &mut self.devices[index].engine {
             // A disk that is full or fails leaves the log without its seal.
             drop(engine.seal());

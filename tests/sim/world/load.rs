@@ -87,6 +87,7 @@ impl World {
         });
         let texts: Vec<_> = texts.collect();
         let payloads = texts.clone();
+        self.views.submitted(request, &self.devices[device].view);
         let what = Request::Append {
             texts,
             told: None,

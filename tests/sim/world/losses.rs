@@ -2,15 +2,14 @@
 //! of the rest go on without them, and in the end brings all that are left together on one line of
 //! history.
 
-use kinfolio_chain::edit::{Change, Membership};
 use kinfolio_chain::store::disk::DiskStore;
-use kinfolio_chain::{Block, DeviceId, EpochId, EpochStart, Height, Payload, Role};
+use kinfolio_chain::{DeviceId, EpochId, EpochStart, Height, Role};
 use kinfolio_node::engine::{Engine, EpochReason, Event, VotingStatus};
 use kinfolio_transport::PeerMessage;
 
 use super::{Due, World};
-use crate::checker::{Places, Violation, line_at, must};
-use crate::device::{Device, Fate, Owed};
+use crate::checker::{Violation, line_at, must};
+use crate::device::{Fate, Owed};
 use crate::plan::{MILLIS, SECONDS};
 
 /// How long after all faults the person looks at what is left. By then a device that follows by itself does.
@@ -99,9 +98,10 @@ impl World {
         let Some(engine) = &device.engine else {
             return;
         };
-        if device.fate != Fate::Here || engine.can_proceed() {
+        if device.fate != Fate::Here || engine.can_proceed() || device.branches.is_recovering {
             return;
         }
+        device.branches.is_recovering = true;
         let mut nonce = [0; 32];
         for part in nonce.chunks_mut(8) {
             part.copy_from_slice(&self.prng.number().to_le_bytes());
@@ -120,7 +120,8 @@ impl World {
     }
 
     /// An epoch has begun, or need not.
-    pub(super) fn begun(&mut self, begun: Option<(EpochId, Height)>) {
+    pub(super) fn begun(&mut self, index: usize, begun: Option<(EpochId, Height)>) {
+        self.devices[index].branches.is_recovering = false;
         if begun.is_some() {
             self.household.together_from = self.household.together_from.max(self.now + MEETING);
         }
@@ -179,7 +180,7 @@ impl World {
             self.household.reached = (state.branches().len(), state.height());
         }
         for index in running {
-            if self.are_strangers(index, chosen) {
+            if self.are_strangers(index, chosen) || self.distrusts(index, &branch) {
                 // One has removed the other: it can only be invited again.
                 self.devices[index].fate = Fate::Removed;
                 self.stop(index);
@@ -202,6 +203,18 @@ impl World {
             self.hand(index, Event::Tick);
         }
         Ok(())
+    }
+
+    /// Whether a device has removed the author of the first of these branches that it is not on.
+    fn distrusts(&self, index: usize, branches: &[EpochStart]) -> bool {
+        let device = &self.devices[index];
+        let next = branches
+            .strip_prefix(&device.branches.seen[..])
+            .and_then(<[_]>::first);
+        let author = next.and_then(|next| self.checker.author_device(next.epoch));
+        author
+            .zip(device.engine.as_ref())
+            .is_some_and(|((author, _), engine)| engine.state().is_removed(author))
     }
 
     /// Whether one of two devices has removed the other on its line of history.
@@ -293,7 +306,10 @@ impl World {
         self.must_be_free_to_leave(index, &before, now)?;
         let device = &mut self.devices[index];
         device.branches.told = false;
-        let Some(left) = now.get(before.len()) else {
+        let Some(left) = now
+            .get(before.len())
+            .filter(|_| !device.injured || self.plan.schedule.is_none())
+        else {
             return Ok(());
         };
         // What it held above the fork, and clients were told of, comes along.
@@ -309,7 +325,7 @@ impl World {
         Ok(())
     }
 
-    fn must_be_free_to_leave(
+    pub(super) fn must_be_free_to_leave(
         &self,
         index: usize,
         before: &[EpochStart],
@@ -317,6 +333,10 @@ impl World {
     ) -> Result<(), Violation> {
         let device = &self.devices[index];
         if device.branches.told || device.branches.cut_at_fork {
+            return Ok(());
+        }
+        // A device under repair has no branch of its own.
+        if self.plan.schedule.is_some() && device.injured {
             return Ok(());
         }
         let name = &device.name;
@@ -344,119 +364,6 @@ impl World {
         must(!lives || *had_at <= begun_at, || {
             format!("{name} leaves by itself a majority that has lived on")
         })
-    }
-
-    /// A device goes back to where another line has left its own.
-    pub(super) fn go_back(
-        &mut self,
-        index: usize,
-        fork: Height,
-        to: DeviceId,
-        chosen: bool,
-    ) -> Result<(), Violation> {
-        let other = self.devices.iter().find(|one| one.id == to);
-        let there = other
-            .map(|one| one.branches.seen.clone())
-            .unwrap_or_default();
-        let here = self.devices[index].branches.seen.clone();
-        if !chosen {
-            self.must_be_free_to_leave(index, &here, &there)?;
-        }
-        self.tell(|| format!("{} goes back to {fork}", self.devices[index].name));
-        let device = &mut self.devices[index];
-        let shared = here.iter().enumerate();
-        let shared = shared.filter(|(number, begun)| *number == 0 || begun.fork < fork);
-        let shared: Vec<_> = shared.map(|(_, begun)| begun.epoch).collect();
-        let mut left = Vec::new();
-        if let Some(engine) = &mut device.engine {
-            let (reader, tip) = (engine.store().reader(), engine.state().height());
-            let blocks = (fork + 1..=tip).map(|height| reader.block(height).ok().flatten());
-            left = blocks.flatten().collect();
-        }
-        let state = device.engine.as_ref().map(|engine| engine.state().clone());
-        self.stop(index);
-        let device = &mut self.devices[index];
-        match device.part(&self.founding, fork) {
-            Ok(()) => {
-                self.tally.one("devices gone back to a fork");
-                let me = device.id;
-                let goes_along = |edit: DeviceId, branch| edit == me || shared.contains(&branch);
-                device
-                    .branches
-                    .owes
-                    .retain(|edit, owed| goes_along(edit.device, owed.branch));
-                for (edit, mut owed) in left.iter().flat_map(|block| owed_of(block, &here)) {
-                    // It may have been void there.
-                    owed.removes = owed
-                        .removes
-                        .filter(|&one| state.as_ref().is_some_and(|state| state.is_removed(one)));
-                    if goes_along(edit.device, owed.branch) {
-                        device.branches.owes.insert(edit, owed);
-                        self.tally.one("edits brought from a line that was left");
-                    }
-                }
-                device.branches.follows = chosen.then_some(to);
-                self.due(50 * MILLIS, Due::Start { device: index });
-            }
-            Err(error) => {
-                self.tell(|| format!("{} cannot go back: {error}", self.devices[index].name));
-                self.due(500 * MILLIS, Due::Start { device: index });
-            }
-        }
-        Ok(())
-    }
-
-    /// Whether a device waits for something that it has a right to.
-    pub(super) fn is_on_its_way(
-        &self,
-        device: &Device,
-        engine: &Engine<DiskStore>,
-    ) -> Option<String> {
-        if !self.plan.losses {
-            return None;
-        }
-        let name = &device.name;
-        let state = engine.state();
-        let members = state.configuration();
-        for owed in device.branches.owes.values() {
-            if let Some(removed) = owed.removes.filter(|&one| members.member(one).is_some()) {
-                return Some(format!(
-                    "{removed}, which {name} knows as removed, is a member"
-                ));
-            }
-        }
-        let enters = |edit: &&kinfolio_chain::EditId| {
-            state.next_seq(edit.device, edit.incarnation) > edit.seq
-        };
-        // What one wrote that was removed here before can enter no more.
-        let is_member = |edit: &&kinfolio_chain::EditId| members.member(edit.device).is_some();
-        let mut owes = device.branches.owes.keys().filter(is_member);
-        if let Some(edit) = owes.find(|edit| !enters(edit)) {
-            return Some(format!(
-                "edit {edit}, which {name} brought, is not in its chain"
-            ));
-        }
-        if *engine.standing() != VotingStatus::Good {
-            return Some(format!("{name} stands as {:?}", engine.standing()));
-        }
-        let me = state.configuration().member(device.id);
-        let votes = me.is_some_and(|me| me.role == Role::Voter);
-        (engine.wants_vote() && !votes).then(|| format!("{name} has not got its vote back"))
-    }
-
-    /// All that devices brought from lines that they left is in the chain.
-    pub(super) fn check_owed(&self, places: &Places) -> Result<(), Violation> {
-        let here = self.devices.iter().filter(|one| one.fate == Fate::Here);
-        for device in here {
-            let members = &self.household.members;
-            let owes = device.branches.owes.keys();
-            for edit in owes.filter(|edit| members.member(edit.device).is_some()) {
-                must(places.edits.contains_key(edit), || {
-                    format!("edit {edit}, which {} brought, is lost", device.name)
-                })?;
-            }
-        }
-        Ok(())
     }
 
     /// Who votes on the line of a device and is within its reach.
@@ -515,27 +422,4 @@ impl World {
             _ => false,
         }
     }
-}
-
-/// The edits of a block of a chain that these lines led to, that say something.
-fn owed_of(block: &Block, branches: &[EpochStart]) -> Vec<(kinfolio_chain::EditId, Owed)> {
-    let mut owed = Vec::new();
-    for batch in block.batches() {
-        let Some(begun) = branches.get(batch.branch as usize) else {
-            continue;
-        };
-        let branch = begun.epoch;
-        for edit in batch.edits() {
-            let removes = match &edit.payload {
-                Payload::Opaque(_) => None,
-                Payload::Membership(Membership {
-                    change: Change::Remove { device },
-                    ..
-                }) => Some(*device),
-                _ => continue,
-            };
-            owed.push((edit.id, Owed { branch, removes }));
-        }
-    }
-    owed
 }

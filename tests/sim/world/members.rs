@@ -113,6 +113,11 @@ impl World {
 
     /// Whether the household can do without this device for good.
     pub(super) fn is_expendable(&self, index: usize) -> bool {
+        if self.plan.schedule.is_some() {
+            // A person steps in where no majority is left, but the others must remember their votes.
+            let mut all = self.devices.iter().enumerate();
+            return all.all(|(other, device)| other == index || !device.injured);
+        }
         if self.plan.losses {
             return false;
         }

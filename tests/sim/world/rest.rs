@@ -2,8 +2,8 @@
 //! must come to rest: all edits in blocks, all devices at one tip, all answers given.
 
 use kinfolio_chain::{EpochId, EpochStart, Height};
-use kinfolio_node::EditState;
 use kinfolio_node::engine::VotingStatus;
+use kinfolio_node::{EditState, Positions};
 
 use super::load::Request;
 use super::losses::PERSON_AFTER;
@@ -49,7 +49,13 @@ impl World {
                 self.read_at(device, None);
             }
         }
-        let unrest = self.unrest();
+        if self.plan.schedule.is_some() && self.with_fate(Fate::Here).is_empty() {
+            self.restore()?;
+        }
+        let mut unrest = self.unrest();
+        if unrest.is_none() && self.plan.schedule.is_some() && self.clear_up()? {
+            unrest = Some("a device that is gone has left something to do".to_owned());
+        }
         if unrest.is_none() && self.plan.bucket.is_some() && !self.household.parted_last {
             self.part_all();
             return Ok(());
@@ -109,6 +115,9 @@ impl World {
                     engine.pending()
                 ));
             }
+            if engine.waiting(&Positions::new()).total > 0 && self.plan.schedule.is_some() {
+                return Some(format!("{name} still carries edits"));
+            }
             if !device.waiting.is_empty() {
                 return Some(format!(
                     "requests {:?} at {name} were not answered",
@@ -122,6 +131,7 @@ impl World {
     /// Reads all chains through, and checks what clients were told.
     pub(super) fn conclude(&mut self) -> Result<(), Violation> {
         let mut places = Places::default();
+        let (mut branches, mut chain) = (Vec::new(), Vec::new());
         for device in &mut self.devices {
             // Who was removed on the line that all are on is given no more blocks.
             let is_member = self.household.members.member(device.id).is_some();
@@ -151,6 +161,7 @@ impl World {
                         engine.state().branches(),
                         &blocks,
                     )?;
+                    (branches, chain) = (engine.state().branches().to_vec(), blocks);
                 }
                 Err(_) if device.injured => {}
                 Err(error) => return Err(Violation(format!("{}: {error}", device.name))),
@@ -160,6 +171,7 @@ impl World {
         self.tally.add("adoptions", self.checker.adoptions);
         self.check_pending(&places)?;
         self.check_owed(&places)?;
+        self.check_views(&branches, &chain, &places)?;
         for branches in self.checker.branches() {
             self.check_history(branches)?;
         }
@@ -177,6 +189,8 @@ impl World {
             let is_member = self.household.members.member(device.id).is_some();
             let kept = device.fate == Fate::Here && !device.restored && !device.lost_pending;
             let kept = kept && (is_member || !self.plan.losses);
+            // A device that has decided alone may have held the only copy of a block.
+            let kept = kept && !(device.injured && self.plan.schedule.is_some());
             for text in texts {
                 let place = places.texts.get(&text[..]);
                 let lost = *told == Some(EditState::Pending) && kept && place.is_none();

@@ -18,7 +18,7 @@ impl World {
         // Nobody throws a removed device away before the others say that it is removed.
         let stays = self.devices[index].fate == Fate::Removed && !self.is_settled();
         let device = &mut self.devices[index];
-        if device.is_up() || device.fate != Fate::Here && !stays {
+        if device.is_up() || device.is_switched_off || device.fate != Fate::Here && !stays {
             return Ok(());
         }
         let nonce = self.prng.number();
@@ -34,6 +34,7 @@ impl World {
             return Ok(());
         }
         let (life, engine) = (device.life, device.engine.as_ref());
+        self.checker.isolated.extend(engine.map(Engine::me));
         let height = engine.map_or(0, |engine| engine.state().height());
         let me = engine.map_or(0, |engine| engine.me().incarnation.counter);
         self.tell(|| {
@@ -245,6 +246,7 @@ impl World {
                 format!("{} votes though it has forgotten votes", device.name)
             })?;
         }
+        self.checker.took_part(self.devices[index].id);
         self.send(index, to, message);
         Ok(())
     }
@@ -367,6 +369,7 @@ impl World {
             self.members_at((branches.len(), height), configuration);
             self.refresh_links();
         }
+        self.show(index)?;
         self.mind_lines(index, &branches)
     }
 
@@ -408,7 +411,7 @@ impl World {
                     self.has_read(request, own);
                 }
             }
-            Action::EpochStart { begun, .. } => self.begun(begun),
+            Action::EpochStart { begun, .. } => self.begun(index, begun),
             Action::Send { .. } | Action::Refused { .. } | Action::AskBucket(_) => {}
         }
         Ok(())
@@ -451,6 +454,11 @@ impl World {
             }
             Some(VotingStatus::Good) | None => Ok(()),
             Some(VotingStatus::Healing) if device.injured || device.branches.cut_at_fork => Ok(()),
+            Some(VotingStatus::Healing)
+                if device.branches.was_ever_cut && self.plan.schedule.is_some() =>
+            {
+                Ok(())
+            }
             Some(VotingStatus::Superseded { .. }) if device.restored => Ok(()),
             Some(VotingStatus::Removed) if self.household.members.member(device.id).is_none() => {
                 Ok(())
