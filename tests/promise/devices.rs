@@ -4,13 +4,13 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use harness::library::{Household, ran};
+use harness::library::ran;
 use serde_json::{Value, json};
 
 use crate::photos::refused;
 use crate::promises::Photo;
 use crate::step::{Kind, PlannedStep, choose};
-use crate::world::{Device, Place, World, is_good, stored, text, until};
+use crate::world::{Device, World, is_good, stored, text, until};
 
 /// Most devices at a time.
 const DEVICES_MAX: usize = 3;
@@ -39,6 +39,9 @@ impl World {
                 joined.then(|| format!("{} joins", self.devices.last().expect("it").name))
             }
             Kind::Remove => self.remove(step),
+            Kind::Turns => self.take_turns(step),
+            Kind::Gone => self.lose_one(step, false),
+            Kind::Late => self.lose_one(step, true),
             Kind::Burn => self.burn(),
             Kind::Settle => {
                 self.settle();
@@ -76,7 +79,7 @@ impl World {
         ))
     }
 
-    fn use_backup(&mut self, step: &PlannedStep) -> Option<String> {
+    pub fn use_backup(&mut self, step: &PlannedStep) -> Option<String> {
         let at = self.one_that_is_on(step.roll)?;
         if self.backup.used || !self.backup.plugged {
             return None;
@@ -94,7 +97,7 @@ impl World {
         format!("file://{}", self.backup.mounted.display())
     }
 
-    fn unplug(&mut self) -> Option<String> {
+    pub fn unplug(&mut self) -> Option<String> {
         let backup = &mut self.backup;
         if !backup.used || !backup.plugged {
             return None;
@@ -106,12 +109,14 @@ impl World {
     }
 
     /// Whatever was written below the place where the disk is mounted is hidden from then on.
-    fn plug(&mut self) -> Option<String> {
+    pub fn plug(&mut self) -> Option<String> {
         let backup = &mut self.backup;
         if backup.plugged {
             return None;
         }
-        let hidden = self.dir.path().join(format!("hidden {}", self.story.len()));
+        let hidden = tempfile::tempdir_in(backup.dir.path())
+            .expect("a folder")
+            .keep();
         fs::rename(&backup.mounted, hidden).expect("a folder that can be renamed");
         fs::rename(&backup.drawer, &backup.mounted).expect("a folder that can be renamed");
         backup.plugged = true;
@@ -120,13 +125,7 @@ impl World {
 
     /// The file of an original in the backup.
     pub fn in_backup(&self, photo: &Photo) -> Option<std::path::PathBuf> {
-        let backup = &self.backup;
-        let disk = if backup.plugged {
-            &backup.mounted
-        } else {
-            &backup.drawer
-        };
-        let mut files = stored(disk, &photo.id).into_iter();
+        let mut files = stored(self.backup.disk(), &photo.id).into_iter();
         files.find(|path| is_good(path, &photo.id))
     }
 
@@ -210,6 +209,10 @@ impl World {
         members.find(|one| one["role"] == "voter" && one["id"] != *device.id)?;
         let from = device.copy.take()?;
         device.on = None;
+        device.shown.clear();
+        device.knows_backup = false;
+        self.destroy_copies(at);
+        let device = &mut self.devices[at];
         let root = device.home.root();
         let how = if step.roll.is_multiple_of(2) {
             fs::remove_dir_all(root).expect("a library that can be deleted");
@@ -255,41 +258,9 @@ impl World {
             // It is needed until that is decided.
             self.settle_members();
         }
+        self.destroy_copies(gone);
         self.devices.retain(|one| one.number != number);
         Some(format!("{what} ({state}), and throws it away"))
-    }
-
-    /// All that there is are the backup and the recovery key.
-    fn burn(&mut self) -> Option<String> {
-        if !self.backup.used {
-            return None;
-        }
-        self.settle();
-        let whole = |photo: &Photo| {
-            let unsure = photo.disputed || photo.spoiled_in_backup;
-            !unsure || self.copies(photo).contains(&Place::Backup)
-        };
-        if !self.photos.iter().filter(|photo| photo.safe).all(whole) {
-            return None;
-        }
-        let key = self.dir.path().join("the key");
-        fs::copy(self.devices[0].home.recovery_key(), &key).expect("the key can be copied");
-        self.devices.clear();
-        let new = Household::nowhere();
-        let name = format!("PC {}", self.made + 1);
-        let url = self.backup_url();
-        let mut restore = new.command(["restore", &url, "--device", &name, "--json", "--key"]);
-        let restored = ran(restore.arg(&key));
-        assert_eq!(
-            restored.code,
-            Some(0),
-            "the backup gives nothing back: {}",
-            restored.stderr
-        );
-        self.add(&name, new);
-        Some(format!(
-            "all devices are lost, {name} is made from the backup"
-        ))
     }
 }
 
@@ -326,6 +297,7 @@ impl World {
             let mut members = members.as_array().into_iter().flatten();
             device.drops = !members.any(|one| one["id"] == *device.id && one["placement"] == "all");
             device.owes = false;
+            device.knows_backup = self.backup.used;
         }
         for photo in self
             .photos

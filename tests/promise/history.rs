@@ -4,7 +4,7 @@ use std::fmt::{Display, Formatter};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
-use crate::step::{PlannedStep, plan};
+use crate::step::{Kind, PlannedStep, plan};
 use crate::world::World;
 
 /// Longest time for which a shorter history is looked for, unless `KINFOLIO_SHORTEN_SECONDS` says so.
@@ -34,6 +34,15 @@ impl History {
             let kind = format!("{:?}", step.kind);
             !without.split(',').any(|one| one == kind)
         });
+        Self { seed, steps }
+    }
+
+    /// Steps of these kinds. The seed decides only where they happen.
+    pub fn with_kinds(seed: u64, kinds: &[Kind]) -> Self {
+        let steps = plan(seed, kinds.len()).into_iter().zip(kinds);
+        let steps = steps
+            .map(|(step, &kind)| PlannedStep { kind, ..step })
+            .collect();
         Self { seed, steps }
     }
 

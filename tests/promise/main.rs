@@ -1,10 +1,10 @@
 //! Nothing is ever lost: small households of real devices, in which anything may happen, seed after
 //! seed.
 //!
-//! After every step two sentences are checked: each original that was reported as safe can be produced
-//! with the right hash from somewhere, and each acknowledged edit is in the history of every device that
-//! is up to date. A seed that fails is told with its steps, and so is the shortest history found that
-//! still fails.
+//! After every step three sentences are checked: each original that was imported can be produced with
+//! the right hash from somewhere; each acknowledged edit is in the history of every device that is up to
+//! date; and whatever is reported as backed up or safe survives the loss of any one device. A seed that
+//! fails is told with its steps, and so is the shortest history found that still fails.
 
 #![allow(
     clippy::unwrap_used,
@@ -15,8 +15,10 @@
 mod bad_input;
 mod devices;
 mod history;
+mod losses;
 mod photos;
 mod promises;
+mod safety;
 mod step;
 mod world;
 
@@ -28,6 +30,7 @@ use std::time::{Duration, Instant};
 use harness::prng::Prng;
 
 use crate::history::{History, number_from};
+use crate::step::Kind;
 
 /// Steps of a history in `make test`, and in `make soak`.
 const STEPS: usize = 40;
@@ -41,19 +44,31 @@ fn lives(seed: u64) {
 /// Damaged originals are imported again.
 #[test]
 fn two_devices_lose_nothing() {
-    lives(10);
+    lives(19);
 }
 
 /// One device purges what another one rescues, and imports are killed.
 #[test]
 fn devices_that_disagree_lose_nothing() {
-    lives(7);
+    lives(46);
 }
 
 /// Three devices, which damage and import a good deal.
 #[test]
 fn three_devices_lose_nothing() {
-    lives(2);
+    lives(29);
+}
+
+/// Two devices take turns and lose one; a new one joins, and then all are lost.
+#[test]
+fn devices_that_take_turns_lose_nothing() {
+    use Kind::{Burn, Gone, Import, Join, Late, Settle, Turns};
+    let kinds = [
+        Turns, Late, Join, Settle, Turns, Import, Burn, Import, Join, Settle, Gone,
+    ];
+    if let Err(failed) = History::with_kinds(1, &kinds).play() {
+        panic!("{failed}");
+    }
 }
 
 /// Plays one seed, of which `KINFOLIO_STEPS` may name the only steps to take.

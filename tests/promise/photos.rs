@@ -65,7 +65,7 @@ impl World {
     }
 
     /// A picture that was never there; its place in the list.
-    fn new_picture(&mut self, step: &PlannedStep, nth: usize) -> usize {
+    pub fn new_picture(&mut self, step: &PlannedStep, nth: usize) -> usize {
         let number = step.number * 10 + nth;
         let bytes = small(&mut Prng::new(step.roll ^ number as u64));
         self.photos.push(Photo::new(number, sha256(&bytes), bytes));
@@ -94,17 +94,21 @@ impl World {
         )
     }
 
+    /// Uploads a picture to a device; says what became of it.
+    pub fn send_picture(&mut self, at: usize, photo: usize) -> String {
+        let sent = upload(self.devices[at].client(), &self.photos[photo]);
+        self.uploaded(at, photo, &sent)
+    }
+
     fn import(&mut self, step: &PlannedStep, at: usize) -> String {
         let photo = self.new_picture(step, 0);
-        let answer = upload(self.devices[at].client(), &self.photos[photo]);
-        let became = self.uploaded(at, photo, &answer);
+        let became = self.send_picture(at, photo);
         format!("{} imports a picture: {became}", self.devices[at].name)
     }
 
     fn again(&mut self, step: &PlannedStep, at: usize) -> Option<String> {
         let photo = self.photo_of(step.photo, |_| true)?;
-        let answer = upload(self.devices[at].client(), &self.photos[photo]);
-        let became = self.uploaded(at, photo, &answer);
+        let became = self.send_picture(at, photo);
         Some(format!(
             "{} imports a picture again: {became}",
             self.devices[at].name
@@ -123,8 +127,7 @@ impl World {
         let became = if step.number.is_multiple_of(2) {
             self.import_by_path(step, at, photo)
         } else {
-            let answer = upload(self.devices[at].client(), &self.photos[photo]);
-            self.uploaded(at, photo, &answer)
+            self.send_picture(at, photo)
         };
         if became.starts_with("refused") {
             for path in damaged {
@@ -150,7 +153,7 @@ impl World {
         format!("{} duplicate of 1 by path", receipt["duplicate"])
     }
 
-    fn edit(&mut self, at: usize, photo: usize, change: &Value) -> String {
+    pub fn edit(&mut self, at: usize, photo: usize, change: &Value) -> String {
         let path = format!("/api/v1/photos/{}", self.photos[photo].id);
         let device = &self.devices[at];
         let (id, name) = (device.id.clone(), device.name.clone());
@@ -203,12 +206,13 @@ impl World {
         }
         // Somebody may have taken it out of the trash whom this device has not heard of.
         let purged = &self.photos[photo];
-        let rescuers = purged.rescuers_unknown_at(height);
+        let rescuers = purged.rescuers_unknown_at(height, &device.shown);
         let kept = self.devices.iter().any(|one| {
             let has = is_good(&one.home.blob(&purged.id), &purged.id);
             has && one.id != device.id && rescuers.contains(&one.id)
         });
         self.photos[photo].safe &= kept;
+        self.photos[photo].was_purged = true;
         self.photos[photo].disputed |= kept;
         let but = if kept {
             ", which another device has rescued"
@@ -430,6 +434,10 @@ impl World {
             Place::Backup => self.in_backup(damaged).expect("a good copy"),
         };
         flip(&path);
+        if let Place::Device(number) = place {
+            let id = self.devices[self.at(number)].id.clone();
+            self.photos[photo].spoiled_on.insert(id);
+        }
         self.photos[photo].spoiled_in_backup |= place == Place::Backup;
         path
     }

@@ -1,6 +1,10 @@
 //! What the product has promised of one photo, as it said so itself, and whether a history keeps it.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
+
+use crate::safety::Edits;
 
 /// A picture that somebody has wanted to import.
 pub struct Photo {
@@ -17,6 +21,10 @@ pub struct Photo {
     pub disputed: bool,
     /// Whether a copy in the backup was damaged, which nobody may have noticed yet.
     pub spoiled_in_backup: bool,
+    /// The devices on which a copy was damaged or destroyed in the same way.
+    pub spoiled_on: BTreeSet<String>,
+    /// Whether it was ever purged, which a device that still shows it may not know.
+    pub was_purged: bool,
     /// Every edit that was in a history of it.
     pub told: Vec<Told>,
     /// Edits that were acknowledged.
@@ -59,6 +67,8 @@ impl Photo {
             safe: false,
             disputed: false,
             spoiled_in_backup: false,
+            spoiled_on: BTreeSet::new(),
+            was_purged: false,
             told: Vec::new(),
             acknowledged: Vec::new(),
         }
@@ -178,11 +188,13 @@ impl Photo {
         self.told.iter().any(pending) || self.acknowledged.iter().any(unseen)
     }
 
-    /// Devices that have taken it out of the trash, and of which a device at this height does not know it.
-    pub fn rescuers_unknown_at(&self, height: u64) -> Vec<String> {
+    /// Devices that have taken it out of the trash, and of which a device at this height that shows these
+    /// edits does not know it.
+    pub fn rescuers_unknown_at(&self, height: u64, shown: &Edits) -> Vec<String> {
         let mut rescuers = Vec::new();
         for told in &self.told {
-            let unknown = told.height.is_none_or(|block| block > height);
+            let unknown = told.height.is_none_or(|block| block > height)
+                && !shown.contains(&(self.id.clone(), told.edit.clone()));
             match told.change["trash"].as_bool() {
                 Some(false) if unknown => rescuers.push(told.author.clone()),
                 Some(true) => rescuers.retain(|one| *one != told.author),

@@ -58,14 +58,20 @@ pub enum Kind {
     Join,
     /// A device is removed and thrown away.
     Remove,
-    /// All devices are lost; one is made from the backup.
+    /// The devices take turns with the backup, and are never on together.
+    Turns,
+    /// A device is destroyed, and removed as gone for good.
+    Gone,
+    /// The same, and its last changes are found in the backup afterwards.
+    Late,
+    /// All devices are lost as they are; one is made from the backup.
     Burn,
     /// All devices are on and come to agree.
     Settle,
 }
 
 /// How often each happens, in relation to the others.
-const KINDS: [(Kind, u64); 28] = [
+const KINDS: [(Kind, u64); 31] = [
     (Kind::Import, 10),
     (Kind::Again, 5),
     (Kind::AgainOverDamage, 3),
@@ -94,6 +100,9 @@ const KINDS: [(Kind, u64); 28] = [
     (Kind::Remove, 2),
     (Kind::Burn, 2),
     (Kind::Settle, 3),
+    (Kind::Turns, 6),
+    (Kind::Gone, 2),
+    (Kind::Late, 2),
 ];
 
 /// One step of a plan.

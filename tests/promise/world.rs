@@ -1,4 +1,4 @@
-//! A small household of real devices, its backup, and what was promised: the two sentences.
+//! A small household of real devices, its backup, and what was promised: the three sentences.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
 use crate::promises::{Acknowledged, Photo};
+use crate::safety::{Edits, edits_in};
 
 /// A household and what it has promised.
 pub struct World {
@@ -48,7 +49,11 @@ pub struct Device {
     /// An old copy of its library.
     pub copy: Option<PathBuf>,
     /// Its tip and what was pending when its histories were last read.
-    read: Option<(Value, Value)>,
+    pub read: Option<(Value, Value)>,
+    /// The edits that it has shown since its library was last put back.
+    pub shown: Edits,
+    /// Whether it is certain to know the backup.
+    pub knows_backup: bool,
 }
 
 /// The backup, a folder on a disk that can be taken away.
@@ -61,6 +66,20 @@ pub struct Backup {
     pub used: bool,
     /// Whether it is there.
     pub plugged: bool,
+    /// The edits that it was said to have, once a device has called it up to date.
+    pub promised: Option<Edits>,
+    pub dir: TempDir,
+}
+
+impl Backup {
+    /// Where its files are now.
+    pub fn disk(&self) -> &Path {
+        if self.plugged {
+            &self.mounted
+        } else {
+            &self.drawer
+        }
+    }
 }
 
 /// A folder that was to be imported.
@@ -84,11 +103,17 @@ impl World {
     /// A household of `count` devices, all on.
     pub fn found(count: usize) -> Self {
         let dir = TempDir::new().expect("a temporary folder");
+        // Only a backup on another file system makes photos safe.
+        let disk = TempDir::new_in("/dev/shm")
+            .or_else(|_| TempDir::new())
+            .expect("a temporary folder");
         let backup = Backup {
-            mounted: dir.path().join("backup"),
-            drawer: dir.path().join("drawer"),
+            mounted: disk.path().join("backup"),
+            drawer: disk.path().join("drawer"),
             used: false,
             plugged: true,
+            promised: None,
+            dir: disk,
         };
         fs::create_dir(&backup.mounted).expect("a folder");
         let mut world = Self {
@@ -101,6 +126,8 @@ impl World {
             dir,
         };
         world.add("Here", Household::found());
+        fs::copy(world.devices[0].home.recovery_key(), world.recovery_key())
+            .expect("the key can be copied");
         while world.devices.len() < count {
             assert!(world.join(), "a device cannot join");
         }
@@ -111,6 +138,11 @@ impl World {
             Some(format!("{} does not", late["name"]))
         });
         world
+    }
+
+    /// The copy of the recovery key that outlives all devices.
+    pub fn recovery_key(&self) -> PathBuf {
+        self.dir.path().join("the key")
     }
 
     /// Takes in the device whose library this is, and switches it on.
@@ -126,6 +158,8 @@ impl World {
             height: 0,
             copy: None,
             read: None,
+            shown: Edits::new(),
+            knows_backup: false,
         };
         self.made += 1;
         device.start();
@@ -163,13 +197,7 @@ impl World {
                 places.push(Place::Device(device.number));
             }
         }
-        let backup = &self.backup;
-        let disk = if backup.plugged {
-            &backup.mounted
-        } else {
-            &backup.drawer
-        };
-        if stored(disk, &photo.id)
+        if stored(self.backup.disk(), &photo.id)
             .iter()
             .any(|path| is_good(path, &photo.id))
         {
@@ -201,7 +229,7 @@ impl World {
             && self.cards.iter().all(|card| card.device != number)
     }
 
-    /// The two sentences.
+    /// The three sentences.
     ///
     /// # Panics
     /// One of them is not true.
@@ -216,6 +244,7 @@ impl World {
         }
         for at in 0..self.devices.len() {
             self.read_histories(at);
+            self.check_safety(at);
         }
     }
 
@@ -225,7 +254,10 @@ impl World {
             return;
         };
         let ledger = client.get("/api/v1/ledger").is(200).json();
-        let state = (ledger["tip"].clone(), ledger["pending"].clone());
+        let state = (
+            ledger["tip"].clone(),
+            json!([ledger["pending"], ledger["photos"]]),
+        );
         let id = &device.id;
         let fresh = |photo: &Photo| {
             let mut all = photo.acknowledged.iter();
@@ -241,6 +273,7 @@ impl World {
                 404 => json!({ "height": device.height, "entries": [] }),
                 _ => history.is(200).json(),
             };
+            device.shown.extend(edits_in(&photo.id, &shown));
             if let Err(fault) = photo.compare(id, &shown) {
                 panic!("{} is {}: {fault}", device.name, ledger["standing"]);
             }
