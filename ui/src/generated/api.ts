@@ -389,8 +389,8 @@ export interface paths {
         put?: never;
         /**
          * Accepts or dismisses the late changes of a removed device
-         * @description These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos, and
-         *     nothing else. Dismissed ones stay in the bucket, and can still be accepted.
+         * @description These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos,
+         *     and nothing else. Dismissed ones stay in the bucket, and can still be accepted.
          */
         post: operations["settle_late_changes"];
         delete?: never;
@@ -411,7 +411,7 @@ export interface paths {
         /**
          * Changes many photos with one edit
          * @description Up to 100,000 photos change in one block, all or none. A query can select more. They are changed in parts, which
-         *     needs a quorum (`needs_majority`) and can stop halfway (`partly_changed`). One undo reverts all parts.
+         *     can stop halfway (`partly_changed`). One undo reverts all parts.
          */
         post: operations["apply"];
         delete?: never;
@@ -2402,6 +2402,8 @@ export interface components {
              * @description Number of originals that this device could not store because of a problem with the original itself.
              */
             failed: number;
+            /** @description Only in `GET /api/v1/tasks`, and only with a problem: whether this device has no credentials for the cloud. */
+            lacks_credentials?: boolean | null;
             /** @description Removed devices whose late changes wait for a person. */
             late?: components["schemas"]["LateChangesBody"][];
             /** @description Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe. */
