@@ -34,7 +34,20 @@ export type Field = (typeof FIELDS)[number];
 /** All or the most common values of some fields. */
 export const VALUES: Partial<Record<Field, readonly string[]>> = {
   has: ['gps', 'people', 'tags', 'albums', 'caption', 'conflict'],
-  is: ['favorite', 'video', 'duplicate', 'pending', 'trashed', 'portrait', 'landscape', 'square', 'panorama'],
+  is: [
+    'favorite',
+    'video',
+    'duplicate',
+    'safe',
+    'only-copy',
+    'lost',
+    'pending',
+    'trashed',
+    'portrait',
+    'landscape',
+    'square',
+    'panorama',
+  ],
   type: ['photo', 'raw', 'video', 'file', 'jpeg', 'heic', 'png'],
   rating: ['5', '>=4', '>=3', '0'],
   iso: ['<=200', '>=800', '>=3200'],
