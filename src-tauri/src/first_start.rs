@@ -137,6 +137,8 @@ struct RestoredBody {
     as_of_ms: Option<i64>,
     /// Descriptions of other branches of the household's history in the bucket, which were not restored.
     others: Vec<String>,
+    /// Why pending changes in the bucket were left out, if any were.
+    left_out: Vec<String>,
     /// What no backup holds.
     not_restored: &'static [&'static str],
 }
@@ -177,6 +179,7 @@ async fn restore(
         device: source.device,
         as_of_ms: restored.as_of_ms,
         others: restored.others,
+        left_out: restored.left_out,
         not_restored: &NOT_RESTORED,
     };
     Ok((StatusCode::CREATED, Json(body)))

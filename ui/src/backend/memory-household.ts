@@ -354,6 +354,7 @@ export class MemoryHousehold {
       device: source.device,
       as_of_ms: Date.UTC(2026, 2, 12),
       others,
+      left_out: ['a file with changes from Laptop is damaged'],
       not_restored: ['password', 'watched_folders'],
     };
   }

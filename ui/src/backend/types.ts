@@ -129,6 +129,8 @@ export interface Restored {
   as_of_ms: number | null;
   /** Descriptions of other branches of the household's history in the bucket. */
   others: string[];
+  /** Why pending changes in the bucket were left out, in English. */
+  left_out: string[];
   /** What no backup holds. */
   not_restored: ('password' | 'certificate' | 'webhooks' | 'watched_folders')[];
 }

@@ -21,9 +21,19 @@
 <LogoPage
   testid="restored"
   title={t('restored.title', { household: texts.isolated(restored.household) })}
-  lead={t('restored.lead')}
+  lead={t(restored.left_out.length > 0 ? 'restored.lead.partly' : 'restored.lead')}
   wide
 >
+  {#if restored.left_out.length > 0}
+    <div class="others" role="alert" data-testid="restored-left-out">
+      <p>{t('restored.left.out')}</p>
+      <ul lang="en">
+        {#each restored.left_out as why, index (index)}
+          <li>{texts.capitalised(why)}.</li>
+        {/each}
+      </ul>
+    </div>
+  {/if}
   {#if restored.as_of_ms !== null}
     <p class="note" data-testid="restored-as-of">
       {t('restored.as.of', {

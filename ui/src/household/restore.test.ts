@@ -51,6 +51,8 @@ describe('bringing everything back', () => {
     expect(screen.getByTestId('restored-as-of').textContent).toContain('2026');
     expect(screen.getByTestId('restored-others').textContent).toContain('left at block 12');
     expect(screen.getByTestId('restored-without').textContent).toContain('password and watched folders');
+    expect(screen.getByTestId('restored-left-out').textContent).toMatch(/are missing.*from Laptop/s);
+    expect(restored.textContent).not.toContain('all here');
     await fireEvent.click(screen.getByTestId('restored-open'));
     expect(await screen.findByTestId('ledger-line')).toBeTruthy();
   });

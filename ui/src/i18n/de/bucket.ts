@@ -206,6 +206,10 @@ export const bucket: In<typeof english> = {
   'restored.title': '{household} ist wieder da',
   'restored.lead':
     'Tags, Alben, Beschreibungen und alle Änderungen sind wieder da. Die Originale werden noch geladen, zuerst die der Fotos, die Sie ansehen.',
+  'restored.lead.partly':
+    'Ein Teil des Backups war nicht verwendbar. Der Rest ist wieder da, und seine Originale werden noch geladen.',
+  'restored.left.out':
+    'Einige neuere Fotos oder Änderungen fehlen. Bewahren Sie das Backup und alte Geräte auf, die Sie noch haben. Vielleicht sind sie auf einer anderen Backup-Festplatte.',
   'restored.as.of':
     'Die letzte Änderung in diesem Backup ist vom {date}. Spätere Änderungen fehlen. Falls Sie eine weitere Backup-Festplatte haben, ist sie vielleicht aktueller.',
   'restored.others':

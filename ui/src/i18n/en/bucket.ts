@@ -188,6 +188,10 @@ export const bucket = {
   'restored.title': '{household} is back',
   'restored.lead':
     'Your tags, albums, captions and edits are all here. The originals are still downloading, starting with the photos you look at.',
+  'restored.lead.partly':
+    'A part of the backup could not be used. The rest is here, and its originals are still downloading.',
+  'restored.left.out':
+    'Some recent photos or changes are missing. Keep the backup and any old device that you still have. If you have another backup disk, it may hold them.',
   'restored.as.of':
     'The latest change in this backup is from {date}. Later changes are missing. If you have another backup disk, it may be more recent.',
   'restored.others':
