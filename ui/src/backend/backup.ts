@@ -1,5 +1,5 @@
-/** The calls that find a place for the backup. In a browser, all of them throw `token_needed_again` without `token`. */
-import { api, bearer, data } from './http';
+/** The calls about the backup. In a browser, those that take `token` throw `token_needed_again` without it. */
+import { api, at, bearer, data } from './http';
 import type { BackupLocation } from './types';
 
 export const backup = {
@@ -12,6 +12,10 @@ export const backup = {
   /** Creates the folder or saves the credentials, and throws if the place does not work. */
   prepare: (body: BackupLocation, token?: string) =>
     data(api.POST('/api/v1/backup/prepare', { body, headers: bearer(token) })),
+  /** Accepts or dismisses the changes that a device left in the backup after it was removed. */
+  settleLateChanges: async (id: string, accept: boolean) => {
+    await api.POST('/api/v1/devices/{id}/late-changes', { ...at({ id }), body: { accept } });
+  },
 };
 
 export type Backup = typeof backup;

@@ -209,7 +209,9 @@ export class HttpClient {
   changeDevice = (id: string, change: DeviceChange) =>
     state(api.PATCH('/api/v1/devices/{id}', { ...at({ id }), body: change }));
 
-  removeDevice = (id: string) => state(api.DELETE('/api/v1/devices/{id}', at({ id })));
+  /** With `gone`, the removal does not wait for a majority. */
+  removeDevice = (id: string, gone: boolean) =>
+    state(api.DELETE('/api/v1/devices/{id}', { params: { path: { id }, query: { gone } } }));
 
   /** Continues without a majority that is lost for good. `household` is the name as the user typed it. */
   recover = (household: string) => data(api.POST('/api/v1/devices/recover', { body: { household } }));

@@ -32,6 +32,8 @@ export class MemoryBackup implements Backup {
     return Promise.resolve({ has_backup: false, can_vote: this.canVote && /^(s3|az):/.test(bucket) });
   };
 
+  settleLateChanges = () => Promise.resolve();
+
   prepare = async (location: BackupLocation, token?: string) => {
     const tested = await this.test(location, false, token);
     this.prepared.push(location);

@@ -1,23 +1,23 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import Icon from '../design/Icon.svelte';
 
   interface Props {
     testid: string;
     count?: number;
     text: string;
-    /** The button's text. Null if there is nothing to do here. */
-    go: string | null;
-    onclick: () => void;
+    /** The buttons. */
+    children: Snippet;
   }
 
-  const { testid, count, text, go, onclick }: Props = $props();
+  const { testid, count, text, children }: Props = $props();
 </script>
 
-<!-- A problem with photos that needs the user's attention, with a button that leads there. -->
+<!-- A problem with photos that needs the user's attention, with what to do about it. -->
 <section data-testid={testid} data-count={count}>
   <Icon name="warning" />
   <p role="status">{text}</p>
-  {#if go}<button class="button" data-testid="{testid}-go" {onclick}>{go}</button>{/if}
+  <div>{@render children()}</div>
 </section>
 
 <style>
@@ -35,6 +35,12 @@
   section > :global(svg) {
     flex: none;
     color: var(--danger);
+  }
+
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
   }
 
   p {

@@ -14,7 +14,13 @@
     testid="household-conflicts"
     count={conflicts.count}
     text={t('household.conflicts', { count: conflicts.count })}
-    go={t('household.conflicts.show')}
-    onclick={() => app.search.type(`${CONFLICTS_QUERY} `)}
-  />
+  >
+    <button
+      class="button"
+      data-testid="household-conflicts-go"
+      onclick={() => app.search.type(`${CONFLICTS_QUERY} `)}
+    >
+      {t('household.conflicts.show')}
+    </button>
+  </Attention>
 {/if}

@@ -14,6 +14,7 @@
     isLastVoter,
     isTight,
     isTooLong,
+    mayBeGone,
     NAME_TYPED_MAX,
     placed,
     presence,
@@ -88,13 +89,14 @@
       ...keeping(),
     ];
     if (where !== 'here') {
+      const isNeeded = last && !mayBeGone(member, ledger);
       entries.push({
         label: t('device.remove'),
         testid: 'device-remove',
         danger: true,
-        disabled: last,
+        disabled: isNeeded,
         choose: onremove,
-        ...(last ? { hint: t('device.last.voter') } : {}),
+        ...(isNeeded ? { hint: t('device.last.voter') } : {}),
       });
     }
     return entries;

@@ -22,7 +22,8 @@
   import { mayChange, newcomer } from './household.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
-  import { isLoneCopy, statusText, majority, mayBeLost } from './status-text';
+  import { isLoneCopy, statusText, majority, missed } from './status-text';
+  import LateChanges from './LateChanges.svelte';
   import Newcomer from './Newcomer.svelte';
   import Recover from './Recover.svelte';
   import RemoveDevice from './RemoveDevice.svelte';
@@ -56,7 +57,7 @@
     ledger?.standing === 'good' &&
       app.alone !== null &&
       household.now - app.alone >= ALONE_MIN_MS &&
-      mayBeLost(members, household.now),
+      missed(members).length > 0,
   );
   /** Why an invitation was not withdrawn. */
   let kept = $state<string | null>(null);
@@ -77,6 +78,8 @@
     household.show();
     return () => household.close();
   });
+
+  const showBackup = () => backup?.scrollIntoView({ block: 'center' });
 
   async function withdraw(id: string) {
     kept = null;
@@ -123,22 +126,22 @@
 
     <!-- Risks of losing photos come first. -->
     {#if settings.bucket && standing(settings.bucket) === 'trouble'}
-      <Attention
-        testid="household-backup"
-        text={t('bucket.attention')}
-        go={t('bucket.attention.show')}
-        onclick={() => backup?.scrollIntoView({ block: 'center' })}
-      />
+      <Attention testid="household-backup" text={t('bucket.attention')}>
+        <button class="button" data-testid="household-backup-go" onclick={showBackup}
+          >{t('bucket.attention.show')}</button
+        >
+      </Attention>
     {/if}
     {#if alone > 0}
-      <Attention
-        testid="household-lone"
-        count={alone}
-        text={t('household.lone', { count: alone })}
-        go={settings.shared && mayChange(ledger.standing) ? t('household.lone.bucket') : null}
-        onclick={() => (asking = 'bucket')}
-      />
+      <Attention testid="household-lone" count={alone} text={t('household.lone', { count: alone })}>
+        {#if settings.shared && mayChange(ledger.standing)}<button
+            class="button"
+            data-testid="household-lone-go"
+            onclick={() => (asking = 'bucket')}>{t('household.lone.bucket')}</button
+          >{/if}
+      </Attention>
     {/if}
+    {#each ledger.bucket?.late ?? [] as late (late.device)}<LateChanges {late} />{/each}
     <ConflictsLine />
     {#if settings.shared}<SettingConflicts conflicts={settings.shared.conflicts} />{/if}
 

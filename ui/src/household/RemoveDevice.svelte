@@ -1,9 +1,12 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { getApp } from '../app.svelte';
   import type { Ledger, Member } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { ago, progress, shortName } from './device';
+  import { standing } from './bucket';
+  import { awayFrom } from './copies';
+  import { ago, mayBeGone, progress, shortName } from './device';
   import { whyNot } from './household.svelte';
 
   interface Props {
@@ -16,27 +19,30 @@
 
   const app = getApp();
 
+  /** The question must not change while it is read. */
+  const isGone = untrack(() => mayBeGone(member, ledger));
   const name = $derived(texts.isolated(shortName(member.name, 60)));
   /** Originals that are known to be only on this device. */
   const sole = $derived(member.sole_originals ?? 0);
   /** Null while it is online. */
   const warning = $derived.by(() => {
     if (member.reachable) return null;
+    if (isGone) return t('remove.gone');
     const stands = progress(member, ledger.members);
     if (stands.is !== 'behind' || !member.last_seen) return t('remove.away');
     return t('remove.behind', { when: ago(member.last_seen, app.household.now) });
   });
 
   async function remove() {
-    const state = await app.household.remove(member.id);
+    const state = await app.household.remove(member.id, isGone);
     if (state === 'pending') app.notify(t('device.waits'));
   }
 </script>
 
 <Confirm
   testid="remove-device"
-  title={t('remove.title', { device: name })}
-  go={t('remove.go')}
+  title={t(isGone ? 'remove.gone.title' : 'remove.title', { device: name })}
+  go={t(isGone ? 'remove.gone.go' : 'remove.go')}
   going={t('remove.going')}
   act={remove}
   why={(error) => t('device.failed', { device: name, reason: whyNot(error) })}
@@ -47,6 +53,10 @@
       <li class="warning" data-testid="remove-sole" data-count={sole}>{t('remove.sole', { count: sole })}</li>
     {/if}
     {#if warning}<li class="warning">{warning}</li>{/if}
+    {#if isGone && awayFrom(ledger).length > 1}<li class="warning">{t('recover.means.rivals')}</li>{/if}
+    {#if ledger.bucket}
+      <li>{t(standing(ledger.bucket) === 'trouble' ? 'remove.backup.away' : 'remove.backup')}</li>
+    {/if}
     <li>{t('remove.key')}</li>
     <li>{t(sole > 0 ? 'remove.lost.edits' : 'remove.lost')}</li>
     <li>{t('remove.kept')}</li>

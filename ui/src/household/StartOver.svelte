@@ -17,7 +17,9 @@
   }
 </script>
 
-<Attention testid="start-over" text={t('over.offer')} go={t('over.go')} onclick={() => (asking = true)} />
+<Attention testid="start-over" text={t('over.offer')}>
+  <button class="button" data-testid="start-over-go" onclick={() => (asking = true)}>{t('over.go')}</button>
+</Attention>
 {#if asking}
   <Confirm
     testid="start-over-dialog"

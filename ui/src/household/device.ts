@@ -1,5 +1,5 @@
 /** The texts on a device's card. Pure: the current time is a parameter. */
-import type { Member } from '../backend/types';
+import type { Ledger, Member } from '../backend/types';
 import { texts, type Texts } from '../i18n/i18n';
 
 export type Presence = 'here' | 'online' | 'away';
@@ -129,4 +129,17 @@ export const RECENT_DAYS = 90;
 export function placed(placement: string): 'all' | 'recent' | 'on-demand' {
   if (placement.startsWith('recent')) return 'recent';
   return placement === 'on-demand' ? 'on-demand' : 'all';
+}
+
+/** Maximum characters of a device name in a sentence. */
+const NAME_SPOKEN_MAX = 32;
+
+/** A device's name for a sentence: shortened, and with its text direction isolated. */
+export function spoken({ name }: Pick<Member, 'name'>, words: Texts = texts): string {
+  return words.isolated(shortName(name, NAME_SPOKEN_MAX));
+}
+
+/** Whether its removal would wait for a majority, unless the user says that it is gone for good. */
+export function mayBeGone(member: Member, { quorum }: Ledger): boolean {
+  return !member.reachable && !quorum;
 }

@@ -111,8 +111,17 @@ export class HouseholdState {
     return this.settle(this.backend.changeDevice(id, change));
   }
 
-  async remove(id: string): Promise<EditState> {
-    return this.settle(this.backend.removeDevice(id));
+  async remove(id: string, isGone: boolean): Promise<EditState> {
+    return this.settle(this.backend.removeDevice(id, isGone));
+  }
+
+  async settleLateChanges(device: string, accept: boolean): Promise<void> {
+    try {
+      await this.reportErrors(this.backend.backup.settleLateChanges(device, accept));
+    } finally {
+      // After an error too: someone may have answered in another window.
+      await this.look();
+    }
   }
 
   /** Continues without the devices that are lost for good. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ledger, Member } from '../backend/types';
 import { Texts } from '../i18n/i18n';
-import { atRest, Heights, statusText, majority, mayBeLost, type Tone } from './status-text';
+import { atRest, Heights, statusText, majority, type Tone } from './status-text';
 
 const english = new Texts(['en-GB']);
 const german = new Texts(['de-DE']);
@@ -197,22 +197,4 @@ describe('a ledger at rest', () => {
     ['is well', ledger([on], { standing: 'healing' }), false],
   ];
   for (const [what, given, expected] of cases) it(what, () => expect(atRest(given)).toBe(expected));
-});
-
-describe('devices that are missed', () => {
-  const now = Date.parse('2026-07-14T12:00:00Z');
-  const seen = (last_seen: string | null): Device => ({ ...off, last_seen });
-  const cases: [string, Device[], boolean][] = [
-    ['were never seen', [seen(null), seen(null)], true],
-    ['were seen days ago', [seen('2026-07-01T12:00:00Z'), seen(null)], true],
-    ['were seen a day ago', [seen('2026-07-13T12:00:00Z'), seen(null)], true],
-    ['were seen today', [seen('2026-07-14T11:59:00Z'), seen('2026-07-14T00:00:00Z')], false],
-    ['were seen today, one of them', [seen('2026-07-14T11:59:00Z'), seen('2026-07-01T12:00:00Z')], false],
-    ['are not missed, for a majority is there', [on, seen('2026-07-01T12:00:00Z')], false],
-  ];
-  for (const [what, others, expected] of cases) {
-    it(`${expected ? 'may be lost' : 'are only off'} if they ${what}`, () => {
-      expect(mayBeLost(ledger([on, ...others]).members, now)).toBe(expected);
-    });
-  }
 });

@@ -1,7 +1,7 @@
 /** The text of the status line. Pure. It names offline devices, so that the user knows what to turn on. */
 import { texts, type Key, type Texts } from '../i18n/i18n';
 import type { Ledger, Member } from '../backend/types';
-import { shortName } from './device';
+import { spoken } from './device';
 
 /** `good`: nothing to do. `waiting`: resolves itself, or once a device is turned on. `trouble`: someone has to act. */
 export type Tone = 'good' | 'waiting' | 'trouble';
@@ -16,13 +16,9 @@ export interface StatusText {
 }
 
 const STANDINGS = ['healing', 'superseded', 'removed', 'forked'] as const;
-/** Maximum characters of a device name in a sentence. */
-const NAME_MAX = 32;
 const HASH_SHOWN = 4;
 /** An up-to-date device reports its height within this time. */
 const REPORTED_MS = 5000;
-/** A device cannot be declared lost until this long after it was last seen. */
-const LOST_MIN_MS = 24 * 3_600_000;
 
 type Status = [tone: Tone, sentence: string, advice?: string];
 
@@ -74,13 +70,6 @@ export function missed(members: readonly Member[]): Member[] {
   const away = members.filter((member) => member.role === 'voter' && !member.reachable);
   const { needed, voters } = majority(members);
   return voters - away.length < needed ? away : [];
-}
-
-/** Whether the missing voters may be lost for good. A device that was seen today is probably just turned off. */
-export function mayBeLost(members: readonly Member[], now: number): boolean {
-  const away = missed(members);
-  const seenToday = ({ last_seen }: Member) => last_seen && now - Date.parse(last_seen) < LOST_MIN_MS;
-  return away.length > 0 && !away.some(seenToday);
 }
 
 /** Whether the folder was copied, moved or restored and no other device can tell what is missing. */
@@ -186,9 +175,4 @@ function differs(member: Member, ledger: Ledger): boolean {
   const own = ledger.members.find((one) => one.id === ledger.device.id);
   if (!own?.tip || !member.tip) return false;
   return member.height === own.height && member.tip !== own.tip;
-}
-
-/** Isolates the text direction of a name within the sentence. */
-function spoken(member: Member, words: Texts): string {
-  return words.isolated(shortName(member.name, NAME_MAX));
 }

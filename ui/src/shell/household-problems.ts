@@ -1,6 +1,6 @@
 /** Problems of the household that need attention, as texts. Pure. */
 import type { Ledger, Member } from '../backend/types';
-import { clock, shortName, silence } from '../household/device';
+import { clock, shortName, silence, spoken } from '../household/device';
 import { statusText } from '../household/status-text';
 import type { Texts } from '../i18n/i18n';
 
@@ -20,6 +20,10 @@ export function householdProblems(ledger: Ledger, words: Texts): HouseholdProble
   if (line.tone === 'trouble') {
     const body = line.advice === null ? line.sentence : `${line.sentence}. ${line.advice}`;
     found.push({ key: `ledger:${ledger.standing}`, title: words.t('notice.ledger'), body });
+  }
+  for (const late of ledger.bucket?.late ?? []) {
+    const body = words.t('late.text', { device: spoken(late, words) });
+    found.push({ key: `late:${late.device}`, title: words.t('notice.ledger'), body });
   }
   return found;
 }

@@ -119,9 +119,8 @@ export const household: In<typeof english> = {
     other:
       'Soweit bekannt, liegen {count} seiner Originale auf keinem anderen Gerät. Kopieren Sie sie zuerst auf ein anderes Gerät oder in ein Backup, sonst gehen sie verloren.',
   },
-  'remove.lost.edits': 'Änderungen, die es noch nicht synchronisiert hat, gehen ebenfalls verloren.',
-  'remove.lost':
-    'Änderungen, die es noch nicht synchronisiert hat, und Originale, die nur dort liegen, gehen verloren.',
+  'remove.lost.edits': 'Änderungen, die es nur dort gibt, gehen ebenfalls verloren.',
+  'remove.lost': 'Fotos und Änderungen, die es nur dort gibt, gehen verloren.',
   'remove.behind':
     'Es war zuletzt {when} online und dabei nicht auf dem neuesten Stand. Vielleicht hat es Fotos, die auf keinem anderen Gerät sind. Schalten Sie es möglichst vorher ein.',
   'remove.away':
@@ -129,6 +128,13 @@ export const household: In<typeof english> = {
   'remove.kept': 'Die Fotos, die auf dem Gerät selbst gespeichert sind, werden nicht gelöscht.',
   'remove.go': 'Gerät entfernen',
   'remove.going': 'Wird entfernt …',
+  'remove.gone.title': 'Ist {device} für immer weg?',
+  'remove.gone':
+    'Entfernen Sie es jetzt nur, wenn es kaputt, verloren oder gestohlen ist. Funktioniert es noch, brechen Sie ab, und schalten Sie es zuerst ein: Vielleicht hat es Fotos, die es sonst nirgends gibt.',
+  'remove.gone.go': 'Es ist weg: entfernen',
+  'remove.backup': 'Fotos und Änderungen, die es im Backup hinterlassen hat, bleiben erhalten.',
+  'remove.backup.away':
+    'Falls das Backup nicht verbunden ist, verbinden Sie es zuerst. Sonst werden Sie später nach den Fotos und Änderungen gefragt, die das Gerät dort hinterlassen hat.',
   'over.offer':
     'Um wieder beizutreten oder einen neuen Haushalt zu gründen, braucht dieses Gerät eine leere Bibliothek.',
   'over.go': 'Neu anfangen',
@@ -137,4 +143,11 @@ export const household: In<typeof english> = {
   'over.kept':
     'Nichts wird gelöscht. Der Ordner der Bibliothek bleibt erhalten, mit „-until-“ und dem heutigen Datum am Ende seines Namens. Fotos, die nur dieses Gerät hat, bleiben dort: Exportieren Sie sie vorher, wenn Sie sie mitnehmen möchten.',
   'over.failed': 'Neu anfangen ist fehlgeschlagen: {reason}',
+  'late.text':
+    '{device} wurde entfernt, aber im Backup sind neue Fotos oder Änderungen von dort aufgetaucht. Übernehmen Sie sie, wenn sie von Ihrer Familie stammen. Wurde das Gerät gestohlen oder weggegeben, ignorieren Sie sie.',
+  'late.accept': 'Änderungen übernehmen',
+  'late.dismiss': 'Ignorieren',
+  'late.accepted': 'Die Änderungen wurden in Ihre Bibliothek übernommen.',
+  'late.dismissed': 'Die Änderungen wurden nicht in Ihre Bibliothek übernommen.',
+  'late.failed': 'Ihre Antwort wurde nicht gespeichert: {reason}',
 };

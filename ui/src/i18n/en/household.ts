@@ -111,8 +111,8 @@ export const household = {
     other:
       'As far as we know, {count} of its originals are on no other device. Copy them to another device or a backup first, or your household loses them.',
   },
-  'remove.lost.edits': 'You also lose changes that it has not synced yet.',
-  'remove.lost': 'You lose changes that it has not synced yet, and originals that are on no other device.',
+  'remove.lost.edits': 'You also lose the changes that exist only on that device.',
+  'remove.lost': 'You lose the photos and changes that exist only on that device.',
   'remove.behind':
     'It was last online {when} and was not up to date then. It may have photos that no other device has. If you can, turn it on first.',
   'remove.away':
@@ -120,6 +120,13 @@ export const household = {
   'remove.kept': 'The photos on its own disk are not deleted.',
   'remove.go': 'Remove device',
   'remove.going': 'Removing…',
+  'remove.gone.title': 'Is {device} gone for good?',
+  'remove.gone':
+    'Remove it now only if it is broken, lost or stolen. If it still works, cancel and turn it on first: it may have photos that are nowhere else.',
+  'remove.gone.go': 'It is gone: remove it',
+  'remove.backup': 'The photos and changes that it left in the backup are kept.',
+  'remove.backup.away':
+    'If the backup is not connected, connect it first. Otherwise you are asked later about the photos and changes that the device left there.',
   'over.offer': 'To join again, or to start a new household, this device needs an empty library.',
   'over.go': 'Start over',
   'over.title': 'Start over with an empty library?',
@@ -127,4 +134,11 @@ export const household = {
   'over.kept':
     'Nothing is deleted. The library’s folder is kept, with “-until-” and today’s date at the end of its name. Photos that only this device has stay there: export them first if you want to bring them along.',
   'over.failed': 'Could not start over: {reason}',
+  'late.text':
+    '{device} was removed, but new photos or changes from it have turned up in the backup. Accept them if your family made them. If the device was stolen or given away, dismiss them.',
+  'late.accept': 'Accept changes',
+  'late.dismiss': 'Dismiss',
+  'late.accepted': 'The changes were added to your library.',
+  'late.dismissed': 'The changes were not added to your library.',
+  'late.failed': 'Your answer was not saved: {reason}',
 } as const;

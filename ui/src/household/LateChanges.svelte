@@ -1,0 +1,37 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import { t } from '../i18n/i18n';
+  import Attention from './Attention.svelte';
+  import { spoken } from './device';
+  import { whyNot } from './household.svelte';
+
+  interface Props {
+    late: { device: string; name: string };
+  }
+
+  const { late }: Props = $props();
+
+  const app = getApp();
+  const answering = new AsyncAction();
+
+  const answer = (accept: boolean) =>
+    answering.run(
+      async () => {
+        await app.household.settleLateChanges(late.device, accept);
+        app.notify(t(accept ? 'late.accepted' : 'late.dismissed'), 'done');
+      },
+      (error) => t('late.failed', { reason: whyNot(error) }),
+    );
+</script>
+
+<!-- Changes that a removed device left in the backup may be a thief's, so a person decides about them. -->
+<Attention testid="late-changes" text={t('late.text', { device: spoken(late) })}>
+  <button class="button" data-testid="late-dismiss" disabled={answering.busy} onclick={() => answer(false)}>
+    {t('late.dismiss')}
+  </button>
+  <button class="button" data-testid="late-accept" disabled={answering.busy} onclick={() => answer(true)}>
+    {t('late.accept')}
+  </button>
+</Attention>
+{#if answering.fault}<p class="fault" role="alert" data-testid="late-fault">{answering.fault}</p>{/if}
