@@ -9,7 +9,8 @@ import { undoneLine } from './history/change-texts';
 import { redo } from './history/redo';
 import { Conflicts } from './household/conflicts.svelte';
 import { HouseholdState } from './household/household.svelte';
-import { atRest, Heights, longest } from './household/status-text';
+import { risks, type Risk } from './household/safety';
+import { atRest, Heights, longest, statusText, type StatusText } from './household/status-text';
 import { t, texts } from './i18n/i18n';
 import { ImportState } from './import/import.svelte';
 import { MapState } from './map/map.svelte';
@@ -35,9 +36,10 @@ export type Phase = 'loading' | 'sign-in' | 'first-start' | 'ready' | 'failed';
 const RETRY_FIRST_MS = 700;
 const RETRY_MAX_MS = 5000;
 const NOTICE_MS = 9000;
-/** Delay before the ledger is read again: after an event, and while changes are in progress. */
+/** Delay before the ledger is read again: after an event, while changes are in progress, and otherwise. */
 const LEDGER_SOON_MS = 800;
 const LEDGER_UNSETTLED_MS = 3000;
+const LEDGER_AT_REST_MS = 30_000;
 /** More notices would cover the page. */
 const NOTICES_MAX = 3;
 /** Reloads everything: events may have been missed while the connection was down. */
@@ -84,6 +86,9 @@ export class App {
   /** False after a request got no response, until one succeeds again. */
   online = $state(true);
   ledger = $state.raw<Ledger | null>(null);
+  /** The numbers of the last request for the ledger, and of the one that `ledger` answers. */
+  ledgerRequested = 0;
+  ledgerAnswered = $state(0);
   /** The height that every online device has had time to report. */
   settled = $state(0);
   /** Since when too few devices have been online, by this window's clock. Null while there are enough. */
@@ -108,6 +113,7 @@ export class App {
   });
   private readonly vanished: RemovedPhotos;
   private readonly heights = new Heights();
+  private ledgerPoll: ReturnType<typeof setTimeout> | undefined;
   private ledgerSoon: ReturnType<typeof setTimeout> | undefined;
 
   constructor(library: Backend) {
@@ -168,13 +174,24 @@ export class App {
     });
   }
 
+  /** What the status line says. */
+  get status(): StatusText | null {
+    return this.ledger && statusText(this.ledger, texts, this.settled, !this.backend.desktop);
+  }
+
+  /** The photos that are not safe. */
+  get risks(): Risk[] {
+    return this.ledger ? risks(this.ledger, texts, !this.backend.desktop) : [];
+  }
+
   /** Reads the status of the library and opens the matching page. */
   async check(): Promise<void> {
     clearTimeout(this.retry);
     this.retry = undefined;
     try {
       if (this.phase === 'loading') await this.begin();
-      await this.enter(await this.backend.ledger());
+      await this.fetchLedger();
+      await this.enter();
     } catch (error) {
       this.turnedAway(error);
     }
@@ -339,6 +356,7 @@ export class App {
     this.unsubscribe = null;
     clearTimeout(this.retry);
     clearTimeout(this.ledgerSoon);
+    clearTimeout(this.ledgerPoll);
     this.household.stop();
     this.conflicts.stop();
     this.saved.stop();
@@ -347,10 +365,9 @@ export class App {
     this.navigation.stop();
   }
 
-  private async enter(ledger: Ledger): Promise<void> {
+  private async enter(): Promise<void> {
     const returning = !this.online || this.phase !== 'ready' || this.unsubscribe === null;
     const again = !this.online && this.phase === 'ready' && this.unsubscribe !== null;
-    this.keep(ledger);
     this.online = true;
     this.failure = null;
     this.retryMs = RETRY_FIRST_MS;
@@ -461,29 +478,40 @@ export class App {
   }
 
   /** Reads the ledger a moment after an event, not once per event. */
-  private refreshLedger(delay = LEDGER_SOON_MS): void {
-    if (this.ledgerSoon !== undefined) return;
-    this.ledgerSoon = setTimeout(() => void this.readLedger(), delay);
+  private refreshLedger(): void {
+    this.ledgerSoon ??= setTimeout(() => void this.readLedger(), LEDGER_SOON_MS);
   }
 
-  private async readLedger(): Promise<void> {
+  async readLedger(): Promise<void> {
     clearTimeout(this.ledgerSoon);
     this.ledgerSoon = undefined;
     try {
-      this.keep(await this.backend.ledger());
+      await this.fetchLedger();
     } catch (error) {
       this.trouble(error);
+      if (this.phase === 'ready') this.pollLedger(LEDGER_AT_REST_MS);
     }
   }
 
-  private keep(ledger: Ledger): void {
+  private pollLedger(delay: number): void {
+    clearTimeout(this.ledgerPoll);
+    this.ledgerPoll = setTimeout(() => void this.readLedger(), delay);
+  }
+
+  private async fetchLedger(): Promise<void> {
+    const request = ++this.ledgerRequested;
+    const ledger = await this.backend.ledger();
+    if (request < this.ledgerAnswered) return;
+    this.ledgerAnswered = request;
     // What was found meanwhile was incomplete.
     if (this.ledger?.indexing && !ledger.indexing && this.search.active) void this.search.run();
+    if (JSON.stringify(this.ledger?.safety) !== JSON.stringify(ledger.safety)) this.search.onSafety();
     this.ledger = ledger;
     this.alone = ledger.quorum ? null : (this.alone ?? Date.now());
     this.settled = this.heights.note(longest(ledger), Date.now());
-    // Other devices that are catching up send no events here.
-    if (!atRest(ledger)) this.refreshLedger(ledger.changing ? LEDGER_SOON_MS : LEDGER_UNSETTLED_MS);
+    if (ledger.changing) this.refreshLedger();
+    // No event tells of new copies, of the backup, or of other devices that are catching up.
+    this.pollLedger(atRest(ledger) ? LEDGER_AT_REST_MS : LEDGER_UNSETTLED_MS);
   }
 }
 

@@ -52,7 +52,7 @@ export class MemoryHousehold {
   /** Originals that are still being downloaded. */
   coming: number | null = 0;
   /** Originals that no device has any more. */
-  lost = 0;
+  safety = { photos: 0, safe: 0, one_copy: 0, lost: 0 };
   /** Set it to make the next changes, invitations and joins fail. */
   fault: BackendError | null = null;
 
@@ -121,7 +121,8 @@ export class MemoryHousehold {
       proving: null,
       bucket: this.bucketSeen(),
       coming: this.coming,
-      lost: this.lost,
+      safety: this.safety,
+      only_here: this.safety.one_copy,
       restored: false,
       scrub: { running: false, finished_at: '2026-01-01T00:00:00Z', checked: 0, repaired: 0, missing: 0 },
       height,

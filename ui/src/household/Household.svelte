@@ -16,17 +16,18 @@
   import BucketDialog from './BucketDialog.svelte';
   import CredentialsDialog from './CredentialsDialog.svelte';
   import ConflictsLine from './ConflictsLine.svelte';
-  import { loneOriginals } from './copies';
   import { inOrder } from './device';
   import DeviceCard from './DeviceCard.svelte';
   import { mayChange, newcomer } from './household.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
-  import { isLoneCopy, statusText, majority, missed } from './status-text';
+  import { isLoneCopy, majority, missed, TONE_ICONS } from './status-text';
   import LateChanges from './LateChanges.svelte';
   import Newcomer from './Newcomer.svelte';
   import Recover from './Recover.svelte';
   import RemoveDevice from './RemoveDevice.svelte';
+  import RiskActions from './RiskActions.svelte';
+  import type { Risk } from './safety';
   import SettingConflicts from './SettingConflicts.svelte';
   import TokenDialog from './TokenDialog.svelte';
 
@@ -40,7 +41,7 @@
   let asking = $state<'bucket' | 'credentials' | 'key' | 'recover' | null>(null);
 
   const ledger = $derived(app.ledger);
-  const heard = $derived(ledger ? statusText(ledger, texts, app.settled) : null);
+  const heard = $derived(app.status);
   /** Null while the library does not respond: the status may be out of date. */
   const line = $derived(
     heard && !app.online ? { ...heard, tone: 'waiting' as const, advice: t('household.unheard') } : heard,
@@ -49,7 +50,8 @@
   /** A voting bucket has its own card. */
   const devices = $derived(members.filter((member) => member.role !== 'bucket'));
   const rule = $derived(majority(members));
-  const alone = $derived(ledger ? loneOriginals(ledger) : 0);
+  /** Those that the heading does not tell of. */
+  const risks = $derived(app.risks.filter(({ query }) => query !== line?.risk?.query));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
   const copied = $derived(ledger !== null && isLoneCopy(ledger));
@@ -91,6 +93,15 @@
   }
 </script>
 
+{#snippet remedies(risk: Risk)}
+  <RiskActions
+    {risk}
+    may={ledger !== null && mayChange(ledger.standing)}
+    onchoose={() => (asking = 'bucket')}
+    onshow={showBackup}
+  />
+{/snippet}
+
 <Page testid="household" title={ledger?.household ?? t('household.label')} column={1080}>
   {#snippet actions()}
     {#if ledger && mayChange(ledger.standing)}
@@ -103,15 +114,14 @@
   {#if ledger && line}
     <section class="state {line.tone}" data-testid="household-state" data-tone={line.tone}>
       <span class="sign">
-        <Icon
-          name={line.tone === 'good' ? 'check' : line.tone === 'waiting' ? 'clock' : 'warning'}
-          size={24}
-        />
+        <Icon name={TONE_ICONS[line.tone]} size={24} />
       </span>
       <div role="status">
         <h3>{line.sentence}</h3>
         {#if line.advice}<p class="advice">{line.advice}</p>{/if}
+        {#if ledger.restored}<p class="advice">{t('restored.note')}</p>{/if}
       </div>
+      {#if line.risk}<div class="remedies">{@render remedies(line.risk)}</div>{/if}
       <p class="facts">
         <span title={ledger.tip}>{t('household.hash', { block: ledger.height, tip: line.tip })}</span>
         {#if rule.voters > 1 && ledger.standing === 'good'}
@@ -125,22 +135,18 @@
     {#if ledger.standing === 'removed' && app.backend.desktop}<StartOver />{/if}
 
     <!-- Risks of losing photos come first. -->
-    {#if settings.bucket && standing(settings.bucket) === 'trouble'}
+    {#if settings.bucket && standing(settings.bucket) === 'trouble' && !app.risks.some(({ action }) => action === 'show')}
       <Attention testid="household-backup" text={t('bucket.attention')}>
         <button class="button" data-testid="household-backup-go" onclick={showBackup}
           >{t('bucket.attention.show')}</button
         >
       </Attention>
     {/if}
-    {#if alone > 0}
-      <Attention testid="household-lone" count={alone} text={t('household.lone', { count: alone })}>
-        {#if settings.shared && mayChange(ledger.standing)}<button
-            class="button"
-            data-testid="household-lone-go"
-            onclick={() => (asking = 'bucket')}>{t('household.lone.bucket')}</button
-          >{/if}
+    {#each risks as risk (risk.query)}
+      <Attention testid="household-risk" text="{risk.sentence}. {risk.advice}">
+        {@render remedies(risk)}
       </Attention>
-    {/if}
+    {/each}
     {#each ledger.bucket?.late ?? [] as late (late.device)}<LateChanges {late} />{/each}
     <ConflictsLine />
     {#if settings.shared}<SettingConflicts conflicts={settings.shared.conflicts} />{/if}
@@ -268,6 +274,7 @@
     color: var(--good);
   }
 
+  .warning .sign,
   .waiting .sign {
     background: var(--accent-soft);
     color: var(--accent);
@@ -292,6 +299,14 @@
     color: var(--ink-soft);
     overflow-wrap: anywhere;
     text-wrap: pretty;
+  }
+
+  .remedies {
+    grid-column: 2;
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    margin-block: var(--space-2);
   }
 
   .facts {

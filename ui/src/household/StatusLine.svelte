@@ -1,12 +1,12 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
-  import { t, texts } from '../i18n/i18n';
-  import { statusText } from './status-text';
+  import { t } from '../i18n/i18n';
+  import { TONE_ICONS } from './status-text';
 
   const app = getApp();
 
-  const line = $derived(app.ledger ? statusText(app.ledger, texts, app.settled) : null);
+  const line = $derived(app.status);
 </script>
 
 <footer>
@@ -23,10 +23,7 @@
       title={line.advice ?? t('status.open')}
       onclick={() => app.show({ name: 'household' })}
     >
-      <Icon
-        name={line.tone === 'trouble' ? 'warning' : line.tone === 'waiting' ? 'clock' : 'link'}
-        size={16}
-      />
+      <Icon name={TONE_ICONS[line.tone]} size={16} />
       <span>{line.sentence}</span>
     </button>
   {/if}
@@ -78,6 +75,11 @@
     color: var(--good);
   }
 
+  .warning {
+    color: var(--ink);
+  }
+
+  .warning > :global(svg),
   .waiting > :global(svg) {
     color: var(--accent);
   }

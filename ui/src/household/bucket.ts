@@ -27,6 +27,15 @@ export function standing(bucket: BucketState): BucketStanding {
   return behind > 0 || waiting > 0 ? 'behind' : 'well';
 }
 
+/** Whether it is known to hold every original and every change, even if it is not connected now. */
+export function hasEverything({ blocks_behind, waiting }: BucketState): boolean {
+  return blocks_behind === 0 && waiting === 0;
+}
+
+export function isFolder({ bucket }: BucketState): boolean {
+  return bucket?.startsWith('file:') ?? false;
+}
+
 /** Whether this device's environment sets another bucket than the household's. */
 export function isOwn(shared: HouseholdSettings, bucket: BucketState): boolean {
   return (bucket.bucket ?? null) !== (shared.bucket ?? null);

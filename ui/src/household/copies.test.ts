@@ -4,7 +4,7 @@ import { App } from '../app.svelte';
 import { MemoryBackend } from '../backend/memory';
 import type { Member } from '../backend/types';
 import { Root } from '../test-app';
-import { isSecondCopy, loneOriginals } from './copies';
+import { isSecondCopy } from './copies';
 
 let app: App | undefined;
 
@@ -22,40 +22,8 @@ async function ledgerOf(devices: Partial<Member>[], bucket: string | null = null
 
 const all = { placement: 'all' };
 const none = { placement: 'on-demand' };
-const holder = { sole_originals: 7 };
 
 describe('originals on one device only', () => {
-  const cases: [string, Partial<Member>[], string | null, number][] = [
-    ['while nobody else keeps them', [none, none, { ...all, ...holder }], null, 7],
-    [
-      'while nobody keeps all',
-      [
-        { ...none, ...holder },
-        { ...none, ...holder },
-      ],
-      null,
-      14,
-    ],
-    ['until another device has fetched them', [all, none, { ...all, ...holder }], null, 0],
-    ['until the one that keeps all has fetched them', [all, { ...none, ...holder }], null, 0],
-    [
-      'while the other one is silent for long',
-      [
-        { ...all, pruned: true },
-        { ...all, ...holder },
-      ],
-      null,
-      7,
-    ],
-    ['until the bucket has them', [none, { ...all, ...holder }], 's3://home', 0],
-    ['while there is no other device', [{ ...all, ...holder }], null, 0],
-  ];
-  for (const [when, devices, bucket, expected] of cases) {
-    it(`${expected > 0 ? 'are told of' : 'are not worth a word'} ${when}`, async () => {
-      expect(loneOriginals(await ledgerOf(devices, bucket))).toBe(expected);
-    });
-  }
-
   it('threaten once one of the last two that keep all keeps fewer', async () => {
     const second = async (devices: Partial<Member>[], bucket?: string) => {
       const ledger = await ledgerOf(devices, bucket);
@@ -86,13 +54,6 @@ describe("the household's page", () => {
     await fireEvent.click(await screen.findByTestId('device-keep-on-demand'));
   }
 
-  it('says what is on one device only, and leads to a bucket', async () => {
-    await open([{ ...all, ...holder }, none]);
-    expect(screen.getByTestId('household-lone').textContent).toContain('7 originals are on one device only');
-    await fireEvent.click(screen.getByTestId('household-lone-go'));
-    expect(await screen.findByTestId('bucket-dialog')).toBeTruthy();
-  });
-
   it('tells how many originals would exist once before a device keeps fewer, a bucket or not', async () => {
     const backend = await open([{ ...all, paired_originals: 5 }, all, all]);
     await backend.changeHouseholdSettings({ bucket: 's3://home' });
@@ -107,7 +68,6 @@ describe("the household's page", () => {
 
   it('asks before the last but one device keeps no originals', async () => {
     const backend = await open([all, all, all]);
-    expect(screen.queryByTestId('household-lone')).toBeNull();
     await keepNone(0);
     await waitFor(() => expect(backend.others.at(0).placement).toBe('on-demand'));
     await app?.check();

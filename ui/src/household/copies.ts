@@ -2,16 +2,6 @@
 import type { Ledger, Member } from '../backend/types';
 import { placed } from './device';
 
-/** The number of originals on a single device that no other device will download by itself. */
-export function loneOriginals(ledger: Ledger): number {
-  const devices = devicesOf(ledger);
-  // With a single device, the page suggests adding another one instead.
-  if (ledger.bucket || devices.length === 1) return 0;
-  return devices
-    .filter((holder) => keepers(devices, holder).length === 0)
-    .reduce((sum, holder) => sum + (holder.sole_originals ?? 0), 0);
-}
-
 /** Whether some originals may be left on one device only if this one keeps fewer of them. */
 export function isSecondCopy(member: Member, ledger: Ledger): boolean {
   const devices = devicesOf(ledger);
@@ -25,12 +15,13 @@ export function awayFrom(ledger: Ledger | null): Member[] {
   return devicesOf(ledger).filter(({ id, reachable }) => !reachable && id !== ledger.device.id);
 }
 
-function devicesOf({ members }: Ledger): Member[] {
+/** The members without a voting bucket. */
+export function devicesOf({ members }: Ledger): Member[] {
   return members.filter(({ role }) => role !== 'bucket');
 }
 
 /** The other devices that keep all originals and are online from time to time. */
-function keepers(devices: readonly Member[], besides: Member): Member[] {
+export function keepers(devices: readonly Member[], besides: Member): Member[] {
   return devices.filter(
     ({ id, placement, pruned }) => id !== besides.id && placed(placement) === 'all' && !pruned,
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Ledger, Member } from '../backend/types';
+import type { BucketState, Ledger, Member } from '../backend/types';
 import { Texts } from '../i18n/i18n';
 import { atRest, Heights, statusText, majority, type Tone } from './status-text';
 
@@ -11,6 +11,16 @@ const TIP = '9f3a'.repeat(16);
 type Device = Partial<Member>;
 const on: Device = {};
 const off: Device = { reachable: false };
+
+/** Of 400 photos. */
+function counts(one_copy: number, only_here = one_copy, lost = 0): Partial<Ledger> {
+  return { safety: { photos: 400, safe: 400 - one_copy - lost, one_copy, lost }, only_here };
+}
+
+function backup(more: Partial<BucketState> = {}): Partial<Ledger> {
+  const rest = { encrypted: true, votes: false, stored: 0, failed: 0 };
+  return { bucket: { bucket: 'file:///usb', waiting: 0, blocks_behind: 0, ...rest, ...more } };
+}
 
 function ledger(devices: Device[], more: Partial<Ledger> = {}): Ledger {
   const members = devices.map((device, number): Member => ({
@@ -31,7 +41,7 @@ function ledger(devices: Device[], more: Partial<Ledger> = {}): Ledger {
   const device = { id: '0', name: 'Study PC', role: 'voter' };
   const scrub = { running: false, finished_at: '2026-01-01T00:00:00Z', checked: 0, repaired: 0, missing: 0 };
   const rest = { household: 'The Millers', pending: 0, standing: 'good', restored: false, photos: 1, scrub };
-  return { ...rest, device, height: 1204, tip: TIP, quorum: heard >= needed, members, ...more };
+  return { ...rest, ...counts(0), device, height: 1204, tip: TIP, quorum: heard >= needed, members, ...more };
 }
 
 /** A restored device. It becomes a member when it changes something. */
@@ -49,12 +59,17 @@ describe('the ledger line', () => {
   const behind: Device = { height: 1200, tip: '00' };
   const observer: Device = { role: 'observer' };
   const cases: [string, Ledger, Tone, string][] = [
-    ['one device', ledger([on]), 'good', 'All changes saved'],
+    [
+      'no photos',
+      ledger([on], { safety: { photos: 0, safe: 0, one_copy: 0, lost: 0 } }),
+      'good',
+      'All changes saved',
+    ],
     ['two that agree', ledger([on, on]), 'good', 'Both devices are up to date'],
     ['three that agree', ledger([on, on, on]), 'good', 'All 3 devices are up to date'],
     [
       'originals that nobody has',
-      ledger([on, on], { lost: 2 }),
+      ledger([on, on], counts(5, 5, 2)),
       'trouble',
       '2 originals are missing on all devices',
     ],
@@ -64,49 +79,49 @@ describe('the ledger line', () => {
       'trouble',
       'Kinfolio needs an update on this device',
     ],
-    ['one of three away', ledger([on, on, off]), 'waiting', '2 of 3 devices online'],
-    ['too few', ledger([on, off]), 'waiting', '1 of 2 devices online'],
+    ['one of three away', ledger([on, on, off]), 'good', 'All photos are safe'],
+    ['too few', ledger([on, off]), 'good', 'All photos are safe'],
     [
       'too few, one edit',
       ledger([on, off], { pending: 1 }),
       'waiting',
-      'Waiting for Laptop to save 1 change',
+      'Recent changes are waiting for Laptop',
     ],
     [
       'either would do',
       ledger([on, off, off], { pending: 14 }),
       'waiting',
-      'Waiting for Laptop or Attic to save 14 changes',
+      'Recent changes are waiting for Laptop or Attic',
     ],
     [
       'both are needed',
       ledger([{ ...on, role: 'observer' }, off, off, off], { pending: 2 }),
       'waiting',
-      'Waiting for 2 more devices to save 2 changes',
+      'Recent changes are waiting for 2 more devices',
     ],
     [
       'an observer waits for both',
       ledger([{ ...on, role: 'observer' }, off, off], { pending: 2 }),
       'waiting',
-      'Waiting for Laptop and Attic to save 2 changes',
+      'Recent changes are waiting for Laptop and Attic',
     ],
     [
       'many are away',
       ledger([on, off, off, off, off], { pending: 1400 }),
       'waiting',
-      'Waiting for 2 more devices to save 1,400 changes',
+      'Recent changes are waiting for 2 more devices',
     ],
     [
       'an absent observer is not waited for',
       ledger([on, off, { ...off, ...observer }], { pending: 3 }),
       'waiting',
-      'Waiting for Laptop to save 3 changes',
+      'Recent changes are waiting for Laptop',
     ],
-    ['edits on their way', ledger([on, on], { pending: 2 }), 'waiting', 'Saving 2 changes…'],
+    ['edits on their way', ledger([on, on], { pending: 2 }), 'waiting', 'Saving changes…'],
     ['this one behind', ledger([behind, on]), 'waiting', 'Catching up: 1,200 of 1,204'],
     ['another one behind', ledger([on, behind]), 'waiting', 'Laptop is catching up'],
     ['two behind', ledger([on, behind, behind]), 'waiting', '2 devices are catching up'],
-    ['one behind, but away', ledger([on, on, { ...behind, ...off }]), 'waiting', '2 of 3 devices online'],
+    ['one behind, but away', ledger([on, on, { ...behind, ...off }]), 'good', 'All photos are safe'],
     [
       'one that said nothing yet',
       ledger([on, { height: null, tip: null }]),
@@ -163,12 +178,71 @@ describe('the ledger line', () => {
     expect(statusText(ledger([on, on]), english).advice).toBeNull();
     for (const standing of ['healing', 'superseded', 'removed', 'forked'])
       expect(statusText(ledger([on], { standing }), english).advice).toMatch(/.{40}/);
-    expect(statusText(ledger([on, off]), german).advice).toContain('Laptop');
+    expect(statusText(ledger([on, off], { pending: 1 }), german).advice).toContain('Laptop');
   });
 
   it('shortens names and keeps their direction', () => {
     const { sentence } = statusText(ledger([on, { name: 'ح'.repeat(200), ...off }], { pending: 1 }), english);
-    expect(sentence).toBe(`Waiting for \u2068${'ح'.repeat(31)}…\u2069 to save 1 change`);
+    expect(sentence).toBe(`Recent changes are waiting for \u2068${'ح'.repeat(31)}…\u2069`);
+  });
+});
+
+describe('photos with one copy', () => {
+  const here = counts(341);
+  const elsewhere = counts(341, 0);
+  const holder = { ...off, sole_originals: 341 };
+  const cases: [string, Device[], Partial<Ledger>, Tone, string][] = [
+    ['no backup', [on], here, 'warning', 'Set up a backup on another disk'],
+    ['the other PC off', [on, off], here, 'warning', 'or turn on .Laptop'],
+    ['the other PC on', [on, on], here, 'waiting', 'being made on .Laptop'],
+    ['the other PC full', [on, { disk_full: true }], here, 'warning', 'Set up'],
+    ['a PC that keeps none', [on, { placement: 'on-demand' }], here, 'warning', 'Set up'],
+    ['a backup at work', [on, off], { ...here, ...backup({ waiting: 341 }) }, 'waiting', 'in the backup'],
+    ['no disk', [on], { ...here, ...backup({ refused: 'empty' }) }, 'warning', 'Connect'],
+    [
+      'a broken cloud',
+      [on],
+      { ...here, ...backup({ bucket: 's3://a', trouble: 'x' }) },
+      'warning',
+      'problem',
+    ],
+    ['the same disk', [on], { ...here, ...backup({ on_library_disk: true }) }, 'warning', 'Move'],
+    ['their PC off', [on, holder], { ...elsewhere, coming: 341 }, 'warning', 'Turn on .Laptop'],
+    ['only the backup', [on], { ...elsewhere, ...backup() }, 'warning', 'Keep all originals'],
+    ['a restore', [on], { ...here, restored: true }, 'warning', 'Set up'],
+  ];
+  it.each(cases)('have a remedy with %s', (_, devices, more, tone, advice) => {
+    const given = ledger(devices, more);
+    expect(statusText(given, english).tone).toBe(tone);
+    expect(statusText(given, english).advice).toMatch(new RegExp(advice));
+    expect(atRest(given)).toBe(false);
+  });
+
+  it('are named with their place', () => {
+    expect(said(ledger([on], here))[1]).toBe('341 photos are only on this PC');
+    expect(said(ledger([on, holder], elsewhere))[1]).toBe('341 photos are only on Laptop');
+    expect(said(ledger([on, holder], counts(342, 1)))[1]).toBe('342 photos have only one copy');
+    expect(statusText(ledger([on], here), english, 0, true).sentence).toMatch(/only on .Study PC/);
+  });
+});
+
+describe('while the other PC is off', () => {
+  const cases: [string, Partial<Ledger>, Tone, string][] = [
+    ['a complete backup', backup(), 'good', 'All photos are safe and backed up'],
+    ['a complete disk, unplugged', backup({ trouble: 'x' }), 'good', 'All photos are safe and backed up'],
+    ['changes on their way', backup({ blocks_behind: 1 }), 'waiting', 'Backing up…'],
+    [
+      'changes and no disk',
+      backup({ blocks_behind: 1, trouble: 'x' }),
+      'warning',
+      'The backup may not be up to date',
+    ],
+    ['an unread backup', backup({ blocks_behind: null }), 'waiting', 'Checking the backup…'],
+    ['the same disk', backup({ on_library_disk: true }), 'waiting', 'Recent changes are waiting for Laptop'],
+    ['no counts', { ...backup(), safety: null }, 'waiting', 'Checking whether your photos are safe…'],
+  ];
+  it.each(cases)('the line tells of %s', (_, more, tone, sentence) => {
+    expect(said(ledger([on, off], { pending: 9000, ...more }))).toEqual([tone, sentence]);
   });
 });
 

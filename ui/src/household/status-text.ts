@@ -1,10 +1,22 @@
 /** The text of the status line. Pure. It names offline devices, so that the user knows what to turn on. */
 import { texts, type Key, type Texts } from '../i18n/i18n';
 import type { Ledger, Member } from '../backend/types';
+import { hasEverything, isFolder, standing as bucketStanding } from './bucket';
 import { spoken } from './device';
+import { areAllSafe, repairAdvice, risks, type Risk } from './safety';
 
-/** `good`: nothing to do. `waiting`: resolves itself, or once a device is turned on. `trouble`: someone has to act. */
-export type Tone = 'good' | 'waiting' | 'trouble';
+/**
+ * `good`: nothing to do. `waiting`: resolves itself, or once a device is turned on. `warning`: someone should act before
+ * anything is lost. `trouble`: someone has to act, and is notified.
+ */
+export type Tone = 'good' | 'waiting' | 'warning' | 'trouble';
+
+export const TONE_ICONS = {
+  good: 'check',
+  waiting: 'clock',
+  warning: 'warning',
+  trouble: 'warning',
+} as const;
 
 export interface StatusText {
   tone: Tone;
@@ -13,6 +25,8 @@ export interface StatusText {
   tip: string;
   /** What to do about it. Null if there is nothing to do. */
   advice: string | null;
+  /** Set if the sentence is about photos that are not safe. */
+  risk: Risk | null;
 }
 
 const STANDINGS = ['healing', 'superseded', 'removed', 'forked'] as const;
@@ -22,11 +36,22 @@ const REPORTED_MS = 5000;
 
 type Status = [tone: Tone, sentence: string, advice?: string];
 
-/** `settled` is the height that every online device has had time to report. See `Heights`. */
-export function statusText(ledger: Ledger, words: Texts = texts, settled = longest(ledger)): StatusText {
+/** `settled` is the height that every online device has had time to report. See `Heights`, and `risks` for `isRemote`. */
+export function statusText(
+  ledger: Ledger,
+  words: Texts = texts,
+  settled = longest(ledger),
+  isRemote = false,
+): StatusText {
   const tip = `${ledger.tip.slice(0, HASH_SHOWN)}…`;
-  const [tone, sentence, advice = null] = say(ledger, words, settled);
-  return { tone, sentence, tip, advice };
+  const [risk] = risks(ledger, words, isRemote);
+  const fault = sayFault(ledger, words);
+  const progress = sayProgress(ledger, words, settled);
+  // A second copy that is on its way says less than the progress of the work that makes it.
+  if (risk && !fault && !(risk.tone === 'waiting' && progress))
+    return { tone: risk.tone, sentence: risk.sentence, tip, advice: risk.advice, risk };
+  const [tone, sentence, advice = null] = fault ?? progress ?? sayAtRest(ledger, words);
+  return { tone, sentence, tip, advice, risk: null };
 }
 
 /** The height of the longest known chain among the online devices. */
@@ -50,13 +75,12 @@ export class Heights {
   }
 }
 
-/** Whether nothing is in progress, so that the ledger changes only with an event. */
+/** Whether nothing is in progress or waits for a second copy. No event tells when that ends. */
 export function atRest(ledger: Ledger): boolean {
-  const { members, pending, standing } = ledger;
-  if (ledger.indexing || ledger.changing) return false;
-  return (
-    pending === 0 && standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger))
-  );
+  const { members, pending, quorum, standing, bucket } = ledger;
+  if (ledger.indexing || ledger.changing || ledger.coming || (pending > 0 && quorum)) return false;
+  if (!areAllSafe(ledger) || (bucket && !hasEverything(bucket))) return false;
+  return standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger));
 }
 
 /** How many voters a block needs, and how many there are. */
@@ -77,32 +101,20 @@ export function isLoneCopy({ standing, members, device }: Ledger): boolean {
   return standing === 'healing' && !members.some((one) => one.role !== 'observer' && one.id !== device.id);
 }
 
-function say(ledger: Ledger, words: Texts, settled: number): Status {
-  const { members, pending, quorum, standing } = ledger;
+/** What is wrong with this device's ledger. Its counts of safe photos cannot be relied on then. */
+function sayFault(ledger: Ledger, words: Texts): Status | null {
   if (isLoneCopy(ledger)) return ['trouble', words.t('status.copied'), words.t('status.copied.advice')];
-  if (standing !== 'good') return sayStanding(standing, words);
-  const coming = ledger.coming ?? 0;
-  if (ledger.restored) {
-    const what = coming > 0 ? words.t('status.coming', { count: coming }) : words.t('status.restored');
-    return [coming > 0 ? 'waiting' : 'good', what, words.t('restored.note')];
-  }
-  const reachable = members.filter((member) => member.reachable);
-  const counts = { count: reachable.length, total: members.length };
-  if (!quorum) {
-    const missing = awaited(members, words);
-    const advice = words.t('status.advice.quorum', { devices: missing });
-    if (pending > 0)
-      return ['waiting', words.t('status.waiting', { count: pending, devices: missing }), advice];
-    return ['waiting', words.t('status.reach', counts), advice];
-  }
-  const other = reachable.find((member) => differs(member, ledger));
+  if (ledger.standing !== 'good') return sayStanding(ledger.standing, words);
+  const other = ledger.members.find((member) => member.reachable && differs(member, ledger));
   if (other) {
     const what = words.t('status.differ', { device: spoken(other, words) });
     return ['trouble', what, words.t('status.forked.advice')];
   }
-  if (ledger.needs_update) return ['trouble', words.t('status.update'), words.t('status.update.advice')];
-  if (pending > 0) return ['waiting', words.t('status.pending', { count: pending })];
-  const behind = sayBehind(ledger, reachable, words, settled);
+  return ledger.needs_update ? ['trouble', words.t('status.update'), words.t('status.update.advice')] : null;
+}
+
+function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | null {
+  const behind = sayBehind(ledger, words, settled);
   if (behind) return behind;
   if (ledger.proving) {
     const { height, of } = ledger.proving;
@@ -111,14 +123,41 @@ function say(ledger: Ledger, words: Texts, settled: number): Status {
   // The index catches up with each part of a large change, so its progress would begin again and again.
   const indexing = !ledger.changing && sayIndexing(ledger, words);
   if (indexing) return ['waiting', indexing];
-  const lost = ledger.lost ?? 0;
-  if (lost > 0) return ['trouble', words.t('status.lost', { count: lost }), words.t('status.lost.advice')];
-  if (coming > 0) return ['waiting', words.t('status.coming', { count: coming })];
-  if (members.length === 1) return ['good', words.t('status.one')];
-  // There is a majority, but the offline devices may have other changes.
-  if (reachable.length < members.length) return ['waiting', words.t('status.reach', counts)];
-  if (members.length === 2) return ['good', words.t('status.agree.both')];
-  return ['good', words.t('status.agree', { count: members.length })];
+  return ledger.coming ? ['waiting', words.t('status.coming', { count: ledger.coming })] : null;
+}
+
+/** No photo is known to be at risk. Devices that are off are normal, and pending edits include bookkeeping. */
+function sayAtRest(ledger: Ledger, words: Texts): Status {
+  const { members, pending, quorum, safety, bucket } = ledger;
+  if (!safety) return ['waiting', words.t('status.counting')];
+  if (ledger.restored) return ['good', words.t('status.restored')];
+  if (pending > 0 && quorum) return ['waiting', words.t('status.pending')];
+  const backup = sayBackup(ledger, words);
+  if (backup) return backup;
+  const isBackedUp = bucket && !bucket.on_library_disk;
+  if (pending > 0 && !isBackedUp) {
+    const devices = awaited(members, words);
+    return ['waiting', words.t('status.waiting', { devices }), words.t('status.advice.quorum', { devices })];
+  }
+  if (isBackedUp && safety.photos > 0) return ['good', words.t('status.backed.up')];
+  if (members.length > 1 && members.every((member) => member.reachable))
+    return [
+      'good',
+      words.t(members.length === 2 ? 'status.agree.both' : 'status.agree', { count: members.length }),
+    ];
+  return ['good', words.t(safety.photos > 0 ? 'status.safe' : 'status.one')];
+}
+
+/** Null if there is no backup, or if it has everything. */
+function sayBackup(ledger: Ledger, words: Texts): Status | null {
+  const { bucket } = ledger;
+  if (!bucket) return null;
+  if (bucket.late?.length) return ['warning', words.t('status.late.changes')];
+  const stands = bucketStanding(bucket);
+  // A disk that has everything may be unplugged.
+  if (stands === 'well' || (isFolder(bucket) && hasEverything(bucket))) return null;
+  if (stands === 'trouble') return ['warning', words.t('status.backup.trouble'), repairAdvice(ledger, words)];
+  return ['waiting', words.t(`status.backup.${stands}`)];
 }
 
 /** How far the search index is, while it is far behind. */
@@ -135,15 +174,10 @@ function sayStanding(standing: string, words: Texts): Status {
   return [known === 'healing' ? 'waiting' : 'trouble', words.t(sentence), words.t(advice)];
 }
 
-function sayBehind(
-  ledger: Ledger,
-  reachable: readonly Member[],
-  words: Texts,
-  settled: number,
-): Status | null {
+function sayBehind(ledger: Ledger, words: Texts, settled: number): Status | null {
   const own = ownHeight(ledger);
   if (own < settled) return ['waiting', words.t('status.catching.up', { block: own, top: longest(ledger) })];
-  const late = reachable.filter((member) => (member.height ?? settled) < settled);
+  const late = ledger.members.filter((member) => member.reachable && (member.height ?? settled) < settled);
   const [first] = late;
   if (!first) return null;
   if (late.length > 1) return ['waiting', words.t('status.late.more', { count: late.length })];

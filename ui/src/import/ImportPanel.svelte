@@ -6,6 +6,7 @@
   import Outcome from './Outcome.svelte';
   import { isOver, isWaiting, roughly, share } from './progress';
   import { receiptLine } from './receipt';
+  import ReceiptSafety from './ReceiptSafety.svelte';
 
   const app = getApp();
   const { imports } = app;
@@ -107,6 +108,9 @@
       >
         {t('import.receipt.added', { count: job.added })}
       </p>
+      {#if job.added + job.duplicate > 0}
+        {#key `${job.id} ${job.processed}`}<ReceiptSafety {job} />{/key}
+      {/if}
       {#if job.error}<p class="fault">{texts.problem(job.code ?? '', null, job.error)}</p>{/if}
       {#if job.state === 'cancelled'}
         <p class="soft">

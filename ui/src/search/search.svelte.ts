@@ -198,6 +198,11 @@ export class SearchState {
     this.found.onEvent(isNews ? { type: 'photos', height: 0 } : event);
   }
 
+  /** Called when the number of safe photos has changed. */
+  onSafety(): void {
+    if (/\bis:(safe|only-copy|lost)\b/i.test(this.asked)) this.found.onEvent({ type: 'photos', height: 0 });
+  }
+
   run(): Promise<void> {
     return this.ask(normalised(this.text));
   }

@@ -2,7 +2,6 @@
   import { onMount, untrack } from 'svelte';
   import { getApp } from '../app.svelte';
   import { offerCards } from '../arrivals/cards';
-  import { statusText } from '../household/status-text';
   import { t, texts } from '../i18n/i18n';
   import About from './About.svelte';
   import { chooseInMenu, chooseInTray } from './choose';
@@ -27,7 +26,7 @@
   const state = $derived.by(() => {
     if (app.phase === 'first-start') return t('tray.first');
     if (!app.online || app.phase === 'failed') return t('tray.offline');
-    return app.ledger && ready ? statusText(app.ledger, texts, app.settled).sentence : t('tray.opening');
+    return app.status && ready ? app.status.sentence : t('tray.opening');
   });
 
   // The shell is created once, with the app.

@@ -13,6 +13,8 @@ export const bucket: In<typeof english> = {
   'bucket.attention': 'Beim Backup gibt es ein Problem.',
   'bucket.own':
     'Dieses Gerät sichert an eine eigene Adresse (KINFOLIO_BUCKET_URL), nicht an die des Haushalts.',
+  'bucket.same.disk':
+    'Das Backup liegt auf derselben Festplatte wie Ihre Bibliothek. Geht sie kaputt, verlieren Sie beides. Verlegen Sie das Backup auf eine andere Festplatte oder in eine Cloud.',
   'bucket.waiting': 'Noch zu sichern',
   'bucket.failed': 'Nicht gesichert',
   'bucket.vote.on': 'Bestätigt Änderungen',

@@ -23,12 +23,6 @@ export const household: In<typeof english> = {
     other: '{count} Fotos auf zwei Geräten geändert',
   },
   'household.conflicts.show': 'Fotos anzeigen',
-  'household.lone': {
-    one: '{count} Original liegt nur auf einem Gerät. Geht das Gerät verloren, ist auch das Foto weg. Lassen Sie ein weiteres Gerät alle Originale behalten, oder richten Sie ein Backup ein.',
-    other:
-      '{count} Originale liegen nur auf einem Gerät. Geht das Gerät verloren, sind auch die Fotos weg. Lassen Sie ein weiteres Gerät alle Originale behalten, oder richten Sie ein Backup ein.',
-  },
-  'household.lone.bucket': 'Backup einrichten …',
   'settings.apart.search': 'Zwei Geräte haben die Suche „{name}“ gespeichert',
   'settings.apart.field': 'Zwei Geräte haben das Feld „{name}“ geändert',
   'settings.apart.placement': 'Zwei Geräte haben geändert, welche Originale {name} behält',

@@ -83,4 +83,10 @@ export const importing: In<typeof english> = {
   'import.start.failed': 'Der Import konnte nicht gestartet werden: {reason}',
   'import.cancel.failed': 'Der Import konnte nicht abgebrochen werden: {reason}',
   'import.progress': 'Importfortschritt',
+  'import.safety.checking': 'Kinfolio prüft, ob die Fotos sicher sind …',
+  'import.safety.safe': 'Die importierten Fotos sind sicher: Jedes hat eine zweite Kopie.',
+  'import.safety.trash': 'Das gilt nicht für die im Papierkorb.',
+  'import.safety.copying': 'Eine zweite Kopie entsteht gerade. Behalten Sie Ihre Dateien so lange.',
+  'import.safety.unsafe': 'Löschen Sie die importierten Dateien noch nicht.',
+  'import.safety.go': 'Fotos sichern',
 };

@@ -4,20 +4,13 @@ import type { In } from '../i18n';
 
 export const status: In<typeof english> = {
   'status.one': 'Alle Änderungen gespeichert',
-  'status.pending': {
-    one: '{count} Änderung wird gespeichert …',
-    other: '{count} Änderungen werden gespeichert …',
-  },
+  'status.pending': 'Änderungen werden gespeichert …',
   'status.agree': 'Alle {count} Geräte sind auf dem neuesten Stand',
   'status.agree.both': 'Beide Geräte sind auf dem neuesten Stand',
-  'status.reach': '{count} von {total} Geräten online',
-  'status.waiting': {
-    one: 'Warten auf {devices}, um {count} Änderung zu speichern',
-    other: 'Warten auf {devices}, um {count} Änderungen zu speichern',
-  },
+  'status.waiting': 'Neue Änderungen warten auf {devices}',
   'status.more': { one: '{count} weiteres Gerät', other: '{count} weitere Geräte' },
   'status.advice.quorum':
-    'Ihre Änderungen bleiben auf diesem Gerät. Sie werden geteilt, sobald es {devices} erreicht.',
+    'Ihre Änderungen sind gespeichert und werden mit eingeschalteten Geräten geteilt. Schalten Sie auch {devices} ein, oder übertragen Sie sie mit einem Backup auf einer anderen Festplatte.',
   'status.catching.up': 'Holt auf: {block} von {top}',
   'status.proving': 'Bibliothek wird geprüft: {block} von {top}',
   'status.coming': { one: '{count} Original wird geladen', other: '{count} Originale werden geladen' },
@@ -53,4 +46,30 @@ export const status: In<typeof english> = {
   'status.open': 'Haushalt anzeigen',
   'status.label': 'Status',
   'status.indexing': 'Suche wird vorbereitet: {percent} %',
+  'status.counting': 'Kinfolio prüft, ob Ihre Fotos sicher sind …',
+  'status.safe': 'Alle Fotos sind sicher',
+  'status.backed.up': 'Alle Fotos sind sicher und im Backup',
+  'status.backup.behind': 'Backup läuft …',
+  'status.backup.looking': 'Backup wird geprüft …',
+  'status.backup.trouble': 'Das Backup ist vielleicht nicht aktuell',
+  'status.late.changes': 'Ein entferntes Gerät hat Änderungen hinterlassen',
+  'safety.here': { one: '{count} Foto ist nur auf diesem PC', other: '{count} Fotos sind nur auf diesem PC' },
+  'safety.on': { one: '{count} Foto ist nur auf {device}', other: '{count} Fotos sind nur auf {device}' },
+  'safety.once': { one: '{count} Foto gibt es nur einmal', other: '{count} Fotos gibt es nur einmal' },
+  'safety.set.up':
+    'Ein Foto ist erst mit einer zweiten Kopie sicher. Richten Sie ein Backup auf einer anderen Festplatte oder in einer Cloud ein.',
+  'safety.set.up.or':
+    'Ein Foto ist erst mit einer zweiten Kopie sicher. Richten Sie ein Backup ein, oder schalten Sie {device} ein.',
+  'safety.turn.on':
+    'Schalten Sie {device} ein, und lassen Sie Kinfolio dort laufen, damit eine zweite Kopie entstehen kann.',
+  'safety.connect':
+    'Schließen Sie die Backup-Festplatte an. Ist sie angeschlossen, steht unter „Backup“, woran es liegt.',
+  'safety.repair': 'Das Backup hat ein Problem. Unter „Backup“ steht, woran es liegt.',
+  'safety.keep':
+    'Die einzige Kopie liegt im Backup. Wählen Sie für eines Ihrer Geräte „Alle Originale behalten“, und schalten Sie es ein.',
+  'safety.copying': 'Auf {device} entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',
+  'safety.copying.backup':
+    'Im Backup entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',
+  'safety.go.set-up': 'Backup einrichten …',
+  'safety.go.move': 'Backup verlegen …',
 };

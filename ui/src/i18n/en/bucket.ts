@@ -9,6 +9,8 @@ export const bucket = {
   'bucket.attention.show': 'Show the backup',
   'bucket.attention': 'The backup needs attention.',
   'bucket.own': 'This device backs up to its own address (KINFOLIO_BUCKET_URL), not to the household’s.',
+  'bucket.same.disk':
+    'The backup is on the same disk as your library. If that disk fails, you lose both. Move the backup to another disk or to a cloud.',
   'bucket.waiting': 'Still to back up',
   'bucket.failed': 'Failed to back up',
   'bucket.vote.on': 'Confirms changes',

@@ -19,12 +19,6 @@ export const household = {
     other: '{count} photos changed on two devices',
   },
   'household.conflicts.show': 'Show photos',
-  'household.lone': {
-    one: '{count} original is on one device only. If you lose that device, you lose the photo. Let another device keep all originals, or set up a backup.',
-    other:
-      '{count} originals are on one device only. If you lose that device, you lose the photos. Let another device keep all originals, or set up a backup.',
-  },
-  'household.lone.bucket': 'Set up a backup…',
   'settings.apart.search': 'Two devices saved the search “{name}”',
   'settings.apart.field': 'Two devices changed the field “{name}”',
   'settings.apart.placement': 'Two devices changed which originals {name} keeps',

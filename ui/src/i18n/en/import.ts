@@ -74,4 +74,10 @@ export const importing = {
   'import.start.failed': 'The import could not be started: {reason}',
   'import.cancel.failed': 'The import could not be cancelled: {reason}',
   'import.progress': 'Import progress',
+  'import.safety.checking': 'Checking whether the photos are safe…',
+  'import.safety.safe': 'The imported photos are safe: each has a second copy.',
+  'import.safety.trash': 'This does not include those in the trash.',
+  'import.safety.copying': 'A second copy is being made. Keep your files until then.',
+  'import.safety.unsafe': 'Don’t delete the files you imported yet.',
+  'import.safety.go': 'Make them safe',
 } as const;

@@ -1,17 +1,13 @@
 /** Texts of the status line, in English. */
 export const status = {
   'status.one': 'All changes saved',
-  'status.pending': { one: 'Saving {count} change…', other: 'Saving {count} changes…' },
+  'status.pending': 'Saving changes…',
   'status.agree': 'All {count} devices are up to date',
   'status.agree.both': 'Both devices are up to date',
-  'status.reach': '{count} of {total} devices online',
-  'status.waiting': {
-    one: 'Waiting for {devices} to save {count} change',
-    other: 'Waiting for {devices} to save {count} changes',
-  },
+  'status.waiting': 'Recent changes are waiting for {devices}',
   'status.more': { one: '{count} more device', other: '{count} more devices' },
   'status.advice.quorum':
-    'Your changes are kept on this device. They are shared once {devices} can be reached.',
+    'Your changes are saved, and shared with the devices that are on. Turn on {devices} too, or use a backup on another disk to carry them over.',
   'status.catching.up': 'Catching up: {block} of {top}',
   'status.proving': 'Verifying the library: {block} of {top}',
   'status.coming': { one: 'Downloading {count} original', other: 'Downloading {count} originals' },
@@ -47,4 +43,27 @@ export const status = {
   'status.open': 'Show the household',
   'status.label': 'Status',
   'status.indexing': 'Preparing the search: {percent} %',
+  'status.counting': 'Checking whether your photos are safe…',
+  'status.safe': 'All photos are safe',
+  'status.backed.up': 'All photos are safe and backed up',
+  'status.backup.behind': 'Backing up…',
+  'status.backup.looking': 'Checking the backup…',
+  'status.backup.trouble': 'The backup may not be up to date',
+  'status.late.changes': 'A removed device left changes',
+  'safety.here': { one: '{count} photo is only on this PC', other: '{count} photos are only on this PC' },
+  'safety.on': { one: '{count} photo is only on {device}', other: '{count} photos are only on {device}' },
+  'safety.once': { one: '{count} photo has only one copy', other: '{count} photos have only one copy' },
+  'safety.set.up':
+    'A photo is safe once it has a second copy. Set up a backup on another disk or in a cloud.',
+  'safety.set.up.or': 'A photo is safe once it has a second copy. Set up a backup, or turn on {device}.',
+  'safety.turn.on': 'Turn on {device} and keep Kinfolio running there, so that a second copy can be made.',
+  'safety.connect': 'Connect the backup disk. If it is connected, see what is wrong under “Backup”.',
+  'safety.repair': 'The backup has a problem. See what is wrong under “Backup”.',
+  'safety.keep':
+    'The backup holds the only copy. Choose “Keep all originals” for one of your devices, and turn it on.',
+  'safety.copying': 'A second copy is being made on {device}. Keep Kinfolio running until it is done.',
+  'safety.copying.backup':
+    'A second copy is being made in the backup. Keep Kinfolio running until it is done.',
+  'safety.go.set-up': 'Set up a backup…',
+  'safety.go.move': 'Move the backup…',
 } as const;

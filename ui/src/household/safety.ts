@@ -1,0 +1,93 @@
+/** Which photos are not safe, and what to do about it. Pure. The library alone judges what is safe. */
+import type { Ledger, Member } from '../backend/types';
+import type { Texts } from '../i18n/i18n';
+import { isFolder, standing } from './bucket';
+import { devicesOf, keepers } from './copies';
+import { spoken } from './device';
+
+export interface Risk {
+  tone: 'waiting' | 'warning' | 'trouble';
+  sentence: string;
+  advice: string;
+  /** What to do with the backup, if that helps. */
+  action?: 'set-up' | 'move' | 'show';
+  /** The search that lists the photos. */
+  query: 'is:lost' | 'is:only-copy';
+}
+
+type Remedy = Pick<Risk, 'tone' | 'advice' | 'action'>;
+
+/** False until the photos are counted. */
+export function areAllSafe({ safety }: Ledger): boolean {
+  return safety?.one_copy === 0 && safety.lost === 0;
+}
+
+/** The worst one first. `isRemote`: the page is in a browser, where "this PC" could mean another one. */
+export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
+  const { lost = 0, one_copy = 0 } = ledger.safety ?? {};
+  const found: Risk[] = [];
+  if (lost > 0) {
+    const sentence = words.t('status.lost', { count: lost });
+    found.push({ tone: 'trouble', sentence, advice: words.t('status.lost.advice'), query: 'is:lost' });
+  }
+  if (one_copy > 0) {
+    const remedy = byDevice(ledger, words) ?? byBackup(ledger, words);
+    found.push({ ...remedy, sentence: sayWhere(ledger, one_copy, words, isRemote), query: 'is:only-copy' });
+  }
+  return found;
+}
+
+function sayWhere(ledger: Ledger, count: number, words: Texts, isRemote: boolean): string {
+  const on = (device: Pick<Member, 'name'>) => words.t('safety.on', { count, device: spoken(device, words) });
+  if (ledger.only_here === count) return isRemote ? on(ledger.device) : words.t('safety.here', { count });
+  const [holder, ...more] = holders(ledger);
+  return !ledger.only_here && more.length === 0 && holder?.sole_originals === count
+    ? on(holder)
+    : words.t('safety.once', { count });
+}
+
+/** The devices that have the only copy of a photo. This one's own photos are dealt with first. */
+function holders(ledger: Ledger): Member[] {
+  return devicesOf(ledger).filter(({ id, sole_originals }) =>
+    ledger.only_here ? id === ledger.device.id : (sole_originals ?? 0) > 0,
+  );
+}
+
+/** The devices that would make the second copy. */
+function receivers(ledger: Ledger): Member[] {
+  const [holder] = holders(ledger);
+  return holder ? keepers(devicesOf(ledger), holder).filter(({ disk_full }) => !disk_full) : [];
+}
+
+function byDevice(ledger: Ledger, words: Texts): Remedy | null {
+  const away = holders(ledger).find(({ reachable }) => !reachable);
+  if (away) return { tone: 'warning', advice: words.t('safety.turn.on', { device: spoken(away, words) }) };
+  const receiver = receivers(ledger).find(({ reachable }) => reachable);
+  return receiver ? copyingTo(receiver, words) : null;
+}
+
+function byBackup(ledger: Ledger, words: Texts): Remedy {
+  const { bucket, only_here, coming } = ledger;
+  if (bucket && (standing(bucket) === 'trouble' || (bucket.failed > 0 && bucket.failed === bucket.waiting)))
+    return { tone: 'warning', advice: repairAdvice(ledger, words), action: 'show' };
+  if (coming && !only_here) return copyingTo(ledger.device, words);
+  if (!bucket) {
+    const [off] = receivers(ledger);
+    const advice = off
+      ? words.t('safety.set.up.or', { device: spoken(off, words) })
+      : words.t('safety.set.up');
+    return { tone: 'warning', advice, action: 'set-up' };
+  }
+  if (bucket.on_library_disk) return { tone: 'warning', advice: words.t('bucket.same.disk'), action: 'move' };
+  if (bucket.waiting === 0 && !only_here) return { tone: 'warning', advice: words.t('safety.keep') };
+  return { tone: 'waiting', advice: words.t('safety.copying.backup') };
+}
+
+function copyingTo(device: Pick<Member, 'name'>, words: Texts): Remedy {
+  return { tone: 'waiting', advice: words.t('safety.copying', { device: spoken(device, words) }) };
+}
+
+/** What to do about a backup that does not work. */
+export function repairAdvice({ bucket }: Ledger, words: Texts): string {
+  return words.t(bucket && isFolder(bucket) ? 'safety.connect' : 'safety.repair');
+}

@@ -1,0 +1,75 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { getApp } from '../app.svelte';
+  import type { ImportJob } from '../backend/types';
+  import Icon from '../design/Icon.svelte';
+  import { t } from '../i18n/i18n';
+
+  interface Props {
+    job: ImportJob;
+  }
+
+  const { job }: Props = $props();
+
+  const app = getApp();
+  /** Counts that were requested before the import ended may lack its photos. */
+  const firstRequest = app.ledgerRequested + 1;
+
+  const isKnown = $derived(app.ledgerAnswered >= firstRequest && Boolean(app.ledger?.safety));
+  /** Missing originals concern this import only if it brought some back. */
+  const risk = $derived(app.risks.findLast(({ query }) => query !== 'is:lost' || job.returned > 0));
+  const verdict = $derived.by(() => {
+    if (!isKnown) return 'checking';
+    if (!risk) return 'safe';
+    return risk.tone === 'waiting' ? 'copying' : 'unsafe';
+  });
+  const ICONS = { checking: 'clock', copying: 'clock', safe: 'check', unsafe: 'warning' } as const;
+
+  onMount(() => void app.readLedger());
+
+  function showRemedy() {
+    app.show({ name: 'household' });
+    app.imports.minimised = true;
+  }
+</script>
+
+<div data-testid="import-safety" data-verdict={verdict}>
+  <Icon name={ICONS[verdict]} size={16} />
+  <p role="status">
+    {#if isKnown && risk}{risk.sentence}.{/if}
+    {t(`import.safety.${verdict}`)}
+    {#if verdict === 'safe' && job.trashed > 0}{t('import.safety.trash')}{/if}
+    {#if verdict === 'unsafe'}
+      <button data-testid="import-remedy" onclick={showRemedy}>{t('import.safety.go')}</button>
+    {/if}
+  </p>
+</div>
+
+<style>
+  div {
+    display: flex;
+    gap: var(--space-2);
+    margin-top: var(--space-2);
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
+  }
+
+  div > :global(svg) {
+    flex: none;
+    margin-top: 1px;
+    color: var(--accent);
+  }
+
+  [data-verdict='safe'] > :global(svg) {
+    color: var(--good);
+  }
+
+  button {
+    display: block;
+    min-height: 24px;
+    color: var(--ink);
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+</style>
