@@ -51,7 +51,6 @@ export class MemoryHousehold {
   standing = 'good';
   /** Originals that are still being downloaded. */
   coming: number | null = 0;
-  /** Originals that no device has any more. */
   safety = { photos: 0, safe: 0, one_copy: 0, lost: 0 };
   /** Set it to make the next changes, invitations and joins fail. */
   fault: BackendError | null = null;

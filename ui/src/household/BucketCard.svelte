@@ -4,9 +4,9 @@
   import { t, texts } from '../i18n/i18n';
   import BackupDisks from './BackupDisks.svelte';
   import BackupRefused from './BackupRefused.svelte';
-  import { isOwn, standing } from './bucket';
+  import { isFolder, isOwn, standing } from './bucket';
   import './card.css';
-  import { kindOf, shownAddress } from './location.svelte';
+  import { kindOf, shownAddress, shownTrouble } from './location.svelte';
 
   interface Props {
     shared: HouseholdSettings;
@@ -19,17 +19,19 @@
   const stands = $derived(standing(bucket));
   const waiting = $derived(bucket.waiting ?? 0);
   const disks = $derived(bucket.disks ?? []);
-  const behind = $derived(bucket.blocks_behind ?? 0);
+  /** Not shown as a number, because it includes bookkeeping. */
+  const lacksChanges = $derived(Boolean(bucket.changes_behind) || Boolean(bucket.blocks_behind));
+  const shown = $derived(stands === 'well' && bucket.on_library_disk ? 'same-disk' : stands);
 </script>
 
-<article class="household-card is-{stands}" data-testid="bucket-card" data-standing={stands}>
+<article class="household-card is-{shown}" data-testid="bucket-card" data-standing={stands}>
   <div class="head">
     <span class="picture"><Icon name="cloud" size={24} /></span>
     <div class="title">
       <h3>{t('bucket.title')}</h3>
       <p class="presence">
         <span class="dot"></span>
-        {t(`bucket.stands.${stands}`)}
+        {t(`bucket.stands.${shown}`)}
       </p>
       <p class="address" dir="ltr" title={bucket.bucket}>{shownAddress(bucket.bucket ?? t('bucket.none'))}</p>
       <p class="address" data-testid="bucket-kind">
@@ -39,8 +41,17 @@
       </p>
       {#if bucket.lacks_credentials}
         <p class="trouble" role="alert" data-testid="bucket-no-credentials">{t('credentials.missing')}</p>
+      {:else if bucket.trouble && !bucket.refused && isFolder(bucket)}
+        <p class="trouble" role="alert">{t('bucket.check.disk')}</p>
+        <details class="address">
+          <summary>{t('bucket.details')}</summary>
+          <p lang="en">{shownTrouble(bucket)}</p>
+        </details>
       {:else if bucket.trouble && !bucket.refused}
-        <p class="trouble" role="alert" dir="auto">{texts.capitalised(bucket.trouble)}</p>
+        <p class="trouble" role="alert" dir="auto">{shownTrouble(bucket)}</p>
+      {/if}
+      {#if bucket.on_library_disk}
+        <p class="trouble" data-testid="bucket-same-disk">{t('bucket.same.disk')}</p>
       {/if}
       {#if isOwn(shared, bucket)}
         <p class="trouble">{t('bucket.own')}</p>
@@ -50,12 +61,12 @@
   <div class="body">
     {#if bucket.refused}<BackupRefused refused={bucket.refused} />{/if}
     <dl>
-      <dt>{t('device.ledger')}</dt>
+      <dt>{t('bucket.changes')}</dt>
       <dd data-testid="bucket-ledger">
         {#if bucket.blocks === null || bucket.blocks === undefined}
           {t('device.unheard')}
-        {:else if behind > 0}
-          <span class="behind">{t('device.behind', { count: behind })}</span>
+        {:else if lacksChanges}
+          <span class="behind">{t('bucket.changes.behind')}</span>
         {:else}
           <span class="current">{t('device.current')}</span>
         {/if}
@@ -102,6 +113,7 @@
     color: var(--ink);
   }
 
+  .is-same-disk .dot,
   .is-behind .dot {
     background: var(--accent);
   }

@@ -8,7 +8,7 @@
   import { t, texts } from '../i18n/i18n';
   import { isOwn, standing } from './bucket';
   import { whyNot } from './household.svelte';
-  import { LocationForm, shownAddress } from './location.svelte';
+  import { LocationForm, shownAddress, shownTrouble } from './location.svelte';
   import LocationFields from './LocationFields.svelte';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
   import VoteOffer from './VoteOffer.svelte';
@@ -37,7 +37,7 @@
   let fault = $state<string | null>(null);
   /** Whether the error is about the encryption checkbox. */
   let unfit = $state(false);
-  let saved = $state<'not yet' | 'in force' | 'waits'>('not yet');
+  let saved = $state<'not yet' | 'in force' | 'only here'>('not yet');
   let field = $state<LocationFields>();
 
   /** Without the recovery key, nobody can read an encrypted backup once the devices are lost. */
@@ -54,7 +54,7 @@
 
   onMount(() => {
     const looking = setInterval(() => {
-      if (saved === 'in force') void settings.load();
+      if (saved !== 'not yet') void settings.load();
     }, LOOK_MS);
     return () => clearInterval(looking);
   });
@@ -67,8 +67,8 @@
       const prepare = (given?: string) => app.backend.backup.prepare(location, given);
       canVote = update.bucket !== null && (await token.with(prepare)).can_vote;
       const state = await settings.change(update, token);
-      saved = state === 'pending' ? 'waits' : 'in force';
-      if (saved === 'in force' && update.bucket === null) onclose();
+      saved = state === 'pending' ? 'only here' : 'in force';
+      if (update.bucket === null) onclose();
     } catch (error) {
       fault = form.why(error) ?? t('bucket.wrong', { reason: whyNot(error) });
       unfit = ['bucket_plain', 'bucket_encrypted'].includes(codeOf(error));
@@ -144,13 +144,11 @@
     </form>
   {:else}
     <div class="after" role="status" data-testid="bucket-after" data-standing={stands}>
-      {#if saved === 'waits'}
-        <p>{t('device.waits')}</p>
-      {:else if bucket && isOwn(shared, bucket)}
+      {#if bucket && isOwn(shared, bucket)}
         <p>{t('bucket.saved.own')}</p>
       {:else if bucket && stands === 'trouble'}
         <p class="fault">{t('bucket.saved.trouble')}</p>
-        <p class="said" dir="auto">{bucket.trouble}</p>
+        <p class="said" dir="auto">{shownTrouble(bucket)}</p>
         <p>{t('bucket.saved.trouble.after')}</p>
       {:else if stands === 'looking'}
         <p>{t('bucket.saved.looking')}</p>
@@ -159,6 +157,7 @@
         <p>{t('bucket.saved', { bucket: texts.isolated(shownAddress(bucket?.bucket ?? '')) })}</p>
         <p>{t('bucket.saved.after')}</p>
       {/if}
+      {#if saved === 'only here'}<p data-testid="bucket-only-here">{t('bucket.saved.here')}</p>{/if}
       {#if form.kind !== 'file' && shared.placements.length > 1}<p>{t('credentials.others')}</p>{/if}
       {#if canVote}<VoteOffer />{/if}
     </div>

@@ -248,7 +248,8 @@
     <dl>
       <dt>{t('device.ledger')}</dt>
       <dd>
-        {#if stands.is === 'unheard'}
+        <!-- Which pending changes an offline device has taken from the backup is not known. -->
+        {#if stands.is === 'unheard' || (stands.is === 'current' && !member.reachable && ledger.pending > 0)}
           {t('device.unheard')}
         {:else}
           <span class={stands.is} title={t('device.block', { block: member.height ?? 0 })}>
@@ -257,9 +258,9 @@
         {/if}
       </dd>
       <dt>{t('device.pending')}</dt>
-      <dd class:behind={pending > 0} data-testid="device-pending">
+      <dd data-testid="device-pending">
         {#if pending > 0}
-          {texts.number(pending)}
+          {t('device.pending.some')}
         {:else}
           {t(stands.is === 'unheard' ? 'device.unheard' : 'device.pending.none')}
         {/if}

@@ -1,7 +1,7 @@
 /** What somebody has entered about the place of a backup. */
 import { codeOf } from '../backend/backend';
-import type { BackupLocation } from '../backend/types';
-import { t } from '../i18n/i18n';
+import type { BackupLocation, BucketState } from '../backend/types';
+import { t, texts } from '../i18n/i18n';
 
 export const KINDS = ['file', 's3', 'az'] as const;
 type Kind = (typeof KINDS)[number];
@@ -80,4 +80,10 @@ function nameOf(address: string): string {
 /** The last part of a path. */
 export function folderName(path: string): string {
   return /[^\\/]+(?=[\\/]*$)/.exec(path)?.[0] ?? path;
+}
+
+/** The library's sentence about a problem of the backup, with the address as the user knows it. */
+export function shownTrouble({ bucket, trouble }: BucketState): string {
+  const sentence = texts.capitalised(trouble ?? '');
+  return bucket ? sentence.replaceAll(bucket, () => shownAddress(bucket)) : sentence;
 }

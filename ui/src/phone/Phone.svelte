@@ -78,6 +78,7 @@
         <p>{t('progress', { done, all: items.length })} · {t('stay')}</p>
       {/if}
       <p><strong>{summary.join(' · ')}</strong></p>
+      {#if counts.sent + counts.known > 0}<p class="soft">{t('keep')}</p>{/if}
     </div>
   {/if}
   {#if phase === 'open'}

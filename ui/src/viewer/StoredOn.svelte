@@ -17,6 +17,14 @@
   const here = $derived(app.ledger?.device);
   const away = $derived(here !== undefined && held.length > 0 && !held.some(({ is }) => is === 'here'));
 
+  const warning = $derived.by(() => {
+    const bucket = app.ledger?.bucket;
+    if (held.length === 0) return t('where.lost');
+    if (held.length === 1)
+      return `${t('where.lone')} ${t(bucket ? 'where.lone.household' : 'where.lone.advice')}`;
+    return bucket?.on_library_disk && held.every(({ is }) => is !== 'device') ? t('bucket.same.disk') : null;
+  });
+
   const adder = $derived(nameOf(photo.added_by, app.ledger));
   const named = $derived(texts.isolated(shortName(adder, NAME_MAX)));
 
@@ -59,10 +67,10 @@
         </li>
       {/each}
     </ul>
-    {#if held.length < 2}
+    {#if warning}
       <p class="lone" data-testid="where-lone">
         <Icon name="warning" size={16} />
-        <span>{held.length === 1 ? `${t('where.lone')} ${t('where.lone.advice')}` : t('where.lost')}</span>
+        <span>{warning}</span>
       </p>
     {/if}
   {/if}

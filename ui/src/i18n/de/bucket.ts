@@ -6,6 +6,7 @@ export const bucket: In<typeof english> = {
   'bucket.title': 'Backup',
   'bucket.none': 'Keine gültige Adresse',
   'bucket.stands.well': 'Aktuell',
+  'bucket.stands.same-disk': 'Auf der Festplatte der Bibliothek',
   'bucket.stands.behind': 'Wird gesichert',
   'bucket.stands.looking': 'Verbindung wird geprüft',
   'bucket.stands.trouble': 'Es gibt ein Problem',
@@ -13,14 +14,18 @@ export const bucket: In<typeof english> = {
   'bucket.attention': 'Beim Backup gibt es ein Problem.',
   'bucket.own':
     'Dieses Gerät sichert an eine eigene Adresse (KINFOLIO_BUCKET_URL), nicht an die des Haushalts.',
+  'bucket.check.disk': 'Prüfen Sie, ob die Backup-Festplatte angeschlossen ist und noch Platz hat.',
+  'bucket.details': 'Genaue Meldung',
   'bucket.same.disk':
     'Das Backup liegt auf derselben Festplatte wie Ihre Bibliothek. Geht sie kaputt, verlieren Sie beides. Verlegen Sie das Backup auf eine andere Festplatte oder in eine Cloud.',
   'bucket.waiting': 'Noch zu sichern',
+  'bucket.changes': 'Letzte Änderungen',
+  'bucket.changes.behind': 'noch nicht gesichert',
   'bucket.failed': 'Nicht gesichert',
   'bucket.vote.on': 'Bestätigt Änderungen',
   'bucket.vote.off': 'Bestätigt keine Änderungen',
   'bucket.vote.lead':
-    'Wenn auch das Backup Änderungen bestätigt, können Sie auf einem von zwei Geräten Änderungen speichern, während das andere aus ist.',
+    'Wenn auch das Backup Änderungen bestätigt, werden sie auf einem von zwei Geräten endgültig, während das andere aus ist.',
   'bucket.vote.offer':
     'Bei zwei Geräten ist eine Änderung erst endgültig, wenn beide eingeschaltet sind. Diese Cloud kann Änderungen anstelle des ausgeschalteten Geräts bestätigen.',
   'bucket.vote.both':
@@ -51,6 +56,8 @@ export const bucket: In<typeof english> = {
     'Für den Haushalt gespeichert. Dieses Gerät sichert weiterhin an seine eigene Adresse (KINFOLIO_BUCKET_URL).',
   'bucket.saved': 'Das Backup liegt jetzt in {bucket}.',
   'bucket.saved.after': 'Originale und Änderungen werden im Hintergrund dorthin kopiert.',
+  'bucket.saved.here':
+    'Dieses Gerät verwendet das Backup ab sofort. Ihre anderen Geräte folgen, sobald sie gleichzeitig mit diesem eingeschaltet sind oder Sie dort dasselbe Backup wählen.',
   'bucket.again': 'Adresse ändern',
   'location.kind': 'Wo das Backup liegt',
   'location.kind.file': 'Festplatte',

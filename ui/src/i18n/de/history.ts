@@ -27,7 +27,7 @@ export const history: In<typeof english> = {
   'undo.label.made': 'Rückgängig gemacht: {kind} „{to}“ ist wieder entfernt.',
   'undo.label.renamed': 'Rückgängig gemacht: {kind} „{to}“ heißt wieder „{from}“.',
   'undo.label.removed': 'Rückgängig gemacht: {kind} „{from}“ ist wieder da.',
-  'undo.waits': 'Ihre anderen Geräte bekommen das, sobald sie online sind.',
+  'undo.waits': 'Ausgeschaltete Geräte bekommen das später.',
   'undo.gone': {
     one: 'Noch nicht rückgängig gemacht: Das Original von {count} Foto ist auf keinem Gerät mehr vorhanden ({names}). Das Foto käme ohne seine Datei zurück. Falls Sie die Datei noch haben, importieren Sie sie zuerst wieder.',
     other:
@@ -56,7 +56,7 @@ export const history: In<typeof english> = {
   'history.undone': 'Rückgängig gemacht: {what}',
   'history.undone.unknown': 'Eine frühere Änderung rückgängig gemacht',
   'history.by': '{device}, {time}',
-  'history.waits': '{device}, {time}, noch nicht synchronisiert',
+  'history.waits': '{device}, {time}, noch nicht bestätigt',
   'history.unseen': 'Ersetzt {value}, was {device} gleichzeitig eingetragen hatte',
   'conflict.title': 'Zwei verschiedene Werte: {field}',
   'conflict.lead': 'Wählen Sie den richtigen. Beide bleiben im Verlauf.',

@@ -5,7 +5,7 @@ import type { In } from '../i18n';
 export const household: In<typeof english> = {
   'household.label': 'Haushalt',
   'household.devices': 'Geräte',
-  'household.alone.title': 'Ihre Fotos sind nur auf einem Gerät',
+  'household.alone.title': 'Ihr Haushalt hat ein Gerät',
   'household.alone':
     'Fügen Sie ein weiteres hinzu. Jedes Gerät kann Ihre ganze Bibliothek enthalten, und alle sind gleichberechtigt.',
   'household.majority':
@@ -66,7 +66,8 @@ export const household: In<typeof english> = {
   'device.keep.on-demand.hint':
     'Originale werden beim Öffnen geladen. Die letzte Kopie bleibt immer erhalten',
   'device.ledger': 'Änderungsverlauf',
-  'device.pending': 'Noch zu synchronisieren',
+  'device.pending': 'Noch zu bestätigen',
+  'device.pending.some': 'Einige',
   'device.pending.none': 'Keine',
   'device.free': 'Freier Speicher',
   'device.block': 'Block {block}',

@@ -8,6 +8,7 @@ export const phone: In<typeof english> = {
   choose: 'Fotos wählen',
   'choose.files': 'Aus Dateien wählen',
   stay: 'Lassen Sie diese Seite offen, bis alle gesendet sind.',
+  keep: 'Behalten Sie Ihre Fotos auf dem Handy, bis Kinfolio am Computer anzeigt, dass sie sicher sind.',
   progress: '{done} von {all} fertig',
   sent: { one: '{count} Foto gesendet', other: '{count} Fotos gesendet' },
   known: { one: '{count} war schon da', other: '{count} waren schon da' },
@@ -36,7 +37,7 @@ export const phone: In<typeof english> = {
   },
   'places.how':
     'Handys entfernen oft den Aufnahmeort, wenn eine Webseite Fotos anfordert. Tippen Sie auf dem iPhone beim Auswählen auf „Optionen“ und schalten Sie „Standort“ ein. Versuchen Sie unter Android „Aus Dateien wählen“. Eine App behält ihn, wenn Sie das erlauben. Ein Foto, das Sie mit Ort noch einmal senden, kommt als zweites hinzu.',
-  apps: 'Automatisch sichern, mit einer App',
+  apps: 'Automatisch senden, mit einer App',
   'apps.certificate':
     'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikatsvertrauenseinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',
   'apps.download': 'Zertifikat laden',

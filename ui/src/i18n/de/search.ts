@@ -114,7 +114,7 @@ export const search: In<typeof english> = {
   'value.is.favorite': 'Favoriten',
   'value.is.video': 'Videos',
   'value.is.duplicate': 'ähnliche Fotos',
-  'value.is.pending': 'noch nicht synchronisiert',
+  'value.is.pending': 'noch nicht bestätigt',
   'value.is.safe': 'sicher, mit zweiter Kopie',
   'value.is.only-copy': 'nur eine Kopie',
   'value.is.lost': 'Original fehlt',

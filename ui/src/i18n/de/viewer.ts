@@ -56,7 +56,7 @@ export const viewer: In<typeof english> = {
   'info.folder': 'Importiert aus {folder}',
   'info.ledger': 'Änderungsverlauf',
   'info.block': 'Block {block}',
-  'info.pending': 'Noch nicht synchronisiert',
+  'info.pending': 'Wird bestätigt, sobald Ihre Geräte gleichzeitig an sind',
   'info.megapixels': '{count} MP',
 
   'viewer.tools': 'Werkzeuge',
@@ -101,9 +101,10 @@ export const viewer: In<typeof english> = {
     'Das Original fehlt auf allen Geräten. Falls Sie die Datei noch haben, importieren Sie sie wieder: Das Foto behält Tags, Datum und Alben.',
   'where.lone.advice':
     'Lassen Sie ein weiteres Gerät alle Originale behalten, oder richten Sie ein Backup ein.',
+  'where.lone.household': 'Die Seite „Haushalt“ zeigt, wie es eine zweite bekommt.',
   'where.purged': 'Das Original wurde auf allen Geräten gelöscht.',
   'where.added': 'Hinzugefügt von {device} am {when}',
-  'where.added.pending': 'Hinzugefügt von {device}, noch nicht synchronisiert',
+  'where.added.pending': 'Hinzugefügt von {device}',
   'info.favorite.failed': 'Der Favorit wurde nicht gespeichert: {reason}',
   'info.rating.failed': 'Die Bewertung wurde nicht gespeichert: {reason}',
   'info.date.edit': 'Datum ändern',

@@ -3,20 +3,25 @@ export const bucket = {
   'bucket.title': 'Backup',
   'bucket.none': 'No usable address',
   'bucket.stands.well': 'Up to date',
+  'bucket.stands.same-disk': 'On the library’s disk',
   'bucket.stands.behind': 'Backing up',
   'bucket.stands.looking': 'Checking the connection',
   'bucket.stands.trouble': 'Needs attention',
   'bucket.attention.show': 'Show the backup',
   'bucket.attention': 'The backup needs attention.',
   'bucket.own': 'This device backs up to its own address (KINFOLIO_BUCKET_URL), not to the household’s.',
+  'bucket.check.disk': 'Check that the backup disk is connected and has free space.',
+  'bucket.details': 'What went wrong',
   'bucket.same.disk':
     'The backup is on the same disk as your library. If that disk fails, you lose both. Move the backup to another disk or to a cloud.',
   'bucket.waiting': 'Still to back up',
+  'bucket.changes': 'Latest changes',
+  'bucket.changes.behind': 'not backed up yet',
   'bucket.failed': 'Failed to back up',
   'bucket.vote.on': 'Confirms changes',
   'bucket.vote.off': 'Doesn’t confirm changes',
   'bucket.vote.lead':
-    'If the backup confirms changes too, you can save changes on one of two devices while the other one is off.',
+    'If the backup confirms changes too, they become final on one of two devices while the other one is off.',
   'bucket.vote.offer':
     'With two devices, a change is final only once both are on. This cloud can confirm changes in place of the one that is off.',
   'bucket.vote.both':
@@ -47,6 +52,8 @@ export const bucket = {
     'Saved for the household. This device still backs up to its own address (KINFOLIO_BUCKET_URL).',
   'bucket.saved': 'Backing up to {bucket}.',
   'bucket.saved.after': 'Originals and changes are copied there in the background.',
+  'bucket.saved.here':
+    'This device uses the backup from now on. Your other devices follow once they are on at the same time as this one, or if you choose the same backup there.',
   'bucket.again': 'Change the address',
   'location.kind': 'Where the backup is kept',
   'location.kind.file': 'Disk',

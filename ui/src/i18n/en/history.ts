@@ -24,7 +24,7 @@ export const history = {
   'undo.label.made': 'Undone: the {kind} “{to}” is removed again.',
   'undo.label.renamed': 'Undone: the {kind} “{to}” is called “{from}” again.',
   'undo.label.removed': 'Undone: the {kind} “{from}” is back.',
-  'undo.waits': 'Your other devices get this once they are online.',
+  'undo.waits': 'Devices that are off get this later.',
   'undo.gone': {
     one: 'Not undone yet: no device has the original of {count} photo any more ({names}). It would come back without its file. If you still have the file, import it again first.',
     other:
@@ -53,7 +53,7 @@ export const history = {
   'history.undone': 'Undone: {what}',
   'history.undone.unknown': 'Undid an earlier change',
   'history.by': '{device}, {time}',
-  'history.waits': '{device}, {time}, waiting to sync',
+  'history.waits': '{device}, {time}, not confirmed yet',
   'history.unseen': 'Replaced {value}, which {device} had set at the same time',
   'conflict.title': 'Two values for {field}',
   'conflict.lead': 'Choose the right one. Both stay in the history.',

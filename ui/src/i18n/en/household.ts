@@ -2,7 +2,7 @@
 export const household = {
   'household.label': 'Household',
   'household.devices': 'Devices',
-  'household.alone.title': 'Your photos are on one device only',
+  'household.alone.title': 'Your household has one device',
   'household.alone':
     'Add another one. Each device can hold your whole library, and none of them is in charge.',
   'household.majority':
@@ -61,7 +61,8 @@ export const household = {
   'device.keep.on-demand': 'Keep no originals',
   'device.keep.on-demand.hint': 'Originals are downloaded when you open them. The last copy is always kept',
   'device.ledger': 'Edit history',
-  'device.pending': 'Changes to sync',
+  'device.pending': 'Changes to confirm',
+  'device.pending.some': 'Some',
   'device.pending.none': 'None',
   'device.free': 'Free space',
   'device.block': 'Block {block}',

@@ -5,6 +5,7 @@ export const phone = {
   choose: 'Choose photos',
   'choose.files': 'Choose from files',
   stay: 'Keep this page open until all are sent.',
+  keep: 'Keep your photos on this phone until Kinfolio on the computer says that they are safe.',
   progress: '{done} of {all} done',
   sent: { one: '{count} photo sent', other: '{count} photos sent' },
   known: { one: '{count} was there already', other: '{count} were there already' },
@@ -31,7 +32,7 @@ export const phone = {
   },
   'places.how':
     'Phones often remove the place when a web page asks for photos. On an iPhone, tap “Options” while you choose and switch on “Location”. On Android, try “Choose from files”. An app keeps it, if you allow that. A photo that you send again with its place is added as a second one.',
-  apps: 'Back up by itself, with an app',
+  apps: 'Send automatically, with an app',
   'apps.certificate':
     'First install your household’s certificate, so that apps and this browser trust your computers. On an iPhone, also switch it on under Settings, General, About, Certificate Trust Settings. On Android, install it as a CA certificate in the security settings.',
   'apps.download': 'Download the certificate',

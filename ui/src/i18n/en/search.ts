@@ -110,7 +110,7 @@ export const search = {
   'value.is.favorite': 'favourites',
   'value.is.video': 'videos',
   'value.is.duplicate': 'look-alikes',
-  'value.is.pending': 'waiting to sync',
+  'value.is.pending': 'not confirmed yet',
   'value.is.safe': 'safe, with a second copy',
   'value.is.only-copy': 'only one copy',
   'value.is.lost': 'original missing',

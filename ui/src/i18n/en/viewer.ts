@@ -53,7 +53,7 @@ export const viewer = {
   'info.folder': 'Imported from {folder}',
   'info.ledger': 'Edit history',
   'info.block': 'Block {block}',
-  'info.pending': 'Waiting to sync',
+  'info.pending': 'Confirmed once your devices are on together',
   'info.megapixels': '{count} MP',
 
   'viewer.tools': 'Tools',
@@ -97,9 +97,10 @@ export const viewer = {
   'where.lost':
     'The original is missing on all devices. Import the file again if you still have it: the photo keeps its tags, date and albums.',
   'where.lone.advice': 'Let another device keep all originals, or set up a backup.',
+  'where.lone.household': 'The Household page shows how it gets a second one.',
   'where.purged': 'The original was deleted on all devices.',
   'where.added': 'Added by {device} on {when}',
-  'where.added.pending': 'Added by {device}, waiting to sync',
+  'where.added.pending': 'Added by {device}',
   'info.favorite.failed': 'Your favourite was not saved: {reason}',
   'info.rating.failed': 'The rating was not saved: {reason}',
   'info.date.edit': 'Change the date',
