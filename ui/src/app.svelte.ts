@@ -9,8 +9,7 @@ import { undoneLine } from './history/change-texts';
 import { redo } from './history/redo';
 import { Conflicts } from './household/conflicts.svelte';
 import { HouseholdState } from './household/household.svelte';
-import { risks, type Risk } from './household/safety';
-import { atRest, Heights, longest, statusText, type StatusText } from './household/status-text';
+import { LedgerState } from './household/ledger.svelte';
 import { t, texts } from './i18n/i18n';
 import { ImportState } from './import/import.svelte';
 import { MapState } from './map/map.svelte';
@@ -36,10 +35,6 @@ export type Phase = 'loading' | 'sign-in' | 'first-start' | 'ready' | 'failed';
 const RETRY_FIRST_MS = 700;
 const RETRY_MAX_MS = 5000;
 const NOTICE_MS = 9000;
-/** Delay before the ledger is read again: after an event, while changes are in progress, and otherwise. */
-const LEDGER_SOON_MS = 800;
-const LEDGER_UNSETTLED_MS = 3000;
-const LEDGER_AT_REST_MS = 30_000;
 /** More notices would cover the page. */
 const NOTICES_MAX = 3;
 /** Reloads everything: events may have been missed while the connection was down. */
@@ -62,6 +57,7 @@ export interface Notice {
 
 export class App {
   readonly backend: Backend;
+  readonly status: LedgerState;
   readonly timeline: TimelineState;
   readonly onThisDay: OnThisDay;
   readonly search: SearchState;
@@ -85,14 +81,6 @@ export class App {
   phase = $state<Phase>('loading');
   /** False after a request got no response, until one succeeds again. */
   online = $state(true);
-  ledger = $state.raw<Ledger | null>(null);
-  /** The numbers of the last request for the ledger, and of the one that `ledger` answers. */
-  ledgerRequested = 0;
-  ledgerAnswered = $state(0);
-  /** The height that every online device has had time to report. */
-  settled = $state(0);
-  /** Since when too few devices have been online, by this window's clock. Null while there are enough. */
-  alone = $state<number | null>(null);
   suggestedDevice = $state<string | null>(null);
   /** Whether a restore was started here and did not finish. */
   halfRestored = $state(false);
@@ -112,14 +100,12 @@ export class App {
     this.organise.isArrangedLast = false;
   });
   private readonly vanished: RemovedPhotos;
-  private readonly heights = new Heights();
-  private ledgerPoll: ReturnType<typeof setTimeout> | undefined;
-  private ledgerSoon: ReturnType<typeof setTimeout> | undefined;
 
   constructor(library: Backend) {
     const trouble = (error: unknown) => this.trouble(error);
     const backend = this.acts.watch(library);
     this.backend = backend;
+    this.status = new LedgerState(backend, { trouble, changed: (before, now) => this.onLedger(before, now) });
     this.timeline = new TimelineState(backend, trouble);
     this.onThisDay = new OnThisDay(backend);
     this.search = new SearchState(backend, trouble, (query) => this.navigation.noteSearch(query));
@@ -138,7 +124,7 @@ export class App {
     this.household = new HouseholdState(
       backend,
       trouble,
-      () => this.readLedger(),
+      () => this.status.refresh(),
       ({ name }) => {
         const device = texts.isolated(name ?? '');
         const compare = { label: t('invite.compare.go'), run: () => this.show({ name: 'household' }) };
@@ -174,14 +160,8 @@ export class App {
     });
   }
 
-  /** What the status line says. */
-  get status(): StatusText | null {
-    return this.ledger && statusText(this.ledger, texts, this.settled, !this.backend.desktop);
-  }
-
-  /** The photos that are not safe. */
-  get risks(): Risk[] {
-    return this.ledger ? risks(this.ledger, texts, !this.backend.desktop) : [];
+  get ledger(): Ledger | null {
+    return this.status.ledger;
   }
 
   /** Reads the status of the library and opens the matching page. */
@@ -190,7 +170,7 @@ export class App {
     this.retry = undefined;
     try {
       if (this.phase === 'loading') await this.begin();
-      await this.fetchLedger();
+      await this.status.load();
       await this.enter();
     } catch (error) {
       this.turnedAway(error);
@@ -355,8 +335,7 @@ export class App {
     this.unsubscribe?.();
     this.unsubscribe = null;
     clearTimeout(this.retry);
-    clearTimeout(this.ledgerSoon);
-    clearTimeout(this.ledgerPoll);
+    this.status.stop();
     this.household.stop();
     this.conflicts.stop();
     this.saved.stop();
@@ -428,15 +407,16 @@ export class App {
       return;
     }
     if (event.type === 'devices') {
-      this.refreshLedger();
+      this.status.refreshSoon();
       this.household.onDevices();
       return;
     }
     if (event.type === 'block' && this.ledger) {
-      this.ledger = { ...this.ledger, height: event.height, tip: event.tip };
+      this.status.ledger = { ...this.ledger, height: event.height, tip: event.tip };
     }
     // Changes that wait for other devices arrive without a block.
-    if (event.type === 'block' || event.type === 'photos' || event.type === 'changing') this.refreshLedger();
+    if (event.type === 'block' || event.type === 'photos' || event.type === 'changing')
+      this.status.refreshSoon();
     if (event.type === 'import') this.withdrawUndo();
     this.timeline.onEvent(event);
     this.search.onEvent(event);
@@ -473,45 +453,14 @@ export class App {
       void this.saved.load();
       void this.conflicts.load();
       this.tell(MISSED);
-      void this.readLedger();
+      void this.status.refresh();
     }
   }
 
-  /** Reads the ledger a moment after an event, not once per event. */
-  private refreshLedger(): void {
-    this.ledgerSoon ??= setTimeout(() => void this.readLedger(), LEDGER_SOON_MS);
-  }
-
-  async readLedger(): Promise<void> {
-    clearTimeout(this.ledgerSoon);
-    this.ledgerSoon = undefined;
-    try {
-      await this.fetchLedger();
-    } catch (error) {
-      this.trouble(error);
-      if (this.phase === 'ready') this.pollLedger(LEDGER_AT_REST_MS);
-    }
-  }
-
-  private pollLedger(delay: number): void {
-    clearTimeout(this.ledgerPoll);
-    this.ledgerPoll = setTimeout(() => void this.readLedger(), delay);
-  }
-
-  private async fetchLedger(): Promise<void> {
-    const request = ++this.ledgerRequested;
-    const ledger = await this.backend.ledger();
-    if (request < this.ledgerAnswered) return;
-    this.ledgerAnswered = request;
+  private onLedger(before: Ledger, now: Ledger): void {
     // What was found meanwhile was incomplete.
-    if (this.ledger?.indexing && !ledger.indexing && this.search.active) void this.search.run();
-    if (JSON.stringify(this.ledger?.safety) !== JSON.stringify(ledger.safety)) this.search.onSafety();
-    this.ledger = ledger;
-    this.alone = ledger.quorum ? null : (this.alone ?? Date.now());
-    this.settled = this.heights.note(longest(ledger), Date.now());
-    if (ledger.changing) this.refreshLedger();
-    // No event tells of new copies, of the backup, or of other devices that are catching up.
-    this.pollLedger(atRest(ledger) ? LEDGER_AT_REST_MS : LEDGER_UNSETTLED_MS);
+    if (before.indexing && !now.indexing && this.search.active) void this.search.run();
+    if (JSON.stringify(before.safety) !== JSON.stringify(now.safety)) this.search.onSafety();
   }
 }
 

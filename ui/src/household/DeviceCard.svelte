@@ -50,7 +50,7 @@
   let title: HTMLElement;
 
   const where = $derived(presence(member, ledger.device.id));
-  const stands = $derived(progress(member, members, app.settled));
+  const stands = $derived(progress(member, members, app.status.settled));
   /** For this device, the ledger's own count is more recent. */
   const pending = $derived(where === 'here' ? ledger.pending : (member.pending ?? 0));
   const voter = $derived(member.role === 'voter');

@@ -41,7 +41,7 @@
   let asking = $state<'bucket' | 'credentials' | 'key' | 'recover' | null>(null);
 
   const ledger = $derived(app.ledger);
-  const heard = $derived(app.status);
+  const heard = $derived(app.status.line);
   /** Null while the library does not respond: the status may be out of date. */
   const line = $derived(
     heard && !app.online ? { ...heard, tone: 'waiting' as const, advice: t('household.unheard') } : heard,
@@ -51,14 +51,14 @@
   const devices = $derived(members.filter((member) => member.role !== 'bucket'));
   const rule = $derived(majority(members));
   /** Those that the heading does not tell of. */
-  const risks = $derived(app.risks.filter(({ query }) => query !== line?.risk?.query));
+  const risks = $derived(app.status.risks.filter(({ query }) => query !== line?.risk?.query));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
   const copied = $derived(ledger !== null && isLoneCopy(ledger));
   const lost = $derived(
     ledger?.standing === 'good' &&
-      app.alone !== null &&
-      household.now - app.alone >= ALONE_MIN_MS &&
+      app.status.alone !== null &&
+      household.now - app.status.alone >= ALONE_MIN_MS &&
       missed(members).length > 0,
   );
   /** Why an invitation was not withdrawn. */
@@ -135,7 +135,7 @@
     {#if ledger.standing === 'removed' && app.backend.desktop}<StartOver />{/if}
 
     <!-- Risks of losing photos come first. -->
-    {#if settings.bucket && standing(settings.bucket) === 'trouble' && !app.risks.some(({ action }) => action === 'show')}
+    {#if settings.bucket && standing(settings.bucket) === 'trouble' && !app.status.risks.some(({ action }) => action === 'show')}
       <Attention testid="household-backup" text={t('bucket.attention')}>
         <button class="button" data-testid="household-backup-go" onclick={showBackup}
           >{t('bucket.attention.show')}</button

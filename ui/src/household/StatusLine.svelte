@@ -6,7 +6,7 @@
 
   const app = getApp();
 
-  const line = $derived(app.status);
+  const line = $derived(app.status.line);
 </script>
 
 <footer>

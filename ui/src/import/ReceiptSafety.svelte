@@ -13,11 +13,11 @@
 
   const app = getApp();
   /** Counts that were requested before the import ended may lack its photos. */
-  const firstRequest = app.ledgerRequested + 1;
+  const firstRequest = app.status.requested + 1;
 
-  const isKnown = $derived(app.ledgerAnswered >= firstRequest && Boolean(app.ledger?.safety));
+  const isKnown = $derived(app.status.answered >= firstRequest && Boolean(app.ledger?.safety));
   /** Missing originals concern this import only if it brought some back. */
-  const risk = $derived(app.risks.findLast(({ query }) => query !== 'is:lost' || job.returned > 0));
+  const risk = $derived(app.status.risks.findLast(({ query }) => query !== 'is:lost' || job.returned > 0));
   const verdict = $derived.by(() => {
     if (!isKnown) return 'checking';
     if (!risk) return 'safe';
@@ -25,7 +25,7 @@
   });
   const ICONS = { checking: 'clock', copying: 'clock', safe: 'check', unsafe: 'warning' } as const;
 
-  onMount(() => void app.readLedger());
+  onMount(() => void app.status.refresh());
 
   function showRemedy() {
     app.show({ name: 'household' });

@@ -26,7 +26,7 @@
   const state = $derived.by(() => {
     if (app.phase === 'first-start') return t('tray.first');
     if (!app.online || app.phase === 'failed') return t('tray.offline');
-    return app.status && ready ? app.status.sentence : t('tray.opening');
+    return app.status.line && ready ? app.status.line.sentence : t('tray.opening');
   });
 
   // The shell is created once, with the app.
