@@ -108,6 +108,7 @@ fn see_receipt(page: &Page) -> Result<(), Failure> {
         "found, added, duplicate, rejected: {}",
         page.text(&receipt)?
     );
+    page.wait("[data-testid=import-safety][data-verdict=unsafe]")?;
     Ok(())
 }
 

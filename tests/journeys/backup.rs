@@ -16,7 +16,7 @@ in_window_and_browser!(in_a_folder, in_a_cloud_that_votes, on_the_second_pc);
 const WELL: &str = "[data-testid=bucket-card][data-standing=well]";
 
 /// Checks the page with axe-core, and keeps pictures: light and dark, and in a browser also as narrow as a phone.
-fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
+pub(crate) fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
     let page = &session.page;
     for theme in ["dark", "light"] {
         page.eval(&format!(
@@ -36,7 +36,7 @@ fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
     Ok(())
 }
 
-fn fill(page: &Page, name: &str, text: &str) -> Result<(), Failure> {
+pub(crate) fn fill(page: &Page, name: &str, text: &str) -> Result<(), Failure> {
     let field = page.wait(&format!("form [name={name}]"))?;
     page.clear(&field)?;
     page.type_into(&field, text)

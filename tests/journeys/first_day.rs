@@ -55,6 +55,7 @@ fn files_dropped_on_a_browser_are_accounted_for() -> Result<(), Failure> {
         "found, added, duplicate, rejected"
     );
     until_attribute(page, &named("photo-count"), "data-count", "12")?;
+    until_attribute(page, &named("import-safety"), "data-verdict", "unsafe")?;
     session.picture("receipt")?;
     until_found(&session, "", 12)
 }

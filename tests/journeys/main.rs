@@ -16,6 +16,7 @@ mod many;
 mod organise;
 mod people;
 mod phone;
+mod safety;
 mod sharing;
 mod steps;
 mod streets;

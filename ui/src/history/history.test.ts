@@ -16,7 +16,7 @@ describe('what an undo came to', () => {
     expect(undoneLine({ ...done, change, undone: 1, skipped: 3, state: 'pending' })).toBe(
       'Undone: tag change on 1 photo. ' +
         '3 photos have been changed since then and stay as they are. ' +
-        'Your other devices get this once they are online.',
+        'Devices that are off get this later.',
     );
     expect(undoneLine({ ...done, change, undone: 0, skipped: 2 })).toMatch(/^Nothing was undone/);
     const label = { list: 'tag', from: 'beech', to: 'beach' };

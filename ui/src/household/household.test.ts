@@ -170,7 +170,7 @@ describe('the ledger line', () => {
     const line = await screen.findByTestId('ledger-line');
     expect(line.textContent).toMatch(/All 3 devices are up to date/);
     turnOff(backend);
-    await waitFor(() => expect(line.textContent).toContain('2 of 3 devices online'), { timeout: 3000 });
+    await waitFor(() => expect(line.textContent).toContain('All changes saved'), { timeout: 3000 });
   });
 });
 
@@ -264,7 +264,7 @@ describe('the household', () => {
     expect(screen.getByTestId('remove-sole').textContent).toMatch(
       /37 of its originals are on no other device/,
     );
-    expect(dialog.textContent).toMatch(/not up to date.*have to invite it.*not synced yet/s);
+    expect(dialog.textContent).toMatch(/not up to date.*have to invite it.*only on that device/s);
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('remove-device-go'));
     await waitFor(() => expect(screen.getAllByTestId('device-card')).toHaveLength(2));

@@ -52,7 +52,7 @@ describe('a card', () => {
     await app?.check();
     const cards = screen.getAllByTestId('device-card').map((one) => within(one));
     expect(cards[0]?.getByTestId('device-free').textContent).toBe('412 GB');
-    await waitFor(() => expect(cards[1]?.getByTestId('device-pending').textContent.trim()).toBe('14'));
+    await waitFor(() => expect(cards[1]?.getByTestId('device-pending').textContent.trim()).toBe('Some'));
     expect(cards[1]?.getByTestId('device-originals').dataset['count']).toBe('1203');
     expect(cards[1]?.getByTestId('device-free').textContent).toBe('2.1 GB');
   });
@@ -180,11 +180,11 @@ describe('the bucket', () => {
     expect(screen.queryByTestId('bucket-card')).toBeNull();
   });
 
-  it('waits for other devices where they are needed', async () => {
+  it('is used at once while the other device is off', async () => {
     const backend = await openHousehold({ devices: 2 });
     backend.others.set(1, { reachable: false });
     await setBucket('s3://home');
-    expect((await screen.findByTestId('bucket-after')).textContent).toContain('takes effect once');
+    expect((await screen.findByTestId('bucket-after')).textContent).toContain('uses the backup from now on');
   });
 });
 

@@ -171,9 +171,12 @@ describe('the tray', () => {
   it('says how the household stands', async () => {
     const backend = await open({ devices: 3 });
     await waitFor(() => expect(said(backend)[0]).toBe('All 3 devices are up to date'));
+    backend.others.safety = { photos: 7, safe: 0, one_copy: 7, lost: 0 };
     backend.others.set(1, { reachable: false });
     backend.others.set(2, { reachable: false });
-    await waitFor(() => expect(said(backend)[0]).toMatch(/devices online/), { timeout: 40_000 });
+    await waitFor(() => expect(said(backend)[0]).toMatch(/7 photos are only on this PC/), {
+      timeout: 40_000,
+    });
   });
 
   it('is not there without a tray', async () => {

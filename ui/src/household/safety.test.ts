@@ -1,0 +1,121 @@
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { App } from '../app.svelte';
+import { BackendError } from '../backend/backend';
+import { MemoryBackend } from '../backend/memory';
+import type { BucketState } from '../backend/types';
+import { texts } from '../i18n/i18n';
+import { householdProblems } from '../shell/household-problems';
+import { Root } from '../test-app';
+
+let app: App;
+
+afterEach(() => {
+  app.stop();
+  cleanup();
+});
+
+const counts = (one_copy: number, lost = 0) => ({ photos: 12, safe: 12 - one_copy - lost, one_copy, lost });
+const text = (testid: string) => screen.getByTestId(testid).textContent;
+const click = async (testid: string) => fireEvent.click(await screen.findByTestId(testid));
+
+/** The household page of two PCs, of which the other is off. */
+async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<MemoryBackend> {
+  const backend = new MemoryBackend({ photos: 12, devices: 2 });
+  if (bucket) await backend.changeHouseholdSettings({ bucket: 'file:///usb' });
+  Object.assign(backend.others.bucket, bucket);
+  backend.others.safety = safety;
+  backend.others.set(1, { reachable: false });
+  app = new App(backend);
+  render(Root, { app });
+  await app.check();
+  await click('ledger-line');
+  await screen.findByTestId('household-settings');
+  return backend;
+}
+
+describe('photos that are not safe', () => {
+  it('have their remedy even while others are lost', async () => {
+    await open(counts(7, 2));
+    expect(text('household-state')).toContain('2 originals are missing');
+    expect(text('household-risk')).toContain('7 photos are only on this PC');
+    await click('risk-remedy');
+    expect(await screen.findByTestId('bucket-dialog')).toBeTruthy();
+  });
+
+  it('become safe in the status line without an event', async () => {
+    const backend = await open(counts(7));
+    await click('page-photos');
+    backend.others.safety = counts(0);
+    await waitFor(() => expect(text('ledger-line')).toContain('All photos are safe'));
+  });
+
+  it('are not called safe in a receipt by counts from before the import', async () => {
+    const backend = await open();
+    const ledger = vi.spyOn(backend, 'ledger').mockRejectedValue(new BackendError('internal', 'busy'));
+    await app.imports.startPaths(['/photos']);
+    const { dataset } = await screen.findByTestId('import-safety');
+    expect(dataset['verdict']).toBe('checking');
+    ledger.mockRestore();
+    for (const [once, verdict] of [
+      [3, 'unsafe'],
+      [0, 'safe'],
+    ] as const) {
+      backend.others.safety = counts(once);
+      await app.status.refresh();
+      await waitFor(() => expect(dataset['verdict']).toBe(verdict));
+    }
+  });
+});
+
+describe('the card of the backup', () => {
+  it('does not reassure on the disk of the library', async () => {
+    await open(counts(12), { on_library_disk: true });
+    expect(text('bucket-card')).not.toContain('Up to date');
+    expect(text('bucket-same-disk')).toContain('you lose both');
+    expect(text('risk-remedy')).toContain('Move the backup');
+  });
+
+  it('tells of changes that it lacks, without a URL', async () => {
+    await open(counts(0), { changes_behind: 3, blocks_behind: 1, trouble: 'the backup file:///usb is full' });
+    expect(text('bucket-ledger')).toContain('not backed up yet');
+    expect(text('bucket-card')).toContain('The backup /usb is full');
+  });
+});
+
+describe('a removed device', () => {
+  const late = [{ device: 'ab', name: 'Old PC' }];
+
+  it.each([true, false])('is called gone only after that question (off: %s)', async (isOff) => {
+    const backend = await open();
+    const remove = vi.spyOn(backend, 'removeDevice');
+    backend.others.set(1, { reachable: !isOff });
+    await app.status.refresh();
+    await fireEvent.click(
+      within(screen.getAllByTestId('device-card')[1] as HTMLElement).getByTestId('device-menu'),
+    );
+    await click('device-remove');
+    backend.others.set(1, { reachable: false });
+    await app.status.refresh();
+    expect(text('remove-device').includes('gone for good?')).toBe(isOff);
+    await click('remove-device-go');
+    expect(remove).toHaveBeenCalledWith(backend.others.at(1).id, isOff);
+  });
+
+  it.each(['accept', 'dismiss'])(
+    'leaves changes that a person can %s, also after an error',
+    async (answer) => {
+      const backend = await open(counts(0), { late });
+      expect(text('ledger-line')).toContain('A removed device left changes');
+      expect(householdProblems(await backend.ledger(), texts).at(-1)?.body).toContain('Old PC');
+      const settle = vi.spyOn(backend.backup, 'settleLateChanges');
+      settle.mockRejectedValueOnce(new BackendError('odd', 'no disk'));
+      await click(`late-${answer}`);
+      expect((await screen.findByTestId('late-fault')).textContent).toContain('no disk');
+      backend.others.bucket.late = [];
+      await click(`late-${answer}`);
+      await waitFor(() => expect(screen.queryByTestId('late-changes')).toBeNull());
+      expect(settle).toHaveBeenLastCalledWith('ab', answer === 'accept');
+    },
+  );
+});
