@@ -253,7 +253,7 @@
           {t('device.unheard')}
         {:else}
           <span class={stands.is} title={t('device.block', { block: member.height ?? 0 })}>
-            {stands.is === 'current' ? t('device.current') : t('device.behind', { count: stands.blocks })}
+            {t(`device.${stands.is}`)}
           </span>
         {/if}
       </dd>

@@ -113,7 +113,7 @@
   {/snippet}
   {#if ledger && line}
     <section class="state {line.tone}" data-testid="household-state" data-tone={line.tone}>
-      <span class="sign">
+      <span class="sign" title={t('household.hash', { block: ledger.height, tip: line.tip })}>
         <Icon name={TONE_ICONS[line.tone]} size={24} />
       </span>
       <div role="status">
@@ -123,7 +123,6 @@
       </div>
       {#if line.risk}<div class="remedies">{@render remedies(line.risk)}</div>{/if}
       <p class="facts">
-        <span title={ledger.tip}>{t('household.hash', { block: ledger.height, tip: line.tip })}</span>
         {#if rule.voters > 1 && ledger.standing === 'good'}
           <span>
             {rule.voters === 2 ? t('household.majority.both') : t('household.majority', rule)}

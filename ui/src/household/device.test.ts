@@ -31,7 +31,7 @@ describe('devices', () => {
     const members = [member('a'), member('b', { height: 4 }), member('c', { height: null })];
     expect(members.map((one) => progress(one, members))).toEqual([
       { is: 'current' },
-      { is: 'behind', blocks: 6 },
+      { is: 'behind' },
       { is: 'unheard' },
     ]);
   });

@@ -4,7 +4,7 @@ import { texts, type Texts } from '../i18n/i18n';
 
 export type Presence = 'here' | 'online' | 'away';
 /** Compared with the longest known chain. `unheard`: the device has not reported yet. */
-export type Progress = { is: 'current' } | { is: 'behind'; blocks: number } | { is: 'unheard' };
+export type Progress = { is: 'current' } | { is: 'behind' } | { is: 'unheard' };
 
 /** The ledger's limit. */
 export const NAME_CHARS_MAX = 100;
@@ -50,9 +50,7 @@ export function presence(member: Member, here: string): Presence {
 export function progress(member: Member, members: readonly Member[], settled = Infinity): Progress {
   if (member.height === null || member.height === undefined) return { is: 'unheard' };
   const top = Math.max(...members.map((one) => one.height ?? 0));
-  return member.height < Math.min(top, settled)
-    ? { is: 'behind', blocks: top - member.height }
-    : { is: 'current' };
+  return member.height < Math.min(top, settled) ? { is: 'behind' } : { is: 'current' };
 }
 
 /** Whether the household would have no voter without this device's vote. */

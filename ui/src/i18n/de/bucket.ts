@@ -233,7 +233,7 @@ export const bucket: In<typeof english> = {
     'Sobald Sie hier etwas ändern, ist dieses Gerät das einzige im Haushalt, und die alten Geräte werden entfernt. Falls eines der alten Geräte noch funktioniert, ändern Sie hier nichts, sondern treten Sie dessen Haushalt bei.',
   'restored.open': 'Bibliothek öffnen',
   'recover.open.copied': 'Mit dieser Bibliothek weitermachen …',
-  'recover.open': 'Die anderen Geräte sind endgültig verloren …',
+  'recover.open': 'Sind die anderen Geräte für immer verloren?',
   'recover.title': 'Ohne die verlorenen Geräte weitermachen?',
   'recover.title.copied': 'Mit dieser Bibliothek weitermachen?',
   'recover.go.copied': 'Hier weitermachen',

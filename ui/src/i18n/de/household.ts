@@ -72,7 +72,7 @@ export const household: In<typeof english> = {
   'device.free': 'Freier Speicher',
   'device.block': 'Block {block}',
   'device.current': 'aktuell',
-  'device.behind': { one: '{count} Block zurück', other: '{count} Blöcke zurück' },
+  'device.behind': 'nicht aktuell',
   'device.unheard': 'Unbekannt',
   'device.more': 'Optionen für {device}',
   'device.rename': 'Umbenennen',

@@ -214,7 +214,7 @@ export const bucket = {
     'Once you change something here, this device becomes the only one in the household and the old devices are removed. If one of the old devices still works, don’t change anything here: join that household instead.',
   'restored.open': 'Open the library',
   'recover.open.copied': 'Continue with this library…',
-  'recover.open': 'The other devices are lost for good…',
+  'recover.open': 'Are the other devices lost for good?',
   'recover.title': 'Continue without the lost devices?',
   'recover.title.copied': 'Continue with this library?',
   'recover.go.copied': 'Continue here',

@@ -67,7 +67,7 @@ export const household = {
   'device.free': 'Free space',
   'device.block': 'Block {block}',
   'device.current': 'up to date',
-  'device.behind': { one: '{count} block behind', other: '{count} blocks behind' },
+  'device.behind': 'not up to date',
   'device.unheard': 'Unknown',
   'device.more': 'Options for {device}',
   'device.rename': 'Rename',
