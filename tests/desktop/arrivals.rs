@@ -39,6 +39,7 @@ fn a_card_is_offered_a_folder_is_watched_and_the_port_follows_the_switch() -> Re
         harness::pictures::small(&mut harness::prng::Prng::new(1)),
     )?;
     page.wait("[data-testid=photo-count][data-count='3']")?;
+    click("import-close")?;
     click("page-settings")?;
     page.wait("[data-testid=watched-remove]")?;
     page.eval("document.querySelector('[data-testid=settings-phones]')?.scrollIntoView()")?;
