@@ -113,6 +113,11 @@
     color: var(--ink);
   }
 
+  summary {
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+
   .is-same-disk .dot,
   .is-behind .dot {
     background: var(--accent);
