@@ -52,6 +52,7 @@
   const rule = $derived(majority(members));
   /** Those that the heading does not tell of. */
   const risks = $derived(app.status.risks.filter(({ query }) => query !== line?.risk?.query));
+  const leadsToBackup = $derived(app.status.risks.some(({ action }) => action === 'show'));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
   const copied = $derived(ledger !== null && isLoneCopy(ledger));
@@ -134,7 +135,7 @@
     {#if ledger.standing === 'removed' && app.backend.desktop}<StartOver />{/if}
 
     <!-- Risks of losing photos come first. -->
-    {#if settings.bucket && standing(settings.bucket) === 'trouble' && !app.status.risks.some(({ action }) => action === 'show')}
+    {#if settings.bucket && standing(settings.bucket) === 'trouble' && !leadsToBackup}
       <Attention testid="household-backup" text={t('bucket.attention')}>
         <button class="button" data-testid="household-backup-go" onclick={showBackup}
           >{t('bucket.attention.show')}</button

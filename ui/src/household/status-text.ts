@@ -6,8 +6,8 @@ import { spoken } from './device';
 import { areAllSafe, repairAdvice, risks, type Risk } from './safety';
 
 /**
- * `good`: nothing to do. `waiting`: resolves itself, or once a device is turned on. `warning`: someone should act before
- * anything is lost. `trouble`: someone has to act, and is notified.
+ * `good`: nothing to do. `waiting`: resolves itself, or once a device is turned on. `warning`: someone should act
+ * before anything is lost. `trouble`: someone has to act, and is notified.
  */
 export type Tone = 'good' | 'waiting' | 'warning' | 'trouble';
 
@@ -36,7 +36,7 @@ const REPORTED_MS = 5000;
 
 type Status = [tone: Tone, sentence: string, advice?: string];
 
-/** `settled` is the height that every online device has had time to report. See `Heights`, and `risks` for `isRemote`. */
+/** `settled` is the height that every online device has had time to report. See `Heights` and `risks`. */
 export function statusText(
   ledger: Ledger,
   words: Texts = texts,
