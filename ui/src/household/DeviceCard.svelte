@@ -14,6 +14,7 @@
     isLastVoter,
     isTight,
     isTooLong,
+    mayBeGone,
     NAME_TYPED_MAX,
     placed,
     presence,
@@ -49,7 +50,7 @@
   let title: HTMLElement;
 
   const where = $derived(presence(member, ledger.device.id));
-  const stands = $derived(progress(member, members, app.settled));
+  const stands = $derived(progress(member, members, app.status.settled));
   /** For this device, the ledger's own count is more recent. */
   const pending = $derived(where === 'here' ? ledger.pending : (member.pending ?? 0));
   const voter = $derived(member.role === 'voter');
@@ -88,13 +89,14 @@
       ...keeping(),
     ];
     if (where !== 'here') {
+      const isNeeded = last && !mayBeGone(member, ledger);
       entries.push({
         label: t('device.remove'),
         testid: 'device-remove',
         danger: true,
-        disabled: last,
+        disabled: isNeeded,
         choose: onremove,
-        ...(last ? { hint: t('device.last.voter') } : {}),
+        ...(isNeeded ? { hint: t('device.last.voter') } : {}),
       });
     }
     return entries;
@@ -246,18 +248,19 @@
     <dl>
       <dt>{t('device.ledger')}</dt>
       <dd>
-        {#if stands.is === 'unheard'}
+        <!-- Which pending changes an offline device has taken from the backup is not known. -->
+        {#if stands.is === 'unheard' || (stands.is === 'current' && !member.reachable && ledger.pending > 0)}
           {t('device.unheard')}
         {:else}
           <span class={stands.is} title={t('device.block', { block: member.height ?? 0 })}>
-            {stands.is === 'current' ? t('device.current') : t('device.behind', { count: stands.blocks })}
+            {t(`device.${stands.is}`)}
           </span>
         {/if}
       </dd>
       <dt>{t('device.pending')}</dt>
-      <dd class:behind={pending > 0} data-testid="device-pending">
+      <dd data-testid="device-pending">
         {#if pending > 0}
-          {texts.number(pending)}
+          {t('device.pending.some')}
         {:else}
           {t(stands.is === 'unheard' ? 'device.unheard' : 'device.pending.none')}
         {/if}

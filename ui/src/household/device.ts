@@ -1,10 +1,10 @@
 /** The texts on a device's card. Pure: the current time is a parameter. */
-import type { Member } from '../backend/types';
+import type { Ledger, Member } from '../backend/types';
 import { texts, type Texts } from '../i18n/i18n';
 
 export type Presence = 'here' | 'online' | 'away';
 /** Compared with the longest known chain. `unheard`: the device has not reported yet. */
-export type Progress = { is: 'current' } | { is: 'behind'; blocks: number } | { is: 'unheard' };
+export type Progress = { is: 'current' } | { is: 'behind' } | { is: 'unheard' };
 
 /** The ledger's limit. */
 export const NAME_CHARS_MAX = 100;
@@ -50,9 +50,7 @@ export function presence(member: Member, here: string): Presence {
 export function progress(member: Member, members: readonly Member[], settled = Infinity): Progress {
   if (member.height === null || member.height === undefined) return { is: 'unheard' };
   const top = Math.max(...members.map((one) => one.height ?? 0));
-  return member.height < Math.min(top, settled)
-    ? { is: 'behind', blocks: top - member.height }
-    : { is: 'current' };
+  return member.height < Math.min(top, settled) ? { is: 'behind' } : { is: 'current' };
 }
 
 /** Whether the household would have no voter without this device's vote. */
@@ -129,4 +127,17 @@ export const RECENT_DAYS = 90;
 export function placed(placement: string): 'all' | 'recent' | 'on-demand' {
   if (placement.startsWith('recent')) return 'recent';
   return placement === 'on-demand' ? 'on-demand' : 'all';
+}
+
+/** Maximum characters of a device name in a sentence. */
+const NAME_SPOKEN_MAX = 32;
+
+/** A device's name for a sentence: shortened, and with its text direction isolated. */
+export function spoken({ name }: Pick<Member, 'name'>, words: Texts = texts): string {
+  return words.isolated(shortName(name, NAME_SPOKEN_MAX));
+}
+
+/** Whether its removal would wait for a majority, unless the user says that it is gone for good. */
+export function mayBeGone(member: Member, { quorum }: Ledger): boolean {
+  return !member.reachable && !quorum;
 }

@@ -5,7 +5,7 @@ import type { In } from '../i18n';
 export const household: In<typeof english> = {
   'household.label': 'Haushalt',
   'household.devices': 'Geräte',
-  'household.alone.title': 'Ihre Fotos sind nur auf einem Gerät',
+  'household.alone.title': 'Ihr Haushalt hat ein Gerät',
   'household.alone':
     'Fügen Sie ein weiteres hinzu. Jedes Gerät kann Ihre ganze Bibliothek enthalten, und alle sind gleichberechtigt.',
   'household.majority':
@@ -23,12 +23,6 @@ export const household: In<typeof english> = {
     other: '{count} Fotos auf zwei Geräten geändert',
   },
   'household.conflicts.show': 'Fotos anzeigen',
-  'household.lone': {
-    one: '{count} Original liegt nur auf einem Gerät. Geht das Gerät verloren, ist auch das Foto weg. Lassen Sie ein weiteres Gerät alle Originale behalten, oder richten Sie ein Backup ein.',
-    other:
-      '{count} Originale liegen nur auf einem Gerät. Geht das Gerät verloren, sind auch die Fotos weg. Lassen Sie ein weiteres Gerät alle Originale behalten, oder richten Sie ein Backup ein.',
-  },
-  'household.lone.bucket': 'Backup einrichten …',
   'settings.apart.search': 'Zwei Geräte haben die Suche „{name}“ gespeichert',
   'settings.apart.field': 'Zwei Geräte haben das Feld „{name}“ geändert',
   'settings.apart.placement': 'Zwei Geräte haben geändert, welche Originale {name} behält',
@@ -72,12 +66,13 @@ export const household: In<typeof english> = {
   'device.keep.on-demand.hint':
     'Originale werden beim Öffnen geladen. Die letzte Kopie bleibt immer erhalten',
   'device.ledger': 'Änderungsverlauf',
-  'device.pending': 'Noch zu synchronisieren',
+  'device.pending': 'Noch zu bestätigen',
+  'device.pending.some': 'Einige',
   'device.pending.none': 'Keine',
   'device.free': 'Freier Speicher',
   'device.block': 'Block {block}',
   'device.current': 'aktuell',
-  'device.behind': { one: '{count} Block zurück', other: '{count} Blöcke zurück' },
+  'device.behind': 'nicht aktuell',
   'device.unheard': 'Unbekannt',
   'device.more': 'Optionen für {device}',
   'device.rename': 'Umbenennen',
@@ -119,9 +114,8 @@ export const household: In<typeof english> = {
     other:
       'Soweit bekannt, liegen {count} seiner Originale auf keinem anderen Gerät. Kopieren Sie sie zuerst auf ein anderes Gerät oder in ein Backup, sonst gehen sie verloren.',
   },
-  'remove.lost.edits': 'Änderungen, die es noch nicht synchronisiert hat, gehen ebenfalls verloren.',
-  'remove.lost':
-    'Änderungen, die es noch nicht synchronisiert hat, und Originale, die nur dort liegen, gehen verloren.',
+  'remove.lost.edits': 'Änderungen, die es nur dort gibt, gehen ebenfalls verloren.',
+  'remove.lost': 'Fotos und Änderungen, die es nur dort gibt, gehen verloren.',
   'remove.behind':
     'Es war zuletzt {when} online und dabei nicht auf dem neuesten Stand. Vielleicht hat es Fotos, die auf keinem anderen Gerät sind. Schalten Sie es möglichst vorher ein.',
   'remove.away':
@@ -129,6 +123,13 @@ export const household: In<typeof english> = {
   'remove.kept': 'Die Fotos, die auf dem Gerät selbst gespeichert sind, werden nicht gelöscht.',
   'remove.go': 'Gerät entfernen',
   'remove.going': 'Wird entfernt …',
+  'remove.gone.title': 'Ist {device} für immer weg?',
+  'remove.gone':
+    'Entfernen Sie es jetzt nur, wenn es kaputt, verloren oder gestohlen ist. Funktioniert es noch, brechen Sie ab, und schalten Sie es zuerst ein: Vielleicht hat es Fotos, die es sonst nirgends gibt.',
+  'remove.gone.go': 'Es ist weg: entfernen',
+  'remove.backup': 'Fotos und Änderungen, die es im Backup hinterlassen hat, bleiben erhalten.',
+  'remove.backup.away':
+    'Falls das Backup nicht verbunden ist, verbinden Sie es zuerst. Sonst werden Sie später nach den Fotos und Änderungen gefragt, die das Gerät dort hinterlassen hat.',
   'over.offer':
     'Um wieder beizutreten oder einen neuen Haushalt zu gründen, braucht dieses Gerät eine leere Bibliothek.',
   'over.go': 'Neu anfangen',
@@ -137,4 +138,11 @@ export const household: In<typeof english> = {
   'over.kept':
     'Nichts wird gelöscht. Der Ordner der Bibliothek bleibt erhalten, mit „-until-“ und dem heutigen Datum am Ende seines Namens. Fotos, die nur dieses Gerät hat, bleiben dort: Exportieren Sie sie vorher, wenn Sie sie mitnehmen möchten.',
   'over.failed': 'Neu anfangen ist fehlgeschlagen: {reason}',
+  'late.text':
+    '{device} wurde entfernt, aber im Backup sind neue Fotos oder Änderungen von dort aufgetaucht. Übernehmen Sie sie, wenn sie von Ihrer Familie stammen. Wurde das Gerät gestohlen oder weggegeben, ignorieren Sie sie.',
+  'late.accept': 'Änderungen übernehmen',
+  'late.dismiss': 'Ignorieren',
+  'late.accepted': 'Die Änderungen wurden in Ihre Bibliothek übernommen.',
+  'late.dismissed': 'Die Änderungen wurden nicht in Ihre Bibliothek übernommen.',
+  'late.failed': 'Ihre Antwort wurde nicht gespeichert: {reason}',
 };

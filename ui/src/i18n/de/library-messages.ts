@@ -38,8 +38,8 @@ export const libraryMessages: Record<MessageText, string> = {
     '`{given}` ist weder Zahl noch Tag; schreiben Sie >12, 3..5, <2019-07 oder 2018..2019',
   'after `has:` stands gps, caption, conflict, tags, albums or people':
     'nach `has:` ist möglich: gps, caption, conflict, tags, albums oder people',
-  'after `is:` stands favorite, trashed, pending, video or duplicate':
-    'nach `is:` ist möglich: favorite, trashed, pending, video, duplicate, portrait, landscape, square oder panorama',
+  'after `is:` stands favorite, trashed, pending, safe, only-copy, lost, video or duplicate':
+    'nach `is:` ist möglich: favorite, trashed, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',
   '`{given}` is not between 0 and {max}': '`{given}` liegt nicht zwischen 0 und {max}',
   '`{given}` is not a whole number; write 400, >400, <=400 or 100..400':
     '`{given}` ist keine ganze Zahl; schreiben Sie 400, >400, <=400 oder 100..400',
@@ -144,7 +144,7 @@ export const libraryMessages: Record<MessageText, string> = {
   'its field `{field}` stays as it is here; the file says {told}':
     'das Feld `{field}` bleibt unverändert; in der Datei steht {told}',
   '{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself':
-    '{path} ist nicht mehr verfügbar. Bereits importierte Fotos sind sicher. Schließen Sie das Laufwerk wieder an, oder legen Sie den Ordner zurück, dann geht der Import von selbst weiter',
+    '{path} ist nicht mehr verfügbar. Bereits importierte Fotos bleiben erhalten. Schließen Sie das Laufwerk wieder an, oder legen Sie den Ordner zurück, dann geht der Import von selbst weiter',
   'this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`':
     'dieses Gerät wurde aus {backup} wiederhergestellt. Bevor es Fotos hinzufügen kann, muss es dort prüfen, ob ein anderes Gerät seinen Platz eingenommen hat. Schließen Sie dieses Backup an, dann geht der Import von selbst weiter. Gibt es das Backup nicht mehr, führen Sie `kinfolio devices recover` aus',
   'the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields':

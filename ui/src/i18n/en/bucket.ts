@@ -3,18 +3,25 @@ export const bucket = {
   'bucket.title': 'Backup',
   'bucket.none': 'No usable address',
   'bucket.stands.well': 'Up to date',
+  'bucket.stands.same-disk': 'On the library’s disk',
   'bucket.stands.behind': 'Backing up',
   'bucket.stands.looking': 'Checking the connection',
   'bucket.stands.trouble': 'Needs attention',
   'bucket.attention.show': 'Show the backup',
   'bucket.attention': 'The backup needs attention.',
   'bucket.own': 'This device backs up to its own address (KINFOLIO_BUCKET_URL), not to the household’s.',
+  'bucket.check.disk': 'Check that the backup disk is connected and has free space.',
+  'bucket.details': 'What went wrong',
+  'bucket.same.disk':
+    'The backup is on the same disk as your library. If that disk fails, you lose both. Move the backup to another disk or to a cloud.',
   'bucket.waiting': 'Still to back up',
+  'bucket.changes': 'Latest changes',
+  'bucket.changes.behind': 'not backed up yet',
   'bucket.failed': 'Failed to back up',
   'bucket.vote.on': 'Confirms changes',
   'bucket.vote.off': 'Doesn’t confirm changes',
   'bucket.vote.lead':
-    'If the backup confirms changes too, you can save changes on one of two devices while the other one is off.',
+    'If the backup confirms changes too, they become final on one of two devices while the other one is off.',
   'bucket.vote.offer':
     'With two devices, a change is final only once both are on. This cloud can confirm changes in place of the one that is off.',
   'bucket.vote.both':
@@ -45,6 +52,8 @@ export const bucket = {
     'Saved for the household. This device still backs up to its own address (KINFOLIO_BUCKET_URL).',
   'bucket.saved': 'Backing up to {bucket}.',
   'bucket.saved.after': 'Originals and changes are copied there in the background.',
+  'bucket.saved.here':
+    'This device uses the backup from now on. Your other devices follow once they are on at the same time as this one, or if you choose the same backup there.',
   'bucket.again': 'Change the address',
   'location.kind': 'Where the backup is kept',
   'location.kind.file': 'Disk',
@@ -188,6 +197,10 @@ export const bucket = {
   'restored.title': '{household} is back',
   'restored.lead':
     'Your tags, albums, captions and edits are all here. The originals are still downloading, starting with the photos you look at.',
+  'restored.lead.partly':
+    'A part of the backup could not be used. The rest is here, and its originals are still downloading.',
+  'restored.left.out':
+    'Some recent photos or changes are missing. Keep the backup and any old device that you still have. If you have another backup disk, it may hold them.',
   'restored.as.of':
     'The latest change in this backup is from {date}. Later changes are missing. If you have another backup disk, it may be more recent.',
   'restored.others':
@@ -201,7 +214,7 @@ export const bucket = {
     'Once you change something here, this device becomes the only one in the household and the old devices are removed. If one of the old devices still works, don’t change anything here: join that household instead.',
   'restored.open': 'Open the library',
   'recover.open.copied': 'Continue with this library…',
-  'recover.open': 'The other devices are lost for good…',
+  'recover.open': 'Are the other devices lost for good?',
   'recover.title': 'Continue without the lost devices?',
   'recover.title.copied': 'Continue with this library?',
   'recover.go.copied': 'Continue here',
