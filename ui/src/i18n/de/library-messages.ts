@@ -38,7 +38,7 @@ export const libraryMessages: Record<MessageText, string> = {
     '`{given}` ist weder Zahl noch Tag; schreiben Sie >12, 3..5, <2019-07 oder 2018..2019',
   'after `has:` stands gps, caption, conflict, tags, albums or people':
     'nach `has:` ist möglich: gps, caption, conflict, tags, albums oder people',
-  'after `is:` stands favorite, trashed, pending, safe, only-copy, lost, video or duplicate':
+  'after `is:` stands favorite, trashed, pending, video or duplicate':
     'nach `is:` ist möglich: favorite, trashed, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',
   '`{given}` is not between 0 and {max}': '`{given}` liegt nicht zwischen 0 und {max}',
   '`{given}` is not a whole number; write 400, >400, <=400 or 100..400':
