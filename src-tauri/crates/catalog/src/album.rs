@@ -10,8 +10,7 @@ use std::mem::discriminant;
 use serde::{Deserialize, Serialize};
 
 use crate::label::{LabelKind, LabelRename};
-use crate::merge::Seen;
-use crate::merge::{Author, Stamp};
+use crate::merge::{Author, Seen, Stamp};
 use crate::photo_id::PhotoId;
 use crate::settings::{SEARCH_CHARS_MAX, SettingsError};
 

@@ -9,8 +9,7 @@ mod wire;
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use kinfolio_chain::{Batch, Summary};
-use kinfolio_chain::{Block, DeviceId, Height, Payload};
+use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 use kinfolio_metadata::Metadata;
 
 use crate::label::{LabelKind, LabelRename};

@@ -15,8 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::album::Renames;
 use crate::label::LabelKind;
-use crate::merge::Seen;
-use crate::merge::{Author, Stamp};
+use crate::merge::{Author, Seen, Stamp};
 use crate::settings::SettingsError;
 
 /// Most decisions that one photo keeps. Beyond that the oldest are dropped.

@@ -12,9 +12,8 @@ use kinfolio_library::{Library, LibraryError};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::ids;
 use crate::request::User;
-use crate::{Refusal, account, assets};
+use crate::{Refusal, account, assets, ids};
 
 /// What can be asked for, with the type of its lines. For other types there is nothing to send.
 const USERS: [(&str, &str); 3] = [

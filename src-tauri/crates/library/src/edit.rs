@@ -8,7 +8,7 @@ use bytes::Bytes;
 use kinfolio_catalog::{
     ActionId, Change, EditContext, EditId, LabelKind, LibraryEdit, PhotoId, View, WallTime,
 };
-use kinfolio_common::random;
+use kinfolio_common::{now_ms, random};
 use kinfolio_node::Receipt;
 
 use crate::changing;
@@ -21,7 +21,6 @@ use crate::library::Library;
 use crate::pictures;
 use crate::query;
 use crate::shown;
-use kinfolio_common::now_ms;
 
 /// Most photos that a request may list, and that always change in one block.
 pub const PHOTOS_MAX: usize = 100_000;

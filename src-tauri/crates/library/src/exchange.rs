@@ -35,8 +35,7 @@ use std::time::Duration;
 use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
 use kinfolio_catalog::PhotoId;
-use kinfolio_node::OpenedFile;
-use kinfolio_node::{DeviceId, FileKind, FileRef, MemberStatus, Role};
+use kinfolio_node::{DeviceId, FileKind, FileRef, MemberStatus, OpenedFile, Role};
 
 use crate::library::Library;
 

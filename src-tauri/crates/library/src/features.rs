@@ -4,8 +4,7 @@
 use std::sync::atomic::Ordering;
 
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
-use kinfolio_node::MemberStatus;
-use kinfolio_node::Role;
+use kinfolio_node::{MemberStatus, Role};
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;

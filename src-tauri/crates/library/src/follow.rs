@@ -4,8 +4,7 @@
 use std::time::Duration;
 
 use kinfolio_catalog::{Catalog, PhotoId, Span};
-use kinfolio_node::Batch;
-use kinfolio_node::{Block, Node};
+use kinfolio_node::{Batch, Block, Node};
 use tokio::sync::watch;
 use tokio::time::timeout;
 

@@ -15,15 +15,15 @@ mod origin;
 use std::path::Path;
 
 use kinfolio_bucket::{Bucket, Contents};
-use kinfolio_catalog::Cursor;
-use kinfolio_catalog::PhotoId;
-use kinfolio_node::Node;
-use kinfolio_node::{IDENTITY_FOLDER, NodeError, RecoveryKey, Restoring};
+use kinfolio_catalog::{Cursor, PhotoId};
+use kinfolio_node::{IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
 
 use crate::bucket::credentials::{self, Credentials, connect_with};
-use crate::bucket::{FoundFolder, LocalFile, take_for_restore};
-use crate::bucket::{Part, epochs, has_segment, newest_branch, read_segment};
+use crate::bucket::{
+    FoundFolder, LocalFile, Part, epochs, has_segment, newest_branch, read_segment,
+    take_for_restore,
+};
 use crate::checkpoint::{CheckpointVerification, mark_unproven};
 use crate::device_settings::DeviceSettings;
 use crate::error::LibraryError;

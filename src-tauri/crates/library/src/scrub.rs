@@ -12,8 +12,7 @@ mod pass;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kinfolio_catalog::Cursor;
-use kinfolio_catalog::{Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
+use kinfolio_catalog::{Cursor, Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
 use kinfolio_photos::{PreviewSize, original_check};
 
 use crate::background::{self, Errors, Next, Worker};

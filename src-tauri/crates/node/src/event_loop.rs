@@ -15,10 +15,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use kinfolio_chain::EditId;
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{EndObserver, StoreError};
-use kinfolio_chain::{DeviceId, Height, Incarnation, Role};
+use kinfolio_chain::{DeviceId, EditId, Height, Incarnation, Role};
 use kinfolio_common::now_ms;
 use kinfolio_consensus::Micros;
 use kinfolio_transport::{Contact, Entry, EntryReceipt, LinkEvent};

@@ -14,8 +14,7 @@ use kinfolio_common::now_ms;
 use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::disk::Disk;
-use crate::engine::SUBMITTED_EDITS_MAX;
-use crate::engine::{BATCH_BYTES_MAX, Clock};
+use crate::engine::{BATCH_BYTES_MAX, Clock, SUBMITTED_EDITS_MAX};
 use crate::error::{NodeError, SubmitError};
 use crate::event_loop::{EventLoop, Request};
 use crate::folder_marks;

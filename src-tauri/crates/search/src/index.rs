@@ -14,16 +14,14 @@ use std::panic::{self, AssertUnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kinfolio_catalog::Cursor;
-use kinfolio_catalog::{CatalogError, Height, View};
+use kinfolio_catalog::{CatalogError, Cursor, Height, View};
 use kinfolio_common::files::is_disk_full;
 use parking_lot::Mutex;
-use tantivy::IndexWriter;
 use tantivy::collector::Collector;
 use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenWriteError};
 use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
-use tantivy::{IndexReader, ReloadPolicy, Searcher, TantivyError};
+use tantivy::{IndexReader, IndexWriter, ReloadPolicy, Searcher, TantivyError};
 
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;

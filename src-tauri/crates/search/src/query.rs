@@ -15,8 +15,7 @@ mod value;
 use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
-use kinfolio_catalog::PhotoId;
-use kinfolio_catalog::Safety;
+use kinfolio_catalog::{PhotoId, Safety};
 use kinfolio_messages::Message;
 
 use crate::geo::{Circle, Rectangle};

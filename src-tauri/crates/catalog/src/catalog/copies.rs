@@ -6,9 +6,8 @@ use std::collections::BTreeMap;
 use kinfolio_chain::{DeviceId, Height};
 
 use super::layers::{ReadTable, ReadableTable};
-use super::row;
 use super::row::PhotoRow;
-use super::{CatalogError, Snapshot, household, tables};
+use super::{CatalogError, Snapshot, household, row, tables};
 use crate::photo::HistoryEvent;
 use crate::photo_id::PhotoId;
 use kinfolio_metadata::WallTime;

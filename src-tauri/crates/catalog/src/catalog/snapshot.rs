@@ -6,8 +6,7 @@ use std::ops::Bound;
 use kinfolio_chain::{BlockHash, DeviceId, EditId, Height};
 use redb::ReadTransaction;
 
-use super::layers::ReadableTable;
-use super::layers::Reader;
+use super::layers::{ReadableTable, Reader};
 use super::row::{self, HistoryKind, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
 use super::{Catalog, CatalogError, hash, tables};

@@ -4,7 +4,7 @@
 //! if a key starts with a hash. Only [`PHOTOS`] needs such a key.
 
 use kinfolio_chain::{BlockHash, EditId, Height};
-use redb::{ReadTransaction, ReadableTable, TableDefinition, TableError, WriteTransaction};
+use redb::{ReadTransaction, TableDefinition, TableError, WriteTransaction};
 
 use super::CatalogError;
 use super::layers::{self, ReadableTable as _};

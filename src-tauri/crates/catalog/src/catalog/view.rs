@@ -12,9 +12,8 @@ mod undoing;
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
-use super::Snapshot;
 use super::pending::{self, BatchRow};
-use super::{Catalog, CatalogError};
+use super::{Catalog, CatalogError, Snapshot};
 use crate::album::Album;
 use crate::merge::PENDING;
 use crate::payload::{ActionName, DecodedEdit, LibraryEdit};

@@ -9,8 +9,7 @@ mod photos;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
 
-use kinfolio_chain::Summary;
-use kinfolio_chain::{Batch, Block, DeviceId, EditId, Height, Payload};
+use kinfolio_chain::{Batch, Block, DeviceId, EditId, Height, Payload, Summary};
 
 use super::copies::Copies;
 use super::household::read_levels;
@@ -23,8 +22,7 @@ use super::row::{self, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
 use super::{CatalogError, tables};
 use crate::level::{FeatureLevel, Levels};
-use crate::merge::Seen;
-use crate::merge::{Author, Stamp};
+use crate::merge::{Author, Seen, Stamp};
 use crate::payload::{ActionName, EditContext};
 use crate::{PhotoId, Undone};
 use items::ItemTables;

@@ -25,11 +25,10 @@ use crate::id::{BlockHash, Height, Incarnation};
 use crate::store::disk::{DiskStore, segment_path, segments_found};
 use crate::store::fault::{Damage, StoreError, io};
 use crate::store::files::{File, Files};
-use crate::store::pending;
 use crate::store::record::{Frame, read_frame};
 use crate::store::replay::Replay;
 use crate::store::segment::{self, Corruption, Ending};
-use crate::store::{Ballot, LogEnd, MissingVotes, Record, Store};
+use crate::store::{Ballot, LogEnd, MissingVotes, Record, Store, pending};
 pub use edits::missing_from;
 
 /// More incarnations than a log can have lost by damage. No incarnation number may be used twice.

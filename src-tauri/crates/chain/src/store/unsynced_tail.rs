@@ -15,14 +15,13 @@ use bytes::Bytes;
 
 use crate::batch::Batch;
 use crate::id::Height;
-use crate::store::Record;
 use crate::store::disk::{segment_path, segments_found};
 use crate::store::end::LogEnd;
 use crate::store::fault::{StoreError, io};
 use crate::store::files::{self, Files};
 use crate::store::pending::{self, PendingLog};
 use crate::store::record::{Frame, read_frame};
-use crate::store::segment;
+use crate::store::{Record, segment};
 
 /// Size of the units that may be missing.
 const PAGE_BYTES: usize = 4096;

@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 use std::io::{IsTerminal, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
 
@@ -18,7 +18,6 @@ use serde::Serialize;
 use crate::failure::{Failure, PARTLY_DONE};
 use crate::output::{Output, counted, safe};
 use clap::Args;
-use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {

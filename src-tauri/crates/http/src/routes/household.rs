@@ -6,12 +6,11 @@ use std::time::Duration;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
-use kinfolio_library::LibraryError;
-use kinfolio_library::bucket;
 use kinfolio_library::catalog::{Setting, SettingConflict};
 use kinfolio_library::edit::CommitState;
 use kinfolio_library::household::{self, SettingsChange};
 use kinfolio_library::node::{Admission, DeviceId, InvitationId, Role};
+use kinfolio_library::{LibraryError, bucket};
 use qrcode::render::svg;
 use qrcode::{EcLevel, QrCode};
 

@@ -15,8 +15,7 @@ use kinfolio_node::{
     BUNDLE_BYTES_MAX, BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role,
 };
 
-use super::new_blocks;
-use super::{Work, ledger};
+use super::{Work, ledger, new_blocks};
 use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;
 use crate::library::Library;

@@ -10,10 +10,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use kinfolio_bucket::Inventory;
-use kinfolio_bucket::{Bucket, BucketError, OriginalId};
-use kinfolio_catalog::Cursor;
-use kinfolio_catalog::{LibraryEdit, PhotoId};
+use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId};
+use kinfolio_catalog::{Cursor, LibraryEdit, PhotoId};
 use kinfolio_common::random;
 
 use super::link::Work;

@@ -10,7 +10,7 @@ use std::fs;
 
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::Catalog;
-use kinfolio_common::random;
+use kinfolio_common::{now_ms, random};
 use kinfolio_node::{HouseholdId, Node, TaskName};
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +23,6 @@ use crate::copy_counts::CopyCounts;
 use crate::error::LibraryError;
 use crate::layout::Layout;
 use crate::library::Library;
-use kinfolio_common::now_ms;
 
 /// Explains the marker file to someone who opens it. Only in backups that are not encrypted.
 const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";

@@ -14,10 +14,9 @@ use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Height, Leftovers, LibraryEdit, PhotoId};
 use kinfolio_node::{TaskName, TaskState};
 
-use super::bundles;
 use super::claim::{Turn, claim, finish, while_held};
 use super::link::Work;
-use super::{original_id, storing};
+use super::{bundles, original_id, storing};
 use crate::background::{Change, Errors, Next, Worker};
 use crate::edit::{PHOTOS_PER_PAYLOAD, send};
 use crate::error::LibraryError;

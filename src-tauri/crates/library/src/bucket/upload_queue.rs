@@ -4,8 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
-use kinfolio_catalog::{Cursor, View};
-use kinfolio_catalog::{Height, PhotoId};
+use kinfolio_catalog::{Cursor, Height, PhotoId, View};
 use kinfolio_photos::OriginalStore;
 
 use crate::error::LibraryError;

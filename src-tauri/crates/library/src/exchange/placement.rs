@@ -20,8 +20,7 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt, stream};
-use kinfolio_catalog::Cursor;
-use kinfolio_catalog::{CopyLocations, LibraryEdit, PhotoId, Placement};
+use kinfolio_catalog::{CopyLocations, Cursor, LibraryEdit, PhotoId, Placement};
 use tokio::time::sleep;
 
 use super::confirm::Confirmed;

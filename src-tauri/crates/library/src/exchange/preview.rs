@@ -2,13 +2,11 @@
 //! reachable device that has it or can generate it.
 
 use bytes::Bytes;
-use futures_util::StreamExt;
 use kinfolio_catalog::PhotoId;
 use kinfolio_node::{DeviceId, FetchError, FileKind};
 use kinfolio_photos::PreviewSize;
 
-use super::read_whole;
-use super::{file, others, within_reach};
+use super::{file, others, read_whole, within_reach};
 use crate::browse::is_stored;
 use crate::bucket;
 use crate::error::LibraryError;

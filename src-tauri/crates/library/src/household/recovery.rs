@@ -5,8 +5,7 @@ use std::time::Duration;
 use kinfolio_node::{DeviceId, Recovered, SubmitError};
 use tokio::time::timeout;
 
-use super::remove;
-use super::{member, status};
+use super::{member, remove, status};
 use crate::bucket;
 use crate::edit::CommitState;
 use crate::error::LibraryError;

@@ -20,33 +20,27 @@ use tokio_util::task::TaskTracker;
 use super::{Inner, Library, node_error, original_error, preview_error};
 use crate::access::AccessState;
 use crate::arrival::AddsInProgress;
-use crate::background;
 use crate::bucket::{KnownHousehold, Link};
 use crate::checkpoint::{self, CheckpointVerification};
-use crate::copy_counts;
 use crate::device_settings::DeviceSettings;
 use crate::error::LibraryError;
 use crate::exchange::{
     self, DownloadKind, DownloadProgress, Downloads, FileProvider, RecentlyUsed, SuspectCopies,
 };
 use crate::export::Exports;
-use crate::features;
-use crate::folder_access;
-use crate::follow;
 use crate::follow_progress::Followed;
 use crate::import::Imports;
 use crate::layout::{Layout, folder_marks};
 use crate::rebuilding::{Progress, Rebuilding, Reporter};
-use crate::recognition;
-use crate::renewal;
-use crate::reread;
 use crate::restore::{ContinuationCheck, SourceBucket};
-use crate::scrub;
 use crate::secrets::{self, Secrets};
 use crate::shown::Shown;
 use crate::upload::resumable;
 use crate::videos::{self, Conversions};
-use crate::{pending, shown};
+use crate::{
+    background, copy_counts, features, folder_access, follow, pending, recognition, renewal,
+    reread, scrub, shown,
+};
 
 /// Events that a slow listener may fall behind before it misses some.
 const EVENTS_BUFFERED: usize = 1024;

@@ -2,15 +2,11 @@
 
 use std::path::PathBuf;
 
-use kinfolio_catalog::{Change, PhotoId};
-use kinfolio_catalog::{Photo, SettingsChange};
-use kinfolio_node::Founder;
-use kinfolio_node::Intake;
+use kinfolio_catalog::{Change, Photo, PhotoId, SettingsChange};
+use kinfolio_node::{Founder, Intake};
 
 use crate::edit::{self, Selection};
-use crate::household;
-use crate::upload;
-use crate::{Founding, Library};
+use crate::{Founding, Library, household, upload};
 
 /// A device in a household of two whose other device is always offline.
 pub(crate) struct Alone {

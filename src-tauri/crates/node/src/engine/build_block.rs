@@ -7,15 +7,13 @@ use kinfolio_chain::block::Draft;
 use kinfolio_chain::config::MEMBERS_MAX;
 use kinfolio_chain::edit::{Change, Membership};
 use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, Block, EditId, Height, Owner, Payload, Role, Void};
-use kinfolio_chain::{Note, Summary};
+use kinfolio_chain::{Batch, Block, EditId, Height, Note, Owner, Payload, Role, Summary, Void};
 use kinfolio_consensus::{Begin, Micros};
 use kinfolio_transport::Ledger;
 use sha2::{Digest, Sha256};
 
-use super::SUBMITTED_EDITS_MAX;
 use super::carry_out::proposer;
-use super::{BATCH_BYTES_MAX, Clock, Engine};
+use super::{BATCH_BYTES_MAX, Clock, Engine, SUBMITTED_EDITS_MAX};
 use crate::error::NodeError;
 use crate::mempool::{Claim, Gap, Mempool, Ticket};
 

@@ -4,10 +4,9 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use kinfolio_chain::Summary;
 use kinfolio_chain::batch::BATCH_EDITS_MAX;
 use kinfolio_chain::store::Store;
-use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload};
+use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 use kinfolio_consensus::Micros;
 use kinfolio_transport::PeerMessage;
 

@@ -113,17 +113,12 @@ impl<S: Store> Engine<S> {
                     }
                     return None;
                 }
+                let (author, end) = (summary.range.author, summary.range.end);
                 match admission {
                     Admission::Unchanged | Admission::Ahead => {
-                        _ = chosen
-                            .unchanged
-                            .insert(summary.range.author, summary.range.end)
+                        chosen.unchanged.insert(author, end);
                     }
-                    Admission::Adopted => {
-                        _ = chosen
-                            .adopted
-                            .insert(summary.range.author, summary.range.end)
-                    }
+                    Admission::Adopted => _ = chosen.adopted.insert(author, end),
                     Admission::AfterGap | Admission::Refused => {}
                 }
                 Some((entry, admission))

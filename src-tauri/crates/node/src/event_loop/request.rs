@@ -4,10 +4,9 @@ use std::net::TcpListener;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use kinfolio_chain::BundleError;
 use kinfolio_chain::edit::{Change, Task};
 use kinfolio_chain::store::StoreError;
-use kinfolio_chain::{Block, DeviceId, Height, TaskClaim, TaskName, TaskState};
+use kinfolio_chain::{Block, BundleError, DeviceId, Height, TaskClaim, TaskName, TaskState};
 use kinfolio_consensus::Micros;
 use kinfolio_transport::{EntryRefused, Replies};
 use tokio::sync::oneshot;

@@ -3,8 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use kinfolio_catalog::Cursor;
-use kinfolio_catalog::{Height, PhotoId, View};
+use kinfolio_catalog::{Cursor, Height, PhotoId, View};
 use parking_lot::MutexGuard;
 use tantivy::query::TermSetQuery;
 use tantivy::{IndexReader, IndexWriter, TantivyError, Term};

@@ -2,8 +2,7 @@
 
 use std::ops::Bound;
 
-use kinfolio_catalog::Safety;
-use kinfolio_catalog::field;
+use kinfolio_catalog::{Safety, field};
 use kinfolio_messages::MessageText;
 
 use super::parser::{Value, in_each_spelling, shown, words, wrong};

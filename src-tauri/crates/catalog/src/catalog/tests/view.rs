@@ -1,13 +1,10 @@
 //! Tests of pending edits on top of the chain: they are shown as they will be once they are in it.
 
-use kinfolio_chain::{Batch, Note, Owner, Summary};
-use kinfolio_chain::{DeviceId, EditId, Incarnation, Payload};
+use kinfolio_chain::{Batch, DeviceId, EditId, Incarnation, Note, Owner, Payload, Summary};
 use proptest::{prop_assert_eq, proptest};
 
-use super::chain::Chain;
-use super::chain::{context, photo, undo};
-use super::random::chain_of;
-use super::random::{acts, chain, steps};
+use super::chain::{Chain, context, photo, undo};
+use super::random::{acts, chain, chain_of, steps};
 use super::{add_tag, change, id, open};
 use crate::catalog::View;
 use crate::label::LabelKind;

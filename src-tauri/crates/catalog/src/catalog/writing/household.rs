@@ -4,11 +4,10 @@ use kinfolio_chain::edit::Change as MemberChange;
 use kinfolio_chain::{Epoch, EpochAuthor, Height};
 
 use super::Tables;
-use crate::catalog::CatalogError;
 use crate::catalog::copies::read_members;
 use crate::catalog::household::{read_albums, read_settings, read_writers};
 use crate::catalog::layers::ReadableTable;
-use crate::catalog::{row, tables};
+use crate::catalog::{CatalogError, row, tables};
 use crate::merge::Author;
 use crate::settings::{Settings, SettingsChange};
 

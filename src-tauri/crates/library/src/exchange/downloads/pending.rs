@@ -7,9 +7,8 @@ use kinfolio_node::Height;
 
 use super::{DownloadKind, Downloads, MISSING_MAX, Missing};
 use crate::error::LibraryError;
-use crate::exchange::placement;
 use crate::exchange::suspect_copies::is_whole;
-use crate::exchange::within_reach;
+use crate::exchange::{placement, within_reach};
 use crate::library::Library;
 
 /// Photos checked in one step. Their copies are recorded after each.

@@ -1,8 +1,7 @@
 //! Tests of pending edits in searches: every process finds them at once, and only while they are pending.
 
 use kinfolio_catalog::{Change, LibraryEdit, View};
-use kinfolio_chain::{Batch, Owner};
-use kinfolio_chain::{Incarnation, Payload};
+use kinfolio_chain::{Batch, Incarnation, Owner, Payload};
 
 use super::library::{Library, photo, tags};
 use crate::index::Index;
