@@ -304,7 +304,7 @@ fn a_device_on_its_own_takes_from_the_bucket_what_another_one_put_there() {
         let found = client.get("/api/v1/search").json()["total"].clone();
         (tip(&client) == last && found == total).then_some(())
     });
-    assert_eq!(second.json(["search", "away"])["total"], total);
+    second.finds("away", total.as_u64().unwrap());
     assert_eq!(bucket(&client)["trouble"], Value::Null);
     assert!(node.terminate().success());
 

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use harness::disk::Disk;
 use harness::emulator::{Cloud, Emulator};
 use harness::http::Client;
 use harness::library::{Household, Node, eventually, flip};
@@ -10,7 +11,7 @@ use harness::pictures;
 use harness::prng::Prng;
 use serde_json::{Value, json};
 
-use crate::turns::family::{backed_up, files, ledger, says};
+use crate::turns::family::{agree, backed_up, files, ledger, says};
 
 fn import(node: &Node, seed: u64) -> String {
     let answer = node.client().ask(
@@ -215,4 +216,30 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
     assert_eq!(answers(&phone, &id, sha1), [true; 4]);
     fs::remove_file(home.blob(&id)).unwrap();
     assert_eq!(answers(&phone, &id, sha1), [false; 4]);
+}
+
+#[test]
+fn a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
+    let (home, laptop) = (Household::found(), Household::nowhere());
+    let Ok(_disk) = Disk::mount(laptop.root(), "256m") else {
+        return eprintln!("no file system may be mounted here, so there is only one disk");
+    };
+    let node = home.serve();
+    let invitation = home.run(["invite"]).succeeded().stdout;
+    laptop
+        .run(["join", invitation.trim(), "--device", "Laptop"])
+        .succeeded();
+    let nodes = [node, laptop.serve()];
+    agree(&nodes);
+    for pc in [&laptop, &home] {
+        pc.run(["household", "--placement", "Laptop=on-demand", "--yes"])
+            .succeeded();
+    }
+    back_up_to(&home, &home.folder("shared"));
+    import(&nodes[0], 1);
+    eventually("the laptop knows of both copies", || {
+        (ledger(&nodes[1])["bucket"]["originals"] == 1).then_some(())
+    });
+    nodes.iter().for_each(backed_up);
+    expect_safety(&laptop, &nodes[1], [0, 1, 0]);
 }

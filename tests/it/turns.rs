@@ -2,6 +2,9 @@
 
 mod bad_input;
 pub(crate) mod family;
+mod rescue;
+mod restoring;
+mod swaps;
 mod versions;
 
 use std::fs;

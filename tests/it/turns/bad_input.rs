@@ -66,6 +66,14 @@ fn a_deleted_bundle_is_missed_and_stored_again() {
     family.take_turn(0);
     fs::remove_file(family.bundles().remove(0)).unwrap();
     says(&family.start(1), "earlier changes are missing");
+    assert!(
+        family
+            .try_restore()
+            .1
+            .exited(3)
+            .stdout
+            .contains("earlier ones that the backup lacks")
+    );
     family.take_turn(0);
     family.take_turn(1);
 }
@@ -138,6 +146,14 @@ fn changes_of_a_pc_that_turns_up_after_a_restore_wait_for_a_person() {
     let late = family.import(&laptop);
     backed_up(&laptop);
     laptop.kill();
+    assert!(
+        family
+            .try_restore()
+            .1
+            .exited(3)
+            .stdout
+            .contains("the removed device Laptop has left")
+    );
     let node = family.start(0);
     let listed = eventually("the late changes are listed", || {
         ledger(&node)["bucket"]["late"].get(0).cloned()

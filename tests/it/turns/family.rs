@@ -16,7 +16,7 @@ pub(crate) struct Family {
     pub(crate) pcs: [Household; 2],
     pub(crate) folder: PathBuf,
     pub(crate) variables: Vec<(String, String)>,
-    address: String,
+    pub(crate) address: String,
     dir: TempDir,
     prng: Prng,
     photos: BTreeMap<String, Expected>,
@@ -151,6 +151,19 @@ impl Family {
             node.terminate();
         }
         self
+    }
+
+    /// Makes the folder the backup on one PC.
+    pub(crate) fn choose_backup(&self, pc: usize, encrypted: &str) {
+        self.pcs[pc]
+            .run([
+                "household",
+                "--bucket",
+                self.folder.to_str().unwrap(),
+                "--encrypt-bucket",
+                encrypted,
+            ])
+            .succeeded();
     }
 
     pub(crate) fn start(&self, pc: usize) -> Node {

@@ -46,6 +46,8 @@ impl FeatureLevel {
     pub const RECOGNITION: Self = Self(2);
     /// An edit can name pending edits that its author had seen, and no rule depends on where a block ends.
     pub const SEEN_PENDING: Self = Self(3);
+    /// [`LibraryEdit::BackupFound`](crate::LibraryEdit::BackupFound) is supported.
+    pub const BACKUP_FOLDERS: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

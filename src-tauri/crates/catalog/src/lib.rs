@@ -35,8 +35,8 @@ pub use item::Role;
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
 pub use payload::{
-    ActionName, Change, ChangeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded, labels,
-    library_edits, photos_added,
+    ActionName, BackupFolder, Change, ChangeError, DecodedEdit, EditContext, LibraryEdit,
+    PhotoAdded, labels, library_edits, photos_added,
 };
 pub use photo::{
     Action, ActionKind, Conflict, Field, FieldValue, HistoryEntry, HistoryEvent, LabelCount,

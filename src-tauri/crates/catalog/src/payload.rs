@@ -127,12 +127,23 @@ pub enum LibraryEdit {
     },
     /// Notes about the uploads of phones. Needs [`FeatureLevel::PHONES`].
     Uploads(Vec<UploadNote>),
+    /// The author has found the backup in a folder. Needs [`FeatureLevel::BACKUP_FOLDERS`].
+    BackupFound(BackupFolder),
     /// Household settings are changed.
     Settings(SettingsChange),
     /// An action is undone, on each photo except for values that have changed since.
     Undo(ActionName),
     /// The highest feature level that the author supports.
     Supports(FeatureLevel),
+}
+
+/// The backup's folder, as one device sees it.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct BackupFolder {
+    /// Its address there.
+    pub address: String,
+    /// Whether that device's originals are on the same file system.
+    pub is_on_own_disk: bool,
 }
 
 /// An action's id, with its device.

@@ -88,6 +88,7 @@ pub fn start(library: &Library) {
     background::start(library, ledger::Ledger::default());
     background::start(library, checkpoints::Checkpoints::default());
     background::start(library, voting::Voting);
+    background::start(library, crate::restore::RecordingBackupChoice);
     background::start(library, new_blocks::NewBlocks::default());
     background::start(library, diverged::Diverged::default());
 }
@@ -129,8 +130,20 @@ pub fn status(library: &Library) -> Option<Status> {
         .borrow()
         .saturating_sub(backed_up) as u64;
     let address = status.bucket.as_deref().unwrap_or_default();
+    let is_checked =
+        status.checked == Some(*library.bucket().disk_changes().borrow()) || !library.may_record();
+    // The backup has gone on without a removed device, which is no fault of the backup.
+    let trouble = status
+        .trouble
+        .map(|trouble| match crate::household::is_removed(library) {
+            true => {
+                "this device was removed, so it no longer uses the household's backup".to_owned()
+            }
+            false => trouble,
+        });
     Some(Status {
         changes_behind,
+        trouble,
         is_on_own_disk: library.bucket().is_on_own_disk(address) == Some(true),
         votes: library.node().bucket_voter().is_some(),
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
@@ -138,7 +151,8 @@ pub fn status(library: &Library) -> Option<Status> {
         waiting: counted.map(|counted| counted.waiting.max(status.waiting.unwrap_or(0))),
         blocks_behind: status
             .blocks
-            .map(|held| blocks.saturating_sub(held) + changes_behind.min(1)),
+            .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))
+            .filter(|behind| *behind > 0 || is_checked),
         disks: disks::disks(library, counts.as_ref()),
         ..status
     })
@@ -161,11 +175,12 @@ pub(crate) fn found_missing(library: &Library, lost: &BTreeSet<PhotoId>) {
     }
 }
 
-/// An original is missing in the bucket. If the bucket is a folder, checks it for further ones.
+/// An original is missing in the bucket. Checks it for further ones.
 pub(crate) fn request_check(library: &Library) {
     match library.bucket().connected_name() {
         Some(name) if name.starts_with("file:") => checking::request_check(library, &name),
-        Some(_) | None => {}
+        Some(_) => library.bucket().notify_disk_change(),
+        None => {}
     }
 }
 

@@ -24,7 +24,7 @@ pub(crate) use file_provider::FileProvider;
 pub(crate) use original::{fetch, replace, stream};
 pub(crate) use placement::{all, placement, record as record_copies};
 pub(crate) use preview::fetch as preview;
-pub(crate) use purge::Purging;
+pub(crate) use purge::{Purging, add_again, is_wanted};
 pub(crate) use recently_used::RecentlyUsed;
 pub(crate) use repair::{ensure_intact, is_hashed_first, repair_if_damaged, watched};
 pub(crate) use suspect_copies::{Repairing, SuspectCopies};

@@ -339,7 +339,11 @@ impl Library {
         let view = self.shown().view();
         // A backup that was set up here is used at once. It is needed most when there is no majority.
         let (mut settings, pending) = (view.snapshot().settings()?, view.settings()?);
-        (settings.bucket, settings.bucket_encrypted) = (pending.bucket, pending.bucket_encrypted);
+        (settings.bucket, settings.bucket_encrypted) =
+            match self.bucket().local().get().restored_from {
+                Some((address, is_encrypted)) => (Some(address), is_encrypted),
+                None => (pending.bucket, pending.bucket_encrypted),
+            };
         let agreed = &self.inner.agreed;
         agreed.send_if_modified(|before| std::mem::replace(before, settings.clone()) != settings);
         Ok(())

@@ -12,7 +12,7 @@ use kinfolio_node::{
 
 use crate::error::LibraryError;
 use crate::library::Library;
-pub(crate) use devices::{FromDevices, Offer};
+pub(crate) use devices::{FromDevices, Offer, has_heard_all};
 
 /// A place with bundles.
 pub(crate) trait Source: Sync {

@@ -7,6 +7,7 @@
 //! bucket that the library was restored from is one of their sources ([`SourceBucket`]). Originals that
 //! somebody opens come first.
 
+mod backup_choice;
 mod catalog;
 mod continuation;
 mod ledger;
@@ -15,7 +16,7 @@ mod origin;
 use std::path::Path;
 
 use kinfolio_bucket::{Bucket, Contents};
-use kinfolio_catalog::{Cursor, PhotoId};
+use kinfolio_catalog::{Catalog, Cursor, PhotoId};
 use kinfolio_node::{IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
 
@@ -30,6 +31,7 @@ use crate::error::LibraryError;
 use crate::founding::{check_name, create_folders, make_library, prepare, reset_unfinished};
 use crate::layout::Layout;
 use crate::library::{Library, node_error, write_durably};
+pub(crate) use backup_choice::RecordingBackupChoice;
 pub(crate) use continuation::ContinuationCheck;
 use origin::Noted;
 pub(crate) use origin::{SourceBucket, open_existing};
@@ -190,7 +192,7 @@ pub async fn restore(
         name: origin::name(&bucket).await?,
     };
     noted.write(&layout)?;
-    let left_out = take_pending(root, &bucket).await?;
+    let left_out = take_pending(root, &bucket, &made.catalog).await?;
     made.catalog.sync()?;
     if made.is_given {
         mark_unproven(&layout, ledger.tip.height)?;
@@ -208,7 +210,11 @@ pub async fn restore(
 }
 
 /// Adds the pending edits in the bucket to the new ledger. They are adopted with this device's first change.
-async fn take_pending(root: &Path, bucket: &Bucket) -> Result<Vec<String>, LibraryError> {
+async fn take_pending(
+    root: &Path,
+    bucket: &Bucket,
+    catalog: &Catalog,
+) -> Result<Vec<String>, LibraryError> {
     if bucket.is_folder() {
         // The household may know the folder by the path that it had on another PC.
         let found = FoundFolder {
@@ -218,16 +224,18 @@ async fn take_pending(root: &Path, bucket: &Bucket) -> Result<Vec<String>, Libra
         };
         LocalFile::read(root).change(|local| local.folder = Some(found))?;
     }
+    let names = catalog.snapshot()?.devices()?.into_iter().collect();
     let path = root.to_owned();
     let node = tokio::task::spawn_blocking(move || Node::open(&path))
         .await
         .map_err(|_| LibraryError::Closing)?;
     let node = node.map_err(|error| node_error(root, error))?;
-    let left_out = take_for_restore(&node, bucket).await;
+    let left_out = take_for_restore(&node, bucket, &names).await;
+    let kept = backup_choice::keep(root, &node, bucket).await;
     node.close()
         .await
         .map_err(|error| node_error(root, error))?;
-    left_out
+    kept.and(left_out)
 }
 
 /// The time of the newest entry in the local ledger, pending or decided, in Unix milliseconds.

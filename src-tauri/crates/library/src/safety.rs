@@ -1,8 +1,10 @@
 //! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
 //! [`Places::copies`] for one original, or [`Places::visit`] for all.
 
+use std::collections::BTreeMap;
+
 pub use kinfolio_catalog::Safety;
-use kinfolio_catalog::{PhotoId, RecordedCopies, View};
+use kinfolio_catalog::{BackupFolder, PhotoId, RecordedCopies, View};
 use kinfolio_node::DeviceId;
 use kinfolio_photos::original_check;
 use kinfolio_search::Query;
@@ -21,6 +23,8 @@ pub(crate) struct Places {
     devices: Vec<DeviceId>,
     /// The addresses of the backup, each with whether it is on this device's disk, if that is known.
     backups: Vec<(String, Option<bool>)>,
+    /// What the devices have recorded about the backup's folder.
+    folders: BTreeMap<[u8; 16], BackupFolder>,
 }
 
 /// The verified copies of an original, each with the time of its last check in Unix milliseconds.
@@ -68,6 +72,8 @@ impl Places {
             is_restored,
             devices: members.filter(|_| !is_restored).collect(),
             backups: backups.collect(),
+            // A catalogue that cannot be read fails each question about copies, too.
+            folders: library.shown().view().backup_folders().unwrap_or_default(),
         }
     }
 
@@ -129,6 +135,21 @@ impl Places {
         )
     }
 
+    /// Whether a backup is known not to be on a device's disk. `is_here` says whether it is on this device's.
+    fn is_apart(&self, device: DeviceId, address: &str, is_here: Option<bool>) -> bool {
+        if device == self.here || !address.starts_with("file:") {
+            return is_here == Some(false);
+        }
+        match (is_here, self.folders.get(&device.0)) {
+            (Some(true), _) | (Some(false), None) => true,
+            // The folder may have another path there.
+            (Some(false), Some(theirs)) => !theirs.is_on_own_disk,
+            (None, theirs) => {
+                theirs.is_some_and(|theirs| theirs.address == address && !theirs.is_on_own_disk)
+            }
+        }
+    }
+
     fn judge(
         &self,
         id: &PhotoId,
@@ -147,11 +168,8 @@ impl Places {
                 .find(|(address, _)| address == address_of(name))
         };
         backups.retain(|(name, _)| backup(name).is_some());
-        // A folder that was never seen from here may be on the disk of the very device that has the original.
         let is_apart = |device, name: &str| {
-            backup(name)
-                .and_then(|(_, is_on_own_disk)| *is_on_own_disk)
-                .is_some_and(|is_on_own_disk| !is_on_own_disk || device != self.here)
+            backup(name).is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
         };
         let safety = match devices[..] {
             [] if backups.is_empty() => Safety::Lost,

@@ -1,9 +1,14 @@
 //! Reads of the household's settings and feature levels.
 
+use std::collections::BTreeMap;
+
+use serde::de::DeserializeOwned;
+
 use super::layers::ReadableTable;
 use super::{CatalogError, Snapshot, row, tables};
 use crate::album::AlbumLog;
 use crate::level::{FeatureLevel, Levels};
+use crate::payload::BackupFolder;
 use crate::settings::{SettingConflict, Settings, Writers};
 
 /// Methods fail only if the file cannot be read.
@@ -11,6 +16,14 @@ impl Snapshot {
     /// The household's settings.
     pub fn settings(&self) -> Result<Settings, CatalogError> {
         read_settings(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+
+    /// The folder in which each device has last found the backup.
+    pub fn backup_folders(&self) -> Result<BTreeMap<[u8; 16], BackupFolder>, CatalogError> {
+        read_or_default(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            tables::FOLDERS_KEY,
+        )
     }
 
     pub(super) fn album_log(&self) -> Result<AlbumLog, CatalogError> {
@@ -51,38 +64,37 @@ impl Snapshot {
 pub(super) fn read_levels(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
 ) -> Result<Levels, CatalogError> {
-    match table.get(tables::LEVELS_KEY)? {
-        Some(levels) => row::decode(levels.value(), "settings"),
-        None => Ok(Levels::default()),
-    }
+    read_or_default(table, tables::LEVELS_KEY)
 }
 
 /// The settings in a table.
 pub(super) fn read_settings(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
 ) -> Result<Settings, CatalogError> {
-    match table.get(tables::SETTINGS_KEY)? {
-        Some(settings) => row::decode(settings.value(), "settings"),
-        None => Ok(Settings::default()),
-    }
+    read_or_default(table, tables::SETTINGS_KEY)
 }
 
 /// The settings of albums in a table.
 pub(super) fn read_albums(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
 ) -> Result<AlbumLog, CatalogError> {
-    match table.get(tables::ALBUMS_KEY)? {
-        Some(albums) => row::decode(albums.value(), "settings"),
-        None => Ok(AlbumLog::default()),
-    }
+    read_or_default(table, tables::ALBUMS_KEY)
 }
 
 /// The last writer of each setting.
 pub(super) fn read_writers(
     table: &impl ReadableTable<&'static str, &'static [u8]>,
 ) -> Result<Writers, CatalogError> {
-    match table.get(tables::WRITERS_KEY)? {
-        Some(writers) => row::decode(writers.value(), "settings"),
-        None => Ok(Writers::default()),
-    }
+    read_or_default(table, tables::WRITERS_KEY)
+}
+
+/// A row of the table of settings.
+pub(super) fn read_or_default<T: Default + DeserializeOwned>(
+    table: &impl ReadableTable<&'static str, &'static [u8]>,
+    key: &str,
+) -> Result<T, CatalogError> {
+    table.get(key)?.map_or_else(
+        || Ok(T::default()),
+        |found| row::decode(found.value(), "settings"),
+    )
 }

@@ -98,6 +98,7 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[PhotoId]> {
         LibraryEdit::Stored { .. }
         | LibraryEdit::Kept { .. }
         | LibraryEdit::Verified { .. }
+        | LibraryEdit::BackupFound(_)
         | LibraryEdit::Supports(_)
         | LibraryEdit::Uploads(_) => Some(&[]),
         _ => None,

@@ -158,6 +158,9 @@ impl<'t> Replay<'t> {
                 .iter()
                 .try_for_each(|note| self.note_upload(place, note)),
             LibraryEdit::Settings(change) => self.state.put_settings(&place.author, change),
+            LibraryEdit::BackupFound(folder) => self
+                .state
+                .put_backup_folder(place.author.stamp.edit().device, folder),
             LibraryEdit::Supports(level) => {
                 let device = place.author.stamp.edit().device;
                 self.state.put_supported(device, level);

@@ -78,7 +78,7 @@ pub(super) const PURGED: TableDefinition<'_, (u64, Id), ()> = TableDefinition::n
 pub(super) const LOSSES: TableDefinition<'_, (Id, &str), u64> = TableDefinition::new("losses");
 /// [`SETTINGS_KEY`] → [`crate::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
 /// [`crate::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
-/// [`crate::album::AlbumLog`].
+/// [`crate::album::AlbumLog`]; [`FOLDERS_KEY`] → the [`crate::BackupFolder`] of each device.
 pub(super) const SETTINGS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("settings");
 /// The members of the household.
 pub(super) const MEMBERS: TableDefinition<'_, Device, ()> = TableDefinition::new("members");
@@ -110,6 +110,7 @@ pub(super) const META: TableDefinition<'_, &str, u64> = TableDefinition::new("me
 pub(super) const SETTINGS_KEY: &str = "household";
 pub(super) const LEVELS_KEY: &str = "levels";
 pub(super) const ALBUMS_KEY: &str = "albums";
+pub(super) const FOLDERS_KEY: &str = "backup folders";
 pub(super) const WRITERS_KEY: &str = "writers";
 
 /// Keys of [`META`].

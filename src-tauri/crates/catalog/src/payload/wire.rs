@@ -167,6 +167,12 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             device: name.device.0.to_vec(),
             action: name.action.0.to_vec(),
         }),
+        LibraryEdit::BackupFound(folder) => {
+            proto::library_edit::Edit::BackupFound(proto::BackupFound {
+                address: folder.address.clone(),
+                on_own_disk: folder.is_on_own_disk,
+            })
+        }
         LibraryEdit::Supports(level) => {
             proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported {
                 level: level.0,
@@ -218,6 +224,12 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         }),
         proto::library_edit::Edit::FeaturesSupported(supported) => {
             LibraryEdit::Supports(FeatureLevel(supported.level))
+        }
+        proto::library_edit::Edit::BackupFound(found) => {
+            LibraryEdit::BackupFound(super::BackupFolder {
+                address: found.address,
+                is_on_own_disk: found.on_own_disk,
+            })
         }
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,
         proto::library_edit::Edit::LabelMoved(moved) => change::moved_from_wire(&moved)?,

@@ -9,7 +9,7 @@ use std::time::Instant;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kinfolio_http::dto::moment;
-use kinfolio_library::bucket::setup::typed_address;
+use kinfolio_library::bucket::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
 use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
@@ -77,7 +77,9 @@ pub(crate) async fn run(
 ) -> Result<ExitCode, Failure> {
     let begun = Instant::now();
     let key = key(&args.key)?;
-    let address = typed_address(&args.bucket)?.to_string();
+    let address = existing_backup(root, typed_address(&args.bucket)?)
+        .await
+        .to_string();
     let device = args.device.clone().unwrap_or_else(device_name);
     let bar = bar(*output);
     let (mut from_checkpoint, others, left_out) = match restore::is_made_from(root, &address, &key)?

@@ -99,7 +99,20 @@ impl Bundles {
         for (key, finding) in &mut listing {
             *finding = self.listing.get(key).copied().unwrap_or(Finding::Open);
         }
-        self.listing = listing;
+        let before = std::mem::replace(&mut self.listing, listing);
+        let gone = before
+            .into_iter()
+            .filter(|(key, finding)| *finding == Finding::Good && !self.listing.contains_key(key));
+        let holdings = node
+            .holding(gone.map(|((range, _), _)| range).collect())
+            .await;
+        if holdings
+            .map_err(|error| library.submit_error(error))?
+            .contains(&Holding::Pending)
+        {
+            // The backup may have been put back to an earlier state, so originals may be gone too.
+            library.bucket().notify_disk_change();
+        }
         if !self.knows(bucket) {
             self.of = Some((bucket.opening(), Instant::now()));
         }
@@ -229,7 +242,8 @@ impl Bundles {
             .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range));
         // A refused bundle is the reason why others wait.
         let trouble = unused.min_by_key(|(_, finding)| **finding == Finding::Open).and_then(|((range, _), finding)| {
-            let (name, why) = (name(range), why_unused(*finding, outdated.as_deref())?);
+            let is_gone = !self.household.0.contains(&range.author.device) && names.contains_key(&range.author.device);
+            let (name, why) = (name(range), why_unused(*finding, outdated.as_deref(), is_gone)?);
             Some(format!(
                 "a file with changes from {name} in the backup {bucket} is not used, because {why}"
             ))
@@ -245,11 +259,14 @@ impl Bundles {
 }
 
 /// Why a bundle is not used, and the remedy.
-fn why_unused(finding: Finding, outdated: Option<&str>) -> Option<String> {
+fn why_unused(finding: Finding, outdated: Option<&str>, is_gone: bool) -> Option<String> {
     Some(match finding {
         Finding::Refused(error @ BundleError::Newer) => {
             format!("{error}: update Kinfolio on this device")
         }
+        Finding::Refused(error) if is_gone => format!(
+            "{error}: that device is removed, so import its last photos again from where they came"
+        ),
         Finding::Refused(error) => format!(
             "{error}: switch that device on with the backup connected, so that it stores them again"
         ),

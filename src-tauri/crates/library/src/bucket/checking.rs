@@ -1,9 +1,9 @@
-//! Checks all originals that a backup should hold: with each scrub, and if there is a reason for doubt, such as a
-//! missing marker, an older copy or a missing original. Missing and damaged originals are removed from the records in
-//! the ledger, so that they are stored again.
+//! Checks all originals that a backup should hold. Missing and damaged ones are removed from the records in the ledger,
+//! so that they are stored again.
 //!
-//! The progress is saved on disk for each backup. The check continues after a restart, and when the disk is connected
-//! again. It finds the length of every original in one listing, and hashes a random sample.
+//! Whenever the backup is opened, one listing gives the length of every original: the same address may lead to an older
+//! copy, another disk or another provider by now. A scrub, or a reason for doubt such as a missing marker, also hashes
+//! a random sample. Its progress is saved for each backup, so it continues after a restart or a swap of disks.
 
 use std::fs;
 use std::path::PathBuf;
@@ -11,16 +11,17 @@ use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId};
-use kinfolio_catalog::{Cursor, LibraryEdit, PhotoId};
+use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
 use kinfolio_common::random;
 
 use super::link::Work;
-use super::{original_id, segment_position};
+use super::{address_of, new_blocks, original_id, segment_position};
 use crate::background::{Change, Errors, Next, Worker};
 use crate::edit::{PHOTOS_PER_PAYLOAD, send};
 use crate::error::LibraryError;
 use crate::layout::Layout;
 use crate::library::Library;
+use crate::shown;
 
 /// Photos looked up in one step.
 const LOOK_MAX: usize = 1024;
@@ -53,7 +54,7 @@ pub(super) struct Checking;
 
 impl Worker for Checking {
     const ERRORS: Errors = Errors::Bucket(Work::Check);
-    const CHANGES: &'static [Change] = &[Change::BackupDisk];
+    const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
 
     async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
         let Some(bucket) = library.bucket().open().await else {
@@ -61,32 +62,20 @@ impl Worker for Checking {
         };
         let bucket = bucket?;
         let name = bucket.to_string();
-        let path = path(library.layout(), &name);
-        let Ok(noted) = fs::read_to_string(&path) else {
+        let occasion = Some(*library.bucket().disk_changes().borrow());
+        if library
+            .bucket()
+            .status()
+            .is_some_and(|status| status.checked == occasion)
+        {
             return Ok(Next::Change);
-        };
+        }
         if !bucket.is_marked() || !library.may_record() {
             return Ok(Next::Within(LATER));
         }
-        let inventory = bucket.inventory().await.map_err(LibraryError::Bucket)?;
-        let mut seen = Cursor {
-            height: noted.trim().parse().ok(),
-            pending: None,
-        };
-        let mut lost = 0;
-        loop {
-            let (stored, upto) = stored(library, &name, seen).await?;
-            let missing = missing(&bucket, &inventory, stored).await?;
-            lost += missing.len();
-            take_back(library, &name, &missing).await?;
-            if upto == seen {
-                break;
-            }
-            seen = upto;
-            let seen = seen.height.map(|seen| seen.to_string()).unwrap_or_default();
-            fs::write(&path, seen).map_err(|source| LibraryError::io("write", &path, source))?;
-        }
-        fs::remove_file(&path).map_err(|source| LibraryError::io("remove", &path, source))?;
+        record_disk(library, &name).await?;
+        let lost = check(library, &bucket).await?;
+        library.bucket().note(|status| status.checked = occasion);
         match lost {
             0 => tracing::info!(bucket = name, "checked the backup: nothing is missing"),
             lost => {
@@ -99,6 +88,68 @@ impl Worker for Checking {
         }
         Ok(Next::Change)
     }
+}
+
+/// Returns the number of originals that were missing or damaged.
+async fn check(library: &Library, bucket: &Bucket) -> Result<usize, LibraryError> {
+    // Originals that were purged while this device was off must not be stored again. Other work reports any error.
+    if new_blocks::fetch(library).await.is_ok_and(|is_new| is_new) {
+        shown::update(library).await?;
+    }
+    let name = bucket.to_string();
+    let path = path(library.layout(), &name);
+    let sampled_to = fs::read_to_string(&path)
+        .ok()
+        .map(|noted| noted.trim().parse().ok());
+    let inventory = bucket.inventory().await.map_err(LibraryError::Bucket)?;
+    let (mut seen, mut lost) = (Cursor::default(), 0);
+    loop {
+        let (stored, upto) = stored(library, &name, seen).await?;
+        let budget = match sampled_to.is_some_and(|height| upto.height >= height) {
+            true if bucket.is_folder() => FOLDER_SAMPLE_BYTES,
+            true => CLOUD_SAMPLE_BYTES,
+            false => 0,
+        };
+        let missing = missing(bucket, &inventory, stored, budget).await?;
+        if !bucket.is_in_place() {
+            return Err(LibraryError::Bucket(BucketError::Replaced { bucket: name }));
+        }
+        lost += missing.len();
+        take_back(library, &name, &missing).await?;
+        if std::mem::replace(&mut seen, upto) == upto {
+            break;
+        }
+        if let Some(height) = seen.height.filter(|_| budget > 0) {
+            fs::write(&path, height.to_string())
+                .map_err(|source| LibraryError::io("write", &path, source))?;
+        }
+    }
+    if sampled_to.is_some() {
+        fs::remove_file(&path).map_err(|source| LibraryError::io("remove", &path, source))?;
+    }
+    Ok(lost)
+}
+
+/// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
+async fn record_disk(library: &Library, name: &str) -> Result<(), LibraryError> {
+    let address = address_of(name).to_owned();
+    let Some(is_on_own_disk) = library.bucket().is_on_own_disk(&address) else {
+        return Ok(());
+    };
+    let (view, found) = (
+        library.shown().view(),
+        BackupFolder {
+            address,
+            is_on_own_disk,
+        },
+    );
+    let is_news = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
+        && view.backup_folders()?.get(&library.device().0) != Some(&found);
+    drop(view);
+    if is_news {
+        send(library, vec![LibraryEdit::BackupFound(found).encode()]).await?;
+    }
+    Ok(())
 }
 
 /// An original, its name in the bucket, and its length in bytes.
@@ -126,17 +177,13 @@ async fn stored(
     Ok(look.await?.value)
 }
 
-/// The originals that are missing, have the wrong length, or are in the sample and damaged.
+/// The originals that are missing, have the wrong length, or are damaged and in a sample of about `budget` bytes.
 async fn missing(
     bucket: &Bucket,
     inventory: &Inventory,
     stored: Vec<Stored>,
+    budget: u64,
 ) -> Result<Vec<PhotoId>, LibraryError> {
-    let budget = if bucket.is_folder() {
-        FOLDER_SAMPLE_BYTES
-    } else {
-        CLOUD_SAMPLE_BYTES
-    };
     let looks = stored.into_iter().map(|(id, object, size)| async move {
         let is_sampled =
             size <= budget && u64::from_le_bytes(random()) % inventory.bytes.max(1) < budget;

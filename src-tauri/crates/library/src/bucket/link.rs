@@ -69,6 +69,8 @@ pub struct Status {
     pub changes_behind: u64,
     /// The height, and the number of pending batches, when it last had all of those.
     pub(crate) backed_up: Option<(u64, usize)>,
+    /// The number of disk changes when its originals were last compared with the records.
+    pub(crate) checked: Option<u64>,
     /// Whether it is a folder on the file system of the library, so that one broken disk ends both.
     pub is_on_own_disk: bool,
     /// Originals that have arrived on this device without a new photo, such as lost ones that were imported again.
@@ -116,6 +118,7 @@ pub(crate) struct Link {
     state: Mutex<State>,
     kept: tokio::sync::Mutex<Kept>,
     bundles: tokio::sync::Mutex<Bundles>,
+    choosing: tokio::sync::Mutex<()>,
     local: LocalFile,
     /// Changes when some work succeeds again after a failure.
     recovered: watch::Sender<u64>,
@@ -132,6 +135,8 @@ struct State {
     /// Whether the household wants it encrypted.
     encrypted: bool,
     opened: Option<Arc<Bucket>>,
+    /// The folder at the address, if it was missing and another one was opened instead.
+    awaited: Option<PathBuf>,
     /// The household's name for the bucket that was opened last.
     name: Option<String>,
     status: Status,
@@ -151,6 +156,7 @@ impl Link {
             state: Mutex::default(),
             kept: tokio::sync::Mutex::default(),
             bundles: tokio::sync::Mutex::default(),
+            choosing: tokio::sync::Mutex::default(),
             local: LocalFile::read(root),
             recovered: watch::Sender::new(0),
             disk_changes: watch::Sender::new(0),
@@ -192,6 +198,10 @@ impl Link {
     /// Opens the bucket. `None` if none is set. The first time, this checks whether the bucket is
     /// encrypted. A folder is checked again whenever its disk may have changed.
     pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>, LibraryError>> {
+        let awaited = self.lock().awaited.clone();
+        if awaited.is_some_and(|folder| folder.is_dir()) {
+            self.reconnect();
+        }
         let (url, opened) = {
             let state = self.lock();
             (state.url.clone()?, state.opened.clone())
@@ -211,6 +221,7 @@ impl Link {
     }
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>, LibraryError> {
+        let awaited = finding::folder_of(url).filter(|folder| !folder.is_dir());
         let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
         let mut state = self.lock();
@@ -238,6 +249,7 @@ impl Link {
             state.troubles.insert(Work::Setting, wrong.to_string());
         }
         state.opened = Some(Arc::clone(&bucket));
+        state.awaited = awaited;
         drop(state);
         self.notify_disk_change();
         Ok(bucket)
@@ -274,7 +286,9 @@ impl Link {
 
     /// Opens the bucket again when it is next needed, and ends the pauses after errors.
     pub(super) fn reconnect(&self) {
-        self.lock().opened = None;
+        let mut state = self.lock();
+        (state.opened, state.awaited) = (None, None);
+        drop(state);
         self.recovered.send_modify(|times| *times += 1);
     }
 
@@ -285,6 +299,11 @@ impl Link {
 
     pub(super) fn bundles(&self) -> &tokio::sync::Mutex<Bundles> {
         &self.bundles
+    }
+
+    /// Held while the setting is written, so that a restore does not overwrite what a person has just chosen.
+    pub(crate) fn choosing(&self) -> &tokio::sync::Mutex<()> {
+        &self.choosing
     }
 
     pub(crate) fn local(&self) -> &LocalFile {
@@ -384,6 +403,7 @@ impl Link {
                 url,
                 encrypted,
                 opened: None,
+                awaited: None,
                 name: None,
                 status: Status {
                     bucket: found

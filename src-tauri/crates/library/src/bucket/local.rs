@@ -27,6 +27,8 @@ pub(crate) struct Local {
     pub(crate) folder: Option<FoundFolder>,
     /// The late bundles about which nobody wants to be asked again.
     pub(crate) dismissed: BTreeSet<String>,
+    /// The address and encryption of the backup that this device was restored from, while the settings lack them.
+    pub(crate) restored_from: Option<(String, bool)>,
 }
 
 /// The folder in which this device has last found the backup.

@@ -1,6 +1,6 @@
 //! Originals that are not on this device, and that the backup lacks or has under another name. They are copied from an
 //! earlier backup or an earlier generation. If another PC has stored them in this folder under another path, they are
-//! only checked.
+//! only checked. So are those that were missing once, because the right disk may be back.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -21,7 +21,8 @@ const LOOK_MAX: usize = 256;
 
 #[derive(Default)]
 pub(super) struct Moving {
-    bucket: String,
+    /// The opening of the bucket.
+    opening: Option<u64>,
     seen: Cursor,
     /// Originals that no device has and that could not be copied, and the backups that have them.
     stranded: (BTreeSet<PhotoId>, BTreeSet<String>),
@@ -50,9 +51,9 @@ impl Worker for Moving {
         else {
             return Ok(Next::Change);
         };
-        if self.bucket != bucket.to_string() {
+        if self.opening != Some(bucket.opening()) {
             *self = Self {
-                bucket: bucket.to_string(),
+                opening: Some(bucket.opening()),
                 ..Self::default()
             };
         }
@@ -100,8 +101,8 @@ impl Moving {
         let (mut stored, mut stranded) = (Vec::new(), Vec::new());
         for one in candidates(library, bucket.to_string(), ids.clone()).await? {
             let object = original_id(one.id, one.generation);
-            let mut is_there =
-                bucket.is_folder() && bucket.verify_original(object, one.size).await.is_ok();
+            let mut is_there = (bucket.is_folder() || !one.is_on_a_device)
+                && bucket.verify_original(object, one.size).await.is_ok();
             if !is_there
                 && let Some(bytes) = fetch_elsewhere(library, bucket, one.id, one.size, 0).await?
             {
@@ -136,7 +137,7 @@ async fn candidates(
         let mut found = Vec::new();
         for (id, generation) in view.not_stored(&name, &ids)? {
             let addresses = other_addresses(view.stored(&id)?, &name);
-            if (generation > 0 || !addresses.is_empty())
+            if (generation > 0 || !addresses.is_empty() || view.times_lost(&name, &id)? > 0)
                 && !here.originals().path(&id).is_file()
                 && let Some(photo) = view.photo(&id)?
             {
@@ -173,12 +174,19 @@ pub(super) async fn fetch_elsewhere(
     size: u64,
     offset: u64,
 ) -> Result<Option<Bytestream>, LibraryError> {
-    // Only decided records count: a pending edit of another device must not make this one contact an address.
     let look = library.read(move |view| {
+        // A pending edit of another device must not make this one contact a new server.
+        let (mut stored, agreed) = (view.stored(&id)?, view.snapshot().settings()?.bucket);
+        let decided = view.snapshot().stored(&id)?;
+        stored.retain(|(name, _)| {
+            name.starts_with("file:")
+                || agreed.as_ref() == Some(name)
+                || decided.iter().any(|(one, _)| one == name)
+        });
         Ok((
             view.generation(&id)?,
             view.earlier_generations(&id)?,
-            view.snapshot().stored(&id)?,
+            stored,
         ))
     });
     let (generation, earlier, stored) = look.await?.value;

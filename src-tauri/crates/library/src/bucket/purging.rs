@@ -20,7 +20,9 @@ use super::{bundles, original_id, storing};
 use crate::background::{Change, Errors, Next, Worker};
 use crate::edit::{PHOTOS_PER_PAYLOAD, send};
 use crate::error::LibraryError;
+use crate::exchange::{add_again, is_wanted};
 use crate::library::Library;
+use crate::pending;
 use kinfolio_common::now_ms;
 
 /// Parallel requests.
@@ -57,8 +59,8 @@ impl Worker for Purging {
         }
         // Do not claim work that cannot be done.
         bucket.reach().await.map_err(LibraryError::Bucket)?;
-        // Another device may have imported one of the files again.
-        if !bundles::fetch_all(library, &bucket).await? {
+        // Another device may have imported one of the files again, or taken it out of the trash.
+        if !bundles::fetch_all(library, &bucket).await? || !pending::has_heard_all(library).await? {
             return Ok(Next::After(LATER));
         }
         let task = format!(
@@ -154,17 +156,14 @@ fn is_about_all(error: &LibraryError) -> bool {
     }
 }
 
-/// Deletes one original. Returns false if it is still being uploaded, or if it was imported again and this is still
-/// the only copy in the bucket.
+/// Deletes one original. Returns false if it is still being uploaded, or still needed.
 async fn delete_one(
     library: &Library,
     bucket: &Bucket,
     address: &str,
     (id, generation): (PhotoId, Height),
 ) -> Result<bool, LibraryError> {
-    let at = address.to_owned();
-    let is_needed = library.read(move |view| Ok(!view.not_stored(&at, &[id])?.is_empty()));
-    if is_needed.await?.value {
+    if is_needed(library, bucket, id, generation).await? {
         return Ok(false);
     }
     let at = address.to_owned();
@@ -179,6 +178,42 @@ async fn delete_one(
     let deleted: Result<(), BucketError> =
         bucket.delete_original(original_id(id, generation)).await;
     deleted.map_err(LibraryError::Bucket)?;
+    Ok(true)
+}
+
+/// Whether this is the bucket's only copy of a photo that was imported again, or that somebody edited without knowing
+/// of the purge. No device may have that one any more, so it is added again from here.
+async fn is_needed(
+    library: &Library,
+    bucket: &Bucket,
+    id: PhotoId,
+    generation: Height,
+) -> Result<bool, LibraryError> {
+    let name = bucket.to_string();
+    let look = library.read(move |view| {
+        let is_back = !view.not_stored(&name, &[id])?.is_empty();
+        let is_rescued = !view.contains_unpurged(&id)? && is_wanted(&view.history(&id)?);
+        Ok((
+            is_back,
+            view.added(&id)?.filter(|_| is_rescued),
+            is_wanted(&view.snapshot().history(&id)?),
+        ))
+    });
+    let (is_back, rescued, is_decided) = look.await?.value;
+    let Some(photo) = rescued else {
+        return Ok(is_back);
+    };
+    // A device that has the file adds it by itself.
+    if is_decided && !library.originals().path(&id).is_file() {
+        match bucket
+            .verify_original(original_id(id, generation), photo.size)
+            .await
+        {
+            Ok(()) => add_again(library, photo).await?,
+            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => return Ok(false),
+            Err(error) => return Err(LibraryError::Bucket(error)),
+        }
+    }
     Ok(true)
 }
 

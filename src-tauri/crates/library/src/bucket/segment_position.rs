@@ -185,7 +185,7 @@ pub(super) async fn restart(
     })
 }
 
-/// Reports that segments are gone. If the bucket is a folder, originals may be gone as well.
+/// Reports that segments are gone. Originals may be gone as well.
 pub(super) fn lost(library: &Library, bucket: &Bucket, part: &Part, number: u64, blocks: Height) {
     // It is not known yet which backup this is.
     if !bucket.is_marked() {
@@ -201,6 +201,8 @@ pub(super) fn lost(library: &Library, bucket: &Bucket, part: &Part, number: u64,
     if bucket.is_folder() {
         told.push_str(". If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more");
         checking::request_check(library, &bucket.to_string());
+    } else {
+        library.bucket().notify_disk_change();
     }
     library.bucket().report_problem(Work::Loss, &told);
 }

@@ -98,6 +98,18 @@ pub async fn folder(root: &Path, path: &Path) -> Option<Folder> {
     timeout(DISK_TIME, looking).await.ok()?.ok()?
 }
 
+/// The backup that the app has made on the disk or in the folder at this address. Otherwise the address itself.
+pub async fn existing_backup(root: &Path, address: Address) -> Address {
+    let inside = async {
+        let path = address.folder()?;
+        let found = folder(root, path)
+            .await
+            .filter(|found| found.has_backup && found.backup.parent() == Some(path))?;
+        found.backup.to_str()?.parse().ok()
+    };
+    inside.await.unwrap_or(address)
+}
+
 fn describe(root: &Path, path: &Path) -> Option<Folder> {
     let backup = match path.ends_with(FOLDER_NAME) || has_backup(path) {
         true => path.to_owned(),

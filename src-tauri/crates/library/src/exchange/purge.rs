@@ -15,6 +15,7 @@ use crate::background::{Change, Errors, Next, Worker};
 use crate::edit::send;
 use crate::error::LibraryError;
 use crate::library::{Library, preview_error};
+use crate::pending;
 
 /// Pause when an original cannot be deleted yet.
 const PAUSE: Duration = Duration::from_secs(10);
@@ -41,6 +42,9 @@ impl Worker for Purging {
         let (purged, height) = look.await?.value;
         self.left.extend(purged);
         self.seen = height;
+        if !self.left.is_empty() && !pending::has_heard_all(library).await? {
+            return Ok(Next::Within(PAUSE));
+        }
         for id in self.left.clone() {
             if delete(library, id).await? {
                 self.left.remove(&id);
@@ -103,7 +107,7 @@ async fn delete(library: &Library, id: PhotoId) -> Result<bool, LibraryError> {
     let settled = match decided.await {
         Ok(PurgeDecision::Settled) => Ok(true),
         Ok(PurgeDecision::Undecided) => Ok(false),
-        Ok(PurgeDecision::Wanted(photo)) => add_again(library, photo).await.map(|()| true),
+        Ok(PurgeDecision::Wanted(photo)) => add_again(library, *photo).await.map(|()| true),
         Err(error) => Err(error),
     };
     library.claims().release([id]);
@@ -111,7 +115,7 @@ async fn delete(library: &Library, id: PhotoId) -> Result<bool, LibraryError> {
 }
 
 /// Whether somebody edited a photo after it was purged, without knowing of the purge.
-fn is_wanted(history: &[HistoryEntry]) -> bool {
+pub(crate) fn is_wanted(history: &[HistoryEntry]) -> bool {
     let is_purge = |entry: &HistoryEntry| entry.what == HistoryEvent::Purged;
     let is_work = |entry: &HistoryEntry| match &entry.what {
         HistoryEvent::Changed { change, .. } => change.trash != Some(true),
@@ -122,8 +126,8 @@ fn is_wanted(history: &[HistoryEntry]) -> bool {
     since.any(is_work)
 }
 
-/// Adds a purged photo again, if its original is here. Its metadata is still in the ledger.
-async fn add_again(library: &Library, photo: Box<PhotoAdded>) -> Result<(), LibraryError> {
+/// Adds a purged photo again whose original is still here or in the backup. Its metadata is still in the ledger.
+pub(crate) async fn add_again(library: &Library, photo: PhotoAdded) -> Result<(), LibraryError> {
     let (id, name) = (photo.id, photo.name.clone());
     let photo = PhotoAdded {
         tags: Vec::new(),
@@ -133,10 +137,20 @@ async fn add_again(library: &Library, photo: Box<PhotoAdded>) -> Result<(), Libr
         rating: 0,
         favorite: false,
         fields: [].into(),
-        ..*photo
+        ..photo
     };
-    let edit = LibraryEdit::PhotoAdded(Box::new(photo));
-    send(library, vec![edit.encode()]).await?;
-    tracing::warn!(%id, name, "a photo was purged while somebody edited it; it was restored from the original on this device");
+    let mut edits = vec![LibraryEdit::PhotoAdded(Box::new(photo)).encode()];
+    // The device that adds a photo counts as holding it, unless it says otherwise.
+    if !library.originals().path(&id).is_file() {
+        edits.push(
+            LibraryEdit::Lost {
+                originals: vec![id],
+                bucket: None,
+            }
+            .encode(),
+        );
+    }
+    send(library, edits).await?;
+    tracing::warn!(%id, name, "a photo was purged while somebody edited it; it was restored from its original");
     Ok(())
 }

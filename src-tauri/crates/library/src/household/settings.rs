@@ -117,10 +117,19 @@ pub async fn change_settings(
             .local()
             .change(|local| local.folder = None)?;
     }
+    let _alone = library.bucket().choosing().lock().await;
+    let chooses_backup = change.bucket.is_some();
     let sent = send(
         library,
         vec![LibraryEdit::Settings(change).encode_on(edit_context())],
     )
     .await?;
+    if chooses_backup {
+        library
+            .bucket()
+            .local()
+            .change(|local| local.restored_from = None)?;
+        library.follow_settings()?;
+    }
     Ok(sent.settled)
 }

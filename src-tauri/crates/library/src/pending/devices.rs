@@ -7,8 +7,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
 use kinfolio_node::{
-    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileKind, FileRef, FileRefused, Holding, Intake, Node,
-    OpenedFile,
+    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileKind, FileRef, FileRefused, Height, Holding, Intake,
+    Node, OpenedFile,
 };
 
 use super::{Finding, Source, encode, outdated_voter, take};
@@ -16,9 +16,13 @@ use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;
 use crate::exchange::{read_whole, within_reach};
 use crate::library::Library;
+use crate::shown;
 
 /// Time between two questions to a device.
 const ASK_EVERY: Duration = Duration::from_secs(2);
+
+/// How long the edits of the devices in reach are waited for at a time.
+const HEARING_TIME_MAX: Duration = Duration::from_secs(10);
 
 /// Most bytes of a list or a bundle.
 const ANSWER_BYTES_MAX: u64 = BUNDLE_BYTES_MAX as u64;
@@ -36,7 +40,7 @@ impl Offer {
         self.0.get_or_init(|| Box::new(node.weak()));
     }
 
-    /// Answers with the ranges of all bundles, or with the one that begins at the edit `start` of an author.
+    /// Answers with the height and the ranges of all bundles, or with the bundle that begins at the edit `start`.
     pub(crate) async fn serve(
         self: Arc<Self>,
         file: FileRef,
@@ -52,9 +56,12 @@ impl Offer {
             .await
             .map_err(|_| FileRefused::NotHere)?;
         let bytes = if file.kind == FileKind::BundleList {
-            plans
-                .iter()
-                .flat_map(|plan| plan.range.to_bytes())
+            let ranges = plans.iter().flat_map(|plan| plan.range.to_bytes());
+            node.tip()
+                .height
+                .to_be_bytes()
+                .into_iter()
+                .chain(ranges)
                 .collect()
         } else {
             let plan = plans
@@ -85,6 +92,27 @@ fn file_of(range: EditRange) -> FileRef {
 struct Device<'a>(&'a Node, DeviceId);
 
 impl Device<'_> {
+    /// The height of its chain, and the edits that it has beyond that.
+    async fn list(&self) -> Option<(Height, Vec<EditRange>)> {
+        let list = self
+            .fetch(
+                FileRef {
+                    kind: FileKind::BundleList,
+                    id: [0; 32],
+                },
+                0,
+            )
+            .await?;
+        let (height, ranges) = list.split_first_chunk()?;
+        Some((
+            Height::from_be_bytes(*height),
+            ranges
+                .chunks(EditRange::BYTES)
+                .filter_map(EditRange::from_bytes)
+                .collect(),
+        ))
+    }
+
     /// `None` if it has gone, or runs a version without bundles.
     async fn fetch(&self, file: FileRef, offset: u64) -> Option<Bytes> {
         read_whole(
@@ -104,6 +132,37 @@ impl Source for Device<'_> {
     }
 }
 
+/// Whether this device shows every edit that the devices in reach have now. When two PCs meet, the edits of one may be
+/// decided before those of the other have arrived, so nothing is deleted until then.
+pub(crate) async fn has_heard_all(library: &Library) -> Result<bool, LibraryError> {
+    let node = library.node();
+    let hearing = async {
+        for device in within_reach(library, None) {
+            let has_more = match Device(node, device).list().await {
+                Some((height, ranges)) => {
+                    library.wait_until_shown(height).await?;
+                    node.holding(ranges)
+                        .await
+                        .map_err(LibraryError::Submit)?
+                        .contains(&Holding::Missing)
+                }
+                None => node
+                    .status()
+                    .members
+                    .iter()
+                    .any(|one| one.id == device && one.pending > Some(0)),
+            };
+            if has_more {
+                return Ok(false);
+            }
+        }
+        shown::update(library).await.map(|()| true)
+    };
+    tokio::time::timeout(HEARING_TIME_MAX, hearing)
+        .await
+        .unwrap_or(Ok(false))
+}
+
 /// Takes the pending edits that the devices in reach have.
 pub(crate) struct FromDevices;
 
@@ -120,21 +179,17 @@ impl Worker for FromDevices {
         }
         let (mut lists, mut updated) = (Vec::new(), BTreeSet::new());
         for device in devices {
-            let file = FileRef {
-                kind: FileKind::BundleList,
-                id: [0; 32],
-            };
-            if let Some(list) = Device(node, device).fetch(file, 0).await {
+            if let Some((_, list)) = Device(node, device).list().await {
                 updated.insert(device);
                 lists.push((device, list));
             }
         }
         if outdated_voter(library, &updated)?.is_none() {
             for (device, list) in lists {
-                let ranges = list
-                    .chunks(EditRange::BYTES)
-                    .filter_map(EditRange::from_bytes);
-                let mut listing = ranges.map(|range| ((range, ()), Finding::Open)).collect();
+                let mut listing = list
+                    .into_iter()
+                    .map(|range| ((range, ()), Finding::Open))
+                    .collect();
                 let is_new = |_: &EditRange, holding| holding == Holding::Missing;
                 take(
                     node,

@@ -92,6 +92,7 @@ impl Model {
             | LibraryEdit::Reread { .. }
             | LibraryEdit::Settings(_)
             | LibraryEdit::Uploads(_)
+            | LibraryEdit::BackupFound(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::PhotoAdded(photo) => {
                 let added = self.photos.insert(photo.id).then_some(photo.id);

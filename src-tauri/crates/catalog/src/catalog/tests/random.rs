@@ -176,6 +176,12 @@ pub(super) fn edit() -> impl Strategy<Value = LibraryEdit> {
         }),
         (ids.clone(), prop::option::of("[a-c]{1,2}"))
             .prop_map(|(originals, bucket)| LibraryEdit::Lost { originals, bucket }),
+        ("[a-c]", any::<bool>()).prop_map(|(address, is_on_own_disk)| LibraryEdit::BackupFound(
+            crate::BackupFolder {
+                address,
+                is_on_own_disk
+            }
+        )),
         (1..4u8, 0..3u8).prop_map(|(device, action)| undo(device, action)),
         (ids, 0..9u64, 0..9u64, any::<bool>()).prop_map(|(missing, from, height, more)| {
             LibraryEdit::Verified {

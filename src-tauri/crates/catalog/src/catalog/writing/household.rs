@@ -1,14 +1,17 @@
 //! The household's members and settings.
 
+use std::collections::BTreeMap;
+
 use kinfolio_chain::edit::Change as MemberChange;
-use kinfolio_chain::{Epoch, EpochAuthor, Height};
+use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height};
 
 use super::Tables;
 use crate::catalog::copies::read_members;
-use crate::catalog::household::{read_albums, read_settings, read_writers};
+use crate::catalog::household::{read_albums, read_or_default, read_settings, read_writers};
 use crate::catalog::layers::ReadableTable;
 use crate::catalog::{CatalogError, row, tables};
 use crate::merge::Author;
+use crate::payload::BackupFolder;
 use crate::settings::{Settings, SettingsChange};
 
 impl Tables<'_> {
@@ -66,6 +69,20 @@ impl Tables<'_> {
     pub(super) fn write_settings(&mut self, settings: &Settings) -> Result<(), CatalogError> {
         let row = row::encode(settings, "settings")?;
         self.settings.insert(tables::SETTINGS_KEY, row.as_slice())?;
+        Ok(())
+    }
+
+    pub(in crate::catalog) fn put_backup_folder(
+        &mut self,
+        device: DeviceId,
+        folder: BackupFolder,
+    ) -> Result<(), CatalogError> {
+        let mut folders: BTreeMap<_, _> = read_or_default(&self.settings, tables::FOLDERS_KEY)?;
+        folders.insert(device.0, folder);
+        self.settings.insert(
+            tables::FOLDERS_KEY,
+            row::encode(&folders, "settings")?.as_slice(),
+        )?;
         Ok(())
     }
 

@@ -1,7 +1,7 @@
 //! The pending edits of devices that are gone. A removal and a restore take all that the backup has. Those that turn up
 //! later may be a thief's, so a person decides about them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kinfolio_bucket::Bucket;
@@ -126,33 +126,31 @@ async fn take_all_of(
 pub(crate) async fn take_for_restore(
     node: &Node,
     bucket: &Bucket,
+    names: &BTreeMap<DeviceId, String>,
 ) -> Result<Vec<String>, LibraryError> {
     let mut listing = list(bucket).await?;
-    pending::take(
-        node,
-        bucket,
-        &mut listing,
-        Intake::Everything,
-        |_, holding| holding == Holding::Missing,
-    )
-    .await?;
+    let is_new = |_: &EditRange, holding| holding == Holding::Missing;
+    pending::take(node, bucket, &mut listing, Intake::InOrder, is_new).await?;
+    let in_order = listing.clone();
+    pending::take(node, bucket, &mut listing, Intake::Everything, is_new).await?;
     let holdings = node
         .holding(listing.keys().map(|(range, _)| *range).collect())
         .await;
-    let members = node.status().members;
-    let mut sentences = Vec::new();
-    for (((range, _), finding), holding) in listing
+
+    let mut sentences = BTreeSet::new();
+    for ((key, finding), holding) in listing
         .into_iter()
         .zip(holdings.map_err(LibraryError::Submit)?)
     {
-        if let (Finding::Refused(error), Holding::Missing) = (finding, holding) {
-            let author = members.iter().find(|one| one.id == range.author.device);
-            let name = author.map_or("an unknown device", |one| &one.name);
-            sentences.push(format!(
-                "a file with changes from {name} in the backup was left out, because {error}"
-            ));
-        }
+        let name = names
+            .get(&key.0.author.device)
+            .map_or("an unknown device", String::as_str);
+        sentences.insert(match (finding, holding) {
+        (Finding::Refused(error), Holding::Missing | Holding::Late) => format!("a file with changes from {name} in the backup was left out, because {error}"),
+        (_, Holding::Late) => format!("the removed device {name} has left photos or changes in the backup: start Kinfolio, and accept or dismiss them"),
+        (Finding::Good, _) if in_order[&key] == Finding::Open => format!("some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing"),
+        _ => continue,
+    });
     }
-    sentences.dedup();
-    Ok(sentences)
+    Ok(sentences.into_iter().collect())
 }

@@ -1,6 +1,8 @@
 //! Finds the backup's folder on this device. Copies in it are recorded under the path that it has here, so a PC with
 //! another path checks each original once itself.
 
+use std::path::PathBuf;
+
 use kinfolio_bucket::{Address, Bucket, BucketError};
 use kinfolio_common::platform::is_same_file_system;
 
@@ -12,6 +14,10 @@ use crate::error::LibraryError;
 /// A bucket, and what is wrong with its encryption.
 type Opened = (Bucket, Option<BucketError>);
 
+pub(super) fn folder_of(url: &str) -> Option<PathBuf> {
+    Some(url.parse::<Address>().ok()?.folder()?.to_owned())
+}
+
 impl Link {
     /// The bucket at the address that is set. If that folder is not here, one with the household's marker takes its
     /// place: the one that this device used last, or the same folder on another connected disk.
@@ -20,15 +26,12 @@ impl Link {
             Err(error) if self.environment.is_none() => error,
             opened => return opened,
         };
-        let folder = url
-            .parse::<Address>()
-            .ok()
-            .and_then(|address| Some(address.folder()?.to_owned()));
+
         let is_absent = matches!(
             error,
             LibraryError::Disk(_) | LibraryError::Bucket(BucketError::NoSuchBucket { .. })
         );
-        let Some(folder) = folder.filter(|_| is_absent) else {
+        let Some(folder) = folder_of(url).filter(|_| is_absent) else {
             return Err(error);
         };
         if let Some(last) = self.local.get().folder.filter(|last| last.address != url) {
