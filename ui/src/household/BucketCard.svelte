@@ -26,7 +26,7 @@
 
 <article class="household-card is-{shown}" data-testid="bucket-card" data-standing={stands}>
   <div class="head">
-    <span class="picture"><Icon name="cloud" size={24} /></span>
+    <span class="picture"><Icon name={isFolder(bucket) ? 'disk' : 'cloud'} size={24} /></span>
     <div class="title">
       <h3>{t('bucket.title')}</h3>
       <p class="presence">

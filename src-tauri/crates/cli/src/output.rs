@@ -7,6 +7,10 @@ use serde::Serialize;
 
 use crate::failure::Failure;
 
+/// What becomes of a pending change to photos.
+pub(crate) const PASSED_ON: &str =
+    "the backup and the devices in reach get it while the app or `kinfolio serve` runs";
+
 /// How results are printed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Output {

@@ -139,7 +139,7 @@ export const household: In<typeof english> = {
     'Nichts wird gelöscht. Der Ordner der Bibliothek bleibt erhalten, mit „-until-“ und dem heutigen Datum am Ende seines Namens. Fotos, die nur dieses Gerät hat, bleiben dort: Exportieren Sie sie vorher, wenn Sie sie mitnehmen möchten.',
   'over.failed': 'Neu anfangen ist fehlgeschlagen: {reason}',
   'late.text':
-    '{device} wurde entfernt, aber im Backup sind neue Fotos oder Änderungen von dort aufgetaucht. Übernehmen Sie sie, wenn sie von Ihrer Familie stammen. Wurde das Gerät gestohlen oder weggegeben, ignorieren Sie sie.',
+    '{device} wurde entfernt, aber im Backup liegen Fotos oder Änderungen von dort, die Ihrer Bibliothek fehlen. Sie können von Ihrer Familie stammen und die einzige Kopie sein. Ignorieren Sie sie nur, wenn Fremde sie gemacht haben könnten.',
   'late.accept': 'Änderungen übernehmen',
   'late.dismiss': 'Ignorieren',
   'late.accepted': 'Die Änderungen wurden in Ihre Bibliothek übernommen.',

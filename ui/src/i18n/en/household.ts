@@ -130,7 +130,7 @@ export const household = {
     'Nothing is deleted. The library’s folder is kept, with “-until-” and today’s date at the end of its name. Photos that only this device has stay there: export them first if you want to bring them along.',
   'over.failed': 'Could not start over: {reason}',
   'late.text':
-    '{device} was removed, but new photos or changes from it have turned up in the backup. Accept them if your family made them. If the device was stolen or given away, dismiss them.',
+    '{device} was removed, but the backup has photos or changes from it that your library lacks. They may be your family’s last work there, and the only copy. Dismiss them only if a stranger may have made them.',
   'late.accept': 'Accept changes',
   'late.dismiss': 'Dismiss',
   'late.accepted': 'The changes were added to your library.',

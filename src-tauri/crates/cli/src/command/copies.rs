@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
+use kinfolio_library::bucket;
 
 use crate::api::Api;
 use crate::failure::Failure;
@@ -113,4 +114,20 @@ async fn last_to_keep_all(
     let status: LedgerStatus = api.get("/api/v1/ledger").await?;
     let is_last = keeping.len() > 1 && status.bucket.is_none();
     Ok(is_last.then(|| format!("“{}”", safe(&last.name))))
+}
+
+/// Why the backup does not follow the library at the moment. `None` if it does, or if there is none.
+pub(super) async fn why_no_backup(api: &Api) -> Option<String> {
+    match api.library() {
+        Some(library) => bucket::status(library).map(|_| {
+            "it is kept up to date only while the app or `kinfolio serve` runs".to_owned()
+        }),
+        None => {
+            api.get::<LedgerStatus>("/api/v1/ledger")
+                .await
+                .ok()?
+                .bucket?
+                .trouble
+        }
+    }
 }

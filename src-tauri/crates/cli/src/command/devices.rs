@@ -16,7 +16,7 @@ use super::copies::{before_removal, counted_devices};
 use super::status::troubles;
 use crate::api::Api;
 use crate::failure::Failure;
-use crate::output::{Output, grouped, safe};
+use crate::output::{Output, grouped, print_error, safe};
 use clap::{Args, Subcommand};
 
 #[derive(Debug, Args)]
@@ -109,6 +109,11 @@ async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<(), Fai
     before_removal(device, output, args.yes).await?;
     let path = format!("/api/v1/devices/{}?gone={}", device.id, args.gone);
     let changed: HouseholdChanged = api.delete(&path).await?;
+    if args.gone && super::copies::why_no_backup(api).await.is_some() {
+        print_error(
+            "kinfolio: the backup may hold more photos from that device. Start Kinfolio with the backup connected; `kinfolio status` then asks about any that it finds.",
+        );
+    }
     output.print(&changed, |changed| {
         let name = safe(&device.name);
         match changed.state {

@@ -10,7 +10,7 @@ use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
 use crate::failure::Failure;
-use crate::output::{Output, counted, grouped};
+use crate::output::{Output, PASSED_ON, counted, grouped};
 use crate::progress;
 use crate::usage::{OnOff, query};
 use clap::Args;
@@ -159,9 +159,7 @@ fn describe(done: &EditsDone) -> String {
             format!("{photos} changed in block {}.\n", grouped(done.height))
         }
         (_, State::Pending) => {
-            format!(
-                "{photos} changed here; the other devices get it when a majority can be reached.\n"
-            )
+            format!("{photos} changed here; {PASSED_ON}.\n")
         }
     }
 }

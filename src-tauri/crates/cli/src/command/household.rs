@@ -126,9 +126,14 @@ async fn change_and_list(
             warn_about(folder, root);
         }
         if changed.state == State::Pending {
-            print_error(
-                "kinfolio: this takes effect as soon as a majority of the household's devices can be reached",
-            );
+            print_error(match args.bucket {
+                Some(_) => {
+                    "kinfolio: this device uses its new backup setting at once, and the others as soon as a majority can be reached"
+                }
+                None => {
+                    "kinfolio: this takes effect as soon as a majority of the household's devices can be reached"
+                }
+            });
         }
     }
     let agreed: HouseholdBody = api.get("/api/v1/household").await?;

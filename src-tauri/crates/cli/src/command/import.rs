@@ -90,6 +90,7 @@ pub(crate) async fn run(
     };
     let api = Api::open(root).await?;
     let job = watched::<ImportJob>(&api, &body, output).await;
+    let hindrance = super::copies::why_no_backup(&api).await;
     api.close().await;
     let job = job?;
     for file in &job.rejected {
@@ -115,6 +116,12 @@ pub(crate) async fn run(
             "kinfolio: the import waits, and continues while the app or `kinfolio serve` runs. To cancel it: \
             kinfolio import --give-up",
         );
+    }
+    if let Some(why) = hindrance.filter(|_| job.added > 0 && !output.is_json()) {
+        print_error(&format!(
+            "kinfolio: the new photos may not be in the backup yet: {}",
+            safe(&why)
+        ));
     }
     let (state, error) = (job.state, job.error.clone());
     let receipt = receipt(job);

@@ -11,7 +11,7 @@ use kinfolio_http::dto::labels::{Counted, LabelChange, NewLabel};
 
 use crate::api::{Api, encoded};
 use crate::failure::Failure;
-use crate::output::{Output, counted, grouped, safe};
+use crate::output::{Output, PASSED_ON, counted, grouped, safe};
 use crate::progress;
 use clap::{Args, Subcommand};
 
@@ -123,7 +123,7 @@ fn describe(done: &EditsDone) -> String {
     match done.state {
         State::Committed => format!("Done in block {}{photos}.\n", grouped(done.height)),
         State::Pending => {
-            format!("Done here{photos}; the other devices get it when a majority can be reached.\n")
+            format!("Done here{photos}; {PASSED_ON}.\n")
         }
     }
 }

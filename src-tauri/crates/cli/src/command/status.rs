@@ -164,6 +164,9 @@ fn safety(status: &LedgerStatus) -> String {
         "in one place"
     };
     let remedy = match &status.bucket {
+        None if status.members.len() == 1 => {
+            "set up a backup with `kinfolio household --bucket FOLDER`"
+        }
         None => {
             "set up a backup with `kinfolio household --bucket FOLDER`, or switch on another device"
         }
@@ -173,7 +176,10 @@ fn safety(status: &LedgerStatus) -> String {
         Some(bucket) if bucket.waiting == Some(0) => {
             "they need a copy on a device as well as in the backup"
         }
-        Some(_) => "keep Kinfolio running with the backup connected",
+        Some(bucket) if bucket.trouble.is_some() => "correct the problem with the backup below",
+        Some(_) => {
+            "keep the app or `kinfolio serve` running on the device that has them, with the backup connected"
+        }
     };
     format!(
         "{safe}; {} only {place} (is:only-copy): {remedy}\n",
@@ -251,7 +257,7 @@ fn in_bucket(bucket: &BucketBody) -> String {
     for late in &bucket.late {
         let _ = writeln!(
             text,
-            "           the removed device {} has left changes here since: if you trust them, run `kinfolio devices accept {}`, otherwise `kinfolio devices dismiss {1}`",
+            "           the removed device {} has left photos or changes here that the library lacks: if they are your family's, run `kinfolio devices accept {}`, otherwise `kinfolio devices dismiss {1}`",
             safe(&late.name),
             late.device
         );

@@ -10,7 +10,7 @@ use kinfolio_http::dto::foreseen::UndoForeseen;
 use super::history::{changed, relabelled};
 use crate::api::Api;
 use crate::failure::Failure;
-use crate::output::{Output, counted, print_error, safe};
+use crate::output::{Output, PASSED_ON, counted, print_error, safe};
 use crate::progress;
 use clap::Args;
 
@@ -90,7 +90,7 @@ fn describe(done: &UndoDone) -> String {
         ));
     }
     if done.state == State::Pending {
-        text.push_str("; the other devices get it when a majority can be reached");
+        text.extend(["; ", PASSED_ON]);
     }
     text.push_str(".\n");
     text
