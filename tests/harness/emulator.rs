@@ -63,7 +63,8 @@ impl Emulator {
                 command
             }
             Cloud::S3 => {
-                let mut command = installed("moto-5.2.5/bin/moto_server");
+                let mut command = installed("moto-5.2.5/bin/python");
+                command.args(["-c", include_str!("atomic-moto.py")]);
                 command.args(["-H", "127.0.0.1", "-p", "0"]);
                 command
             }

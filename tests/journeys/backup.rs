@@ -31,6 +31,8 @@ pub(crate) fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
             resize(page, 375, 800)?;
             session.picture(&format!("backup-{name}-{theme}-phone"))?;
             resize(page, 1280, 800)?;
+            // A click that follows must find the buttons where they stay.
+            page.eval("return new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")?;
         }
     }
     Ok(())
@@ -105,10 +107,10 @@ fn in_a_cloud_that_votes(kind: Kind) -> Result<(), Failure> {
     enter_and_test_s3(page, &emulator)?;
     look(&session, "cloud")?;
     click(page, "bucket-save")?;
-    let give = page.wait("[data-testid=vote-give]:enabled")?;
+    page.wait(&named("vote-give"))?;
     page.wait(WELL)?;
     look(&session, "vote")?;
-    page.click(&give)?;
+    page.click(&page.wait("[data-testid=vote-give]:enabled")?)?;
     page.wait(&named("vote-given"))?;
     eventually("the cloud votes", || {
         (first.json(["household"])["bucket_voter"] == true).then_some(())

@@ -249,6 +249,11 @@ impl Page {
             answer => answer,
         };
         wait_for(what, SHOW_LIMIT, ask).inspect_err(|failure| {
+            let alerts =
+                "return [...document.querySelectorAll('[role=alert]')].map(one => one.innerText)";
+            if let Ok(alerts) = self.eval(alerts) {
+                eprintln!("the page's alerts: {alerts}");
+            }
             if self.picture("failed").is_err() {
                 eprintln!("no picture could be taken of the page on which {failure}");
             }
