@@ -63,12 +63,17 @@ fn bucket(client: &Client) -> Value {
 
 /// Waits until the bucket holds every original and every block that is here.
 fn all_is_there(client: &Client) {
+    backed_up_tip(client);
+}
+
+/// The same. Returns the tip of that moment, because background work may add a block afterwards.
+fn backed_up_tip(client: &Client) -> Value {
     eventually("the bucket holds all", || {
         let told = bucket(client);
         let all = told["waiting"] == 0 && told["blocks_behind"] == 0 && told["trouble"].is_null();
-        let height = client.get("/api/v1/ledger").json()["height"].as_u64();
-        (all && told["blocks"].as_u64() == height.map(|height| height + 1)).then_some(())
-    });
+        let ledger = client.get("/api/v1/ledger").json();
+        (all && told["blocks"] == ledger["height"].as_u64()? + 1).then(|| ledger["tip"].clone())
+    })
 }
 
 /// Edits the photos of a household that serves, and waits until the bucket has that.
@@ -109,9 +114,8 @@ fn comes_back(place: &Place) {
     let client = node.client();
     all_is_there(&client);
     home.json(["edit", "rating:0", "--add-tag", "holiday/greece"]);
-    all_is_there(&client);
     let key = home.recovery_key();
-    let last = tip(&client);
+    let last = backed_up_tip(&client);
     node.kill();
     fs::remove_dir_all(home.root()).unwrap();
 
