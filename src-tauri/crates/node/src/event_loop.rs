@@ -21,6 +21,7 @@ use kinfolio_chain::{DeviceId, EditId, Height, Incarnation, Role};
 use kinfolio_common::now_ms;
 use kinfolio_consensus::Micros;
 use kinfolio_transport::{Contact, Entry, EntryReceipt, LinkEvent};
+use tokio::runtime::Runtime;
 use tokio::sync::{mpsc, oneshot};
 
 use crate::disk::Disk;
@@ -142,8 +143,22 @@ impl EventLoop {
         }
     }
 
-    /// Runs until it is closed or all handles are dropped.
-    pub(crate) async fn run(mut self) {
+    /// Runs until it is closed or all handles are dropped. The port and the files are free before `close` returns.
+    pub(crate) fn run(mut self, runtime: Runtime) {
+        let done = runtime.block_on(self.serve());
+        let sealed = self.seal();
+        drop(self);
+        // This drops the listener, and does not wait for a name that is still being resolved.
+        runtime.shutdown_background();
+        match (done, sealed) {
+            // The caller of `close` may not wait for the result.
+            (Some(done), sealed) => drop(done.send(sealed)),
+            (None, Err(error)) => tracing::warn!(%error, "the ledger could not be sealed"),
+            (None, Ok(())) => {}
+        }
+    }
+
+    async fn serve(&mut self) -> Option<oneshot::Sender<Result<(), NodeError>>> {
         // Finishes what a crash left undecided.
         self.end_turn();
         loop {
@@ -151,17 +166,7 @@ impl EventLoop {
             let (ended, done) = self.turn(wakeup);
             if ended {
                 self.finish_syncs().await;
-                let sealed = self.seal();
-                match done {
-                    // The caller of `close` may not wait for the result.
-                    Some(done) => drop(done.send(sealed)),
-                    None => {
-                        if let Err(error) = sealed {
-                            tracing::warn!(%error, "the ledger could not be sealed");
-                        }
-                    }
-                }
-                return;
+                return done;
             }
         }
     }

@@ -173,7 +173,7 @@ impl Node {
         let run = move || {
             let event_loop = EventLoop::new(path, engine, callers, network, disk, published, began)
                 .noting_members(members_file);
-            runtime.block_on(event_loop.run());
+            event_loop.run(runtime);
         };
         let thread = std::thread::Builder::new().name("ledger".to_owned());
         thread.spawn(run).map_err(failed)?;
