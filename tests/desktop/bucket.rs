@@ -140,19 +140,17 @@ fn everything_comes_back_from_the_bucket_in_the_app() -> Result<(), Failure> {
     says("key of another household")?;
     page.picture("restore-3-wrong-key")?;
     fill(page, "textarea[name=key]", key.trim())?;
-    match Slow::reading(&place, SLOW) {
-        Ok(_slow) => {
-            page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)?;
-            page.click(&page.wait("[data-testid=restore-stop]")?)?;
-            page.until("it is cancelled", || {
-                let said = page.all("[data-testid=restore-fault]")?;
-                let said = said.first().map(|one| page.text(one)).transpose()?;
-                Ok(said.filter(|said| said.contains("Nothing was restored; you can start again")))
-            })?;
-            page.picture("restore-3-cancelled")?;
-        }
-        Err(why) => eprintln!("the restore cannot be slowed down, so it is not cancelled: {why}"),
+    if let Some(_slow) = Slow::reading(&place, SLOW) {
+        page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)?;
+        page.click(&page.wait("[data-testid=restore-stop]")?)?;
+        page.until("it is cancelled", || {
+            let said = page.all("[data-testid=restore-fault]")?;
+            let said = said.first().map(|one| page.text(one)).transpose()?;
+            Ok(said.filter(|said| said.contains("Nothing was restored; you can start again")))
+        })?;
+        page.picture("restore-3-cancelled")?;
     }
+
     page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)?;
     page.wait("[data-testid=restored]")?;
     page.picture("restore-4-restored")?;

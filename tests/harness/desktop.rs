@@ -21,14 +21,12 @@ pub use panel::Panel;
 pub use process::Running;
 pub use webdriver::{CONTROL, DELETE, END, ENTER, ESCAPE, Element, HOME, Page, SHIFT};
 
-pub(crate) use process::{Group, free_port};
+pub(crate) use process::Group;
 
 use display::Display;
 use serde_json::json;
 
-/// How often the driver is started: a port that was free may be some other test's by the time the
-/// driver listens on it.
-const DRIVER_TRIES: usize = 3;
+use crate::tools::free_port;
 
 /// A desktop on which apps can be started; everything on it ends with it.
 pub struct Desktop {
@@ -87,25 +85,7 @@ impl Desktop {
         more: &[&OsStr],
         variables: &[(&str, String)],
     ) -> Result<App, Failure> {
-        let mut tries = 1;
-        loop {
-            match self.try_open(data, more, variables) {
-                Err(failure) if tries < DRIVER_TRIES => {
-                    eprintln!("the driver is started once more: {failure}");
-                    tries += 1;
-                }
-                opened => return opened,
-            }
-        }
-    }
-
-    fn try_open(
-        &self,
-        data: &Path,
-        more: &[&OsStr],
-        variables: &[(&str, String)],
-    ) -> Result<App, Failure> {
-        let (port, native_port) = (free_port()?, free_port()?);
+        let (port, native_port) = (free_port(), free_port());
         let mut command = self.display.command("tauri-driver");
         command.envs(variables.iter().map(|(name, value)| (name, value)));
         command.arg("--port").arg(port.to_string());

@@ -1,25 +1,27 @@
-//! Disks that fill up, slow ones, and ones with exFAT.
+//! Disks that fill up, slow ones, and ones with exFAT. Where one cannot be mounted, the test counts as skipped.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use caps::{CapSet, Capability};
+
+use crate::skip;
 
 /// A file system of its own; unmounted when dropped.
 pub struct Disk(PathBuf);
 
 impl Disk {
     /// Mounts it at a folder that it makes.
-    ///
-    /// # Errors
-    /// It may not be mounted here: why.
-    pub fn mount(at: &Path, size: &str) -> Result<Self, String> {
-        std::fs::create_dir(at).map_err(|error| error.to_string())?;
-        run(
+    #[must_use]
+    pub fn mount(at: &Path, size: &str) -> Option<Self> {
+        std::fs::create_dir(at).expect("a new folder");
+        run_or_skip(
             "mount",
             &["-t", "tmpfs", "-o", &format!("size={size}"), "kinfolio"],
             at,
         )?;
-        Ok(Self(at.to_path_buf()))
+        Some(Self(at.to_path_buf()))
     }
 
     /// Where it is.
@@ -46,18 +48,16 @@ impl Disk {
     }
 
     /// Mounts a new exFAT disk at a folder that it makes. Only its owner can open it.
-    ///
-    /// # Errors
-    /// It may not be mounted here: why.
-    pub fn exfat(at: &Path) -> Result<Self, String> {
+    #[must_use]
+    pub fn exfat(at: &Path) -> Option<Self> {
         let image = at.with_extension("img");
-        std::fs::create_dir(at).map_err(|error| error.to_string())?;
-        run("truncate", &["-s", "64M"], &image)?;
-        run("mkfs.exfat", &[], &image)?;
+        std::fs::create_dir(at).expect("a new folder");
+        run_or_skip("truncate", &["-s", "64M"], &image)?;
+        run_or_skip("mkfs.exfat", &[], &image)?;
         let image = image.to_string_lossy();
         let how = ["-t", "exfat-fuse", "-o", "loop,umask=077", &image];
-        run("mount", &how, at)?;
-        Ok(Self(at.to_path_buf()))
+        run_or_skip("mount", &how, at)?;
+        Some(Self(at.to_path_buf()))
     }
 }
 
@@ -73,24 +73,45 @@ pub struct Slow(PathBuf);
 
 impl Slow {
     /// Lets no more than so many bytes of `folder` be read in a second.
-    ///
-    /// # Errors
-    /// No such file system may be mounted here: why.
-    pub fn reading(folder: &Path, bytes: u32) -> Result<Self, String> {
+    #[must_use]
+    pub fn reading(folder: &Path, bytes: u32) -> Option<Self> {
         let rate = format!("--read-rate={bytes}");
         let over = folder.to_string_lossy();
-        run(
+        run_or_skip(
             "bindfs",
             &["--multithreaded", "-o", "nonempty", &rate, &over],
             folder,
         )?;
-        Ok(Self(folder.to_path_buf()))
+        Some(Self(folder.to_path_buf()))
     }
 }
 
 impl Drop for Slow {
     fn drop(&mut self) {
         let _ = run("umount", &["-l"], &self.0);
+    }
+}
+
+fn run_or_skip(program: &str, args: &[&str], last: &Path) -> Option<()> {
+    run(program, args, last)
+        .map_err(|why| skip::because(&format!("{program} fails here: {why}")))
+        .ok()
+}
+
+/// Makes the rights of files apply to this thread and all that it starts, even if it runs as root.
+///
+/// # Panics
+/// The system refuses.
+pub fn obey_file_rights() {
+    for right in [
+        Capability::CAP_DAC_OVERRIDE,
+        Capability::CAP_DAC_READ_SEARCH,
+    ] {
+        for set in [CapSet::Effective, CapSet::Inheritable] {
+            caps::drop(None, set, right).expect("a thread may give up capabilities");
+        }
+        // A program that root starts would get it back. For other users this fails, and is not needed.
+        let _ = caps::drop(None, CapSet::Bounding, right);
     }
 }
 

@@ -12,6 +12,7 @@ pub mod pictures;
 pub mod prng;
 pub mod program;
 pub mod session;
+pub mod skip;
 pub mod three;
 pub mod tools;
 pub mod videos;

@@ -19,6 +19,8 @@ use tempfile::TempDir;
 use crate::http::Client;
 use crate::network::Switch;
 use crate::program::Program;
+use crate::skip;
+use crate::tools::free_address;
 
 /// Longest that anything here may take.
 pub const TIMEOUT: Duration = Duration::from_secs(60);
@@ -274,7 +276,7 @@ impl Household {
     /// The same with these variables in its environment.
     #[must_use]
     pub fn serve_with(&self, variables: impl IntoIterator<Item = (String, String)>) -> Node {
-        self.serve_api_with("127.0.0.1:0", variables)
+        self.serve_api_with(&free_address(), variables)
     }
 
     /// The same with its API at this address.
@@ -288,12 +290,10 @@ impl Household {
         api: &str,
         variables: impl IntoIterator<Item = (String, String)>,
     ) -> Node {
-        let peer = self.peer.get().map_or("127.0.0.1:0", String::as_str);
-        let serve = ["serve", "--api", api, "--peer", peer];
-        let node = self.serving(self.command(serve).envs(variables));
         // It stays there: two that moved at once would not find each other on loopback.
-        self.peer.get_or_init(|| node.ready_word("peer="));
-        node
+        let peer = self.peer.get_or_init(free_address);
+        let serve = ["serve", "--api", api, "--peer", peer];
+        self.serving(self.command(serve).envs(variables))
     }
 
     /// The same at a port where no device looks for it: of two that do so neither finds the other.
@@ -307,7 +307,9 @@ impl Household {
     #[must_use]
     pub fn serve_at_time(&self, wrong: &str) -> Option<Node> {
         let library = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
-        let library = Path::new(library).exists().then_some(library)?;
+        if !Path::new(library).exists() {
+            return skip::none("libfaketime is not installed");
+        }
         let variables = [
             ("LD_PRELOAD", library),
             ("FAKETIME", wrong),
@@ -403,11 +405,6 @@ impl Ran {
 }
 
 impl Node {
-    /// What its one line on stdout says behind `name`.
-    fn ready_word(&self, name: &str) -> String {
-        word(&self.ready, name)
-    }
-
     /// The address of its API, as `127.0.0.1:1234`.
     #[must_use]
     pub fn api(&self) -> &str {

@@ -4,6 +4,8 @@
 use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU32, Ordering};
 
+use crate::skip;
+
 /// A switch with machines on it; gone when dropped.
 pub struct Switch {
     name: String,
@@ -19,7 +21,7 @@ impl Switch {
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         let name = format!("kf{}x{number}", std::process::id());
         if !works(&["netns", "add", &name]) {
-            return None;
+            return skip::none("network namespaces cannot be made here");
         }
         let mut switch = Self {
             machines: Vec::new(),

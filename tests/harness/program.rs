@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 use std::sync::{Mutex, OnceLock};
 
 use crate::library::state;
+use crate::skip;
 
 /// A `kinfolio` program.
 #[derive(Clone, Debug)]
@@ -35,17 +36,12 @@ impl Program {
             .join(commit)
             .join("kinfolio.xz");
         if !packed.exists() {
-            eprintln!("{} is missing: nothing was tested", packed.display());
-            return None;
+            return skip::none(&format!("{} is missing", packed.display()));
         }
         let program = Self(unpacked(&packed, commit));
         let runs = program.command().arg("--version").output();
         if !runs.is_ok_and(|output| output.status.success()) {
-            eprintln!(
-                "{} does not run here: nothing was tested",
-                program.0.display()
-            );
-            return None;
+            return skip::none(&format!("{} does not run here", program.0.display()));
         }
         Some(program)
     }

@@ -6,8 +6,9 @@ use std::process::Command;
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::desktop::{App, Desktop, Failure, Group, Page, free_port};
+use crate::desktop::{App, Desktop, Failure, Group, Page};
 use crate::library::{Household, Node, state};
+use crate::tools::free_port;
 
 /// Which of the two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -211,7 +212,7 @@ impl Chromium {
     /// It is not installed, or does not start.
     pub fn open(preferences: Preferences) -> Result<(Page, Self), Failure> {
         let profile = TempDir::new()?;
-        let port = free_port()?;
+        let port = free_port();
         let mut command = Command::new("chromedriver");
         command.arg(format!("--port={port}"));
         let mut driver = Group::spawn(&mut command)?;

@@ -1,11 +1,21 @@
 //! Other people's programs that `scripts/install test` puts into the cache, and how a test runs them.
 
+use std::collections::VecDeque;
 use std::env;
-use std::net::{TcpListener, TcpStream};
+use std::net::{Ipv4Addr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::{Mutex, PoisonError};
+
+use tokio::net::TcpSocket;
 
 use crate::library::eventually;
+
+/// The sockets that reserve ports, newest first.
+static RESERVED: Mutex<VecDeque<TcpSocket>> = Mutex::new(VecDeque::new());
+
+/// A test that runs for hours gives up its oldest ports, or it would run out of files.
+const RESERVED_MAX: usize = 256;
 
 /// A file of the project.
 #[must_use]
@@ -44,14 +54,31 @@ pub fn installed(path: &str) -> PathBuf {
     tool
 }
 
-/// An address on loopback where nothing listened a moment ago.
+/// An address on loopback with a port from [`free_port`].
+#[must_use]
+pub fn free_address() -> String {
+    format!("127.0.0.1:{}", free_port())
+}
+
+/// A port on loopback that belongs to this test until it ends, even while nothing listens there.
+///
+/// A socket stays bound to it, so Linux gives it to no other program. That socket does not listen, so a server that
+/// asks for this very port gets it.
 ///
 /// # Panics
 /// There is none.
 #[must_use]
-pub fn free_address() -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
-    listener.local_addr().expect("an address").to_string()
+pub fn free_port() -> u16 {
+    let socket = TcpSocket::new_v4().expect("a socket");
+    socket.set_reuseaddr(true).expect("a new socket");
+    socket
+        .bind((Ipv4Addr::LOCALHOST, 0).into())
+        .expect("a free port");
+    let port = socket.local_addr().expect("an address").port();
+    let mut reserved = RESERVED.lock().unwrap_or_else(PoisonError::into_inner);
+    reserved.push_front(socket);
+    reserved.truncate(RESERVED_MAX);
+    port
 }
 
 /// A server that ends when this is dropped.

@@ -44,7 +44,7 @@ fn nothing_stops_the_rest_of_the_folder() {
     assert!(fifo.success());
     fs::write(folder.join("secret.jpg"), b"\xff\xd8\xff secret").unwrap();
     fs::set_permissions(folder.join("secret.jpg"), fs::Permissions::from_mode(0o000)).unwrap();
-    let unreadable = fs::File::open(folder.join("secret.jpg")).is_err();
+    harness::disk::obey_file_rights();
 
     let mut child = home
         .command([OsStr::new("import"), "--json".as_ref(), folder.as_os_str()])
@@ -85,6 +85,7 @@ fn nothing_stops_the_rest_of_the_folder() {
         ("pipe.jpg", "pipe"),
         ("loop", "loop"),
         ("dangling.jpg", "nowhere"),
+        ("secret.jpg", "permission denied"),
     ];
     for (name, reason) in expected {
         let told = rejected
@@ -95,11 +96,6 @@ fn nothing_stops_the_rest_of_the_folder() {
             stderr.contains(name),
             "{name} is not named on stderr: {stderr}"
         );
-    }
-    if unreadable {
-        assert_eq!(rejected.get("secret.jpg"), Some(&"permission denied"));
-    } else {
-        eprintln!("running as root, who may read everything: no file is unreadable here");
     }
 
     let found = home.json(["search", ""]);
@@ -144,39 +140,6 @@ fn what_was_named_and_is_not_there_keeps_nothing_else_from_coming() {
     );
     assert_eq!(receipt["rejected"][0]["path"], gone.to_str().unwrap());
     assert_eq!(receipt["rejected"][0]["reason"], "it does not exist");
-}
-
-#[test]
-fn an_unreadable_file_is_rejected_to_those_who_are_not_root() {
-    let home = Household::found();
-    let folder = home.sample("photos", 2);
-    let first = files(&folder).remove(0);
-    fs::set_permissions(&first, fs::Permissions::from_mode(0o000)).unwrap();
-    if fs::File::open(&first).is_err() {
-        let ran = home.run(["import".as_ref(), folder.as_os_str()]).exited(3);
-        assert!(ran.stderr.contains("permission denied"), "{}", ran.stderr);
-        return;
-    }
-    // As root: the same as nobody, with everything but that file opened to all.
-    let open = Command::new("chmod")
-        .args(["-R", "a+rwX"])
-        .arg(home.folder(""))
-        .status()
-        .unwrap();
-    assert!(open.success());
-    fs::set_permissions(&first, fs::Permissions::from_mode(0o000)).unwrap();
-    let kinfolio = home.command([OsStr::new("import"), folder.as_os_str()]);
-    let mut as_nobody = Command::new("setpriv");
-    as_nobody.args(["--reuid=65534", "--regid=65534", "--clear-groups"]);
-    as_nobody
-        .arg(kinfolio.get_program())
-        .args(kinfolio.get_args());
-    let ran = harness::library::ran(&mut as_nobody);
-    if ran.code != Some(3) && !ran.stderr.contains("rejected") {
-        eprintln!("nobody cannot run the program here: {}", ran.stderr);
-        return;
-    }
-    assert!(ran.stderr.contains("permission denied"), "{}", ran.stderr);
 }
 
 fn files(folder: &std::path::Path) -> Vec<std::path::PathBuf> {

@@ -566,12 +566,8 @@ fn what_cannot_be_exported_is_named_and_the_rest_goes_on() {
         .to_owned();
 
     let dir = tempfile::TempDir::new().unwrap();
-    let disk = match Disk::mount(&dir.path().join("disk"), "4m") {
-        Ok(disk) => disk,
-        Err(why) => {
-            eprintln!("no file system may be mounted here, so none can be filled: {why}");
-            return;
-        }
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "4m") else {
+        return;
     };
     let to = disk.at().to_str().unwrap();
     // The largest is the newest, and so the first: the others find room behind it.

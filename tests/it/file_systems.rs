@@ -9,9 +9,8 @@ use tempfile::TempDir;
 #[test]
 fn a_library_on_a_read_only_disk_is_verified_and_dumped() {
     let dir = TempDir::new().unwrap();
-    let disk = match Disk::mount(&dir.path().join("disk"), "60m") {
-        Ok(disk) => disk,
-        Err(why) => return eprintln!("no file system may be mounted here: {why}"),
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
+        return;
     };
     let home = Household::found_in(TempDir::new().unwrap(), disk.at().join("library"));
     let photos = home.sample("photos", 2);
@@ -27,9 +26,8 @@ fn a_library_on_a_read_only_disk_is_verified_and_dumped() {
 #[test]
 fn no_library_is_created_on_exfat() {
     let dir = TempDir::new().unwrap();
-    let disk = match Disk::exfat(&dir.path().join("disk")) {
-        Ok(disk) => disk,
-        Err(why) => return eprintln!("exFAT may not be mounted here: {why}"),
+    let Some(disk) = Disk::exfat(&dir.path().join("disk")) else {
+        return;
     };
     let home = Household::found();
     let _node = home.serve();

@@ -7,6 +7,7 @@ use std::process::Command;
 
 use harness::disk::{Disk, fill};
 use harness::library::{Household, TIMEOUT, eventually};
+use harness::tools::free_address;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{DeviceId, EditState, Founder, NetworkOptions, Node};
 use tempfile::TempDir;
@@ -14,12 +15,8 @@ use tempfile::TempDir;
 #[test]
 fn the_import_stops_and_the_library_verifies() {
     let dir = TempDir::new().unwrap();
-    let disk = match Disk::mount(&dir.path().join("disk"), "12m") {
-        Ok(disk) => disk,
-        Err(why) => {
-            eprintln!("no file system may be mounted here, so none can be filled: {why}");
-            return;
-        }
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "12m") else {
+        return;
     };
     let root = disk.at().join("library");
     let home = Household::found_in(dir, root);
@@ -63,12 +60,8 @@ fn ends(mut command: Command) -> (i32, String) {
 #[test]
 fn what_cannot_follow_says_so_and_reading_goes_on() {
     let dir = TempDir::new().unwrap();
-    let disk = match Disk::mount(&dir.path().join("disk"), "60m") {
-        Ok(disk) => disk,
-        Err(why) => {
-            eprintln!("no file system may be mounted here, so none can be filled: {why}");
-            return;
-        }
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
+        return;
     };
     let root = disk.at().join("library");
     let home = Household::found_in(dir, root);
@@ -110,12 +103,8 @@ fn open(root: &Path, listener: TcpListener, other: (DeviceId, &TcpListener)) -> 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_has_room() {
     let dir = TempDir::new().unwrap();
-    let disk = match Disk::mount(&dir.path().join("disk"), "2m") {
-        Ok(disk) => disk,
-        Err(why) => {
-            eprintln!("no file system may be mounted here, so none can be filled: {why}");
-            return;
-        }
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "2m") else {
+        return;
     };
     let roots = [dir.path().join("one"), disk.at().join("idle")];
     roots
@@ -127,7 +116,7 @@ async fn an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_h
     };
     founder.found_together(&roots[0], &[&roots[1]]).unwrap();
     let ids = [0, 1].map(|n| kinfolio_node::device(&roots[n]).unwrap());
-    let listeners = [0, 1].map(|_| TcpListener::bind("127.0.0.1:0").unwrap());
+    let listeners = [0, 1].map(|_| TcpListener::bind(free_address()).unwrap());
     let also = listeners.each_ref().map(|one| one.try_clone().unwrap());
     let [first, second] = listeners;
     let one = open(&roots[0], first, (ids[1], &also[1]));

@@ -86,7 +86,7 @@ fn at_terminal(home: &Household, args: &[&str], answer: &str) -> Option<Ran> {
         .stdout(Stdio::piped())
         .spawn();
     let Ok(mut child) = piped else {
-        eprintln!("there is no `script` here: nothing was tested at a terminal");
+        harness::skip::because("`script` is not installed");
         return None;
     };
     child

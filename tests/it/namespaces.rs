@@ -19,10 +19,7 @@ impl Machines {
     /// So many devices, all of which serve and vote; nothing, where network namespaces are
     /// forbidden.
     fn found(count: u8) -> Option<Self> {
-        let Some(switch) = Switch::with(count) else {
-            eprintln!("network namespaces cannot be made here: nothing was tested");
-            return None;
-        };
+        let switch = Switch::with(count)?;
         let first = Household::found();
         let serving = first.serve_on(&switch, 0);
         let mut machines = Self {

@@ -6,6 +6,7 @@ use std::net::TcpListener;
 
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
+use harness::tools::free_address;
 use kinfolio_node::{DeviceId, Founder};
 use serde_json::{Value, json};
 
@@ -31,7 +32,7 @@ impl Couple {
         founder
             .found_together(homes[0].root(), &[homes[1].root()])
             .unwrap();
-        let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let listeners = [(); 2].map(|()| TcpListener::bind(free_address()).unwrap());
         let addresses = listeners.map(|one| one.local_addr().unwrap().to_string());
         let couple = Self { homes, addresses };
         let devices = [0, 1].map(|one| couple.device(one));

@@ -183,7 +183,7 @@ fn a_revocation_spreads_without_a_majority() {
 #[test]
 fn a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate() {
     let Some(switch) = Switch::with(3) else {
-        return eprintln!("no network namespaces may be made here");
+        return;
     };
     let first = Household::found();
     let _one = first.serve_on(&switch, 0);

@@ -609,12 +609,8 @@ fn a_restoring_that_is_killed_goes_on_where_it_was() {
 fn no_library_is_created_where_a_restore_was_interrupted() {
     let dir = tempfile::tempdir().unwrap();
     let (place, key, last, _home) = stored(&dir.path().join("nas"), 1);
-    let slow = match Slow::reading(&dir.path().join("nas"), 200) {
-        Ok(slow) => slow,
-        Err(why) => {
-            eprintln!("the restore cannot be slowed down, so it is not interrupted: {why}");
-            return;
-        }
+    let Some(slow) = Slow::reading(&dir.path().join("nas"), 200) else {
+        return;
     };
     let new = Household::nowhere();
     let mut restoring = new.command(["restore", &place.url, "--key"]);

@@ -221,8 +221,8 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
 #[test]
 fn a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
     let (home, laptop) = (Household::found(), Household::nowhere());
-    let Ok(_disk) = Disk::mount(laptop.root(), "256m") else {
-        return eprintln!("no file system may be mounted here, so there is only one disk");
+    let Some(_disk) = Disk::mount(laptop.root(), "256m") else {
+        return;
     };
     let node = home.serve();
     let invitation = home.run(["invite"]).succeeded().stdout;

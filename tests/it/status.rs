@@ -131,12 +131,8 @@ fn a_bucket_that_holds_something_is_not_made_one_of_the_other_kind() {
 #[test]
 fn a_full_disk_is_told_on_its_device_and_on_the_others() {
     let dir = TempDir::new().unwrap();
-    let disk = match Disk::mount(&dir.path().join("disk"), "24m") {
-        Ok(disk) => disk,
-        Err(why) => {
-            eprintln!("no file system may be mounted here, so none can be filled: {why}");
-            return;
-        }
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "24m") else {
+        return;
     };
     let first = Household::found();
     let _one = first.serve();

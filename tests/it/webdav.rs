@@ -304,7 +304,7 @@ fn davfs2_mounts_the_inbox() {
         .arg(at("mount"));
     let mounted = ran(mount.stdin(fs::File::open(at("answers")).unwrap()));
     if mounted.code != Some(0) && !mounted.stderr.contains("Mounting failed") {
-        return eprintln!("no file system may be mounted here: {}", mounted.stderr);
+        return harness::skip::because(&format!("davfs2 fails here: {}", mounted.stderr));
     }
     mounted.succeeded();
     let copied = ran(Command::new("cp")

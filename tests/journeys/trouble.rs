@@ -90,11 +90,8 @@ fn a_slow_disk_shows_what_is_known_and_the_rest_as_it_comes(kind: Kind) -> Resul
     let mut slow = Vec::new();
     for folder in ["thumbs", "blobs"] {
         match Slow::reading(&household.root().join(folder), SLOW) {
-            Ok(one) => slow.push(one),
-            Err(why) => {
-                eprintln!("no slow file system may be mounted here: {why}");
-                return Ok(());
-            }
+            Some(one) => slow.push(one),
+            None => return Ok(()),
         }
     }
     let session = UiSession::at(kind, household, Preferences::default())?;

@@ -1,7 +1,7 @@
 //! Processes that a test starts, each in a group of its own, and ends by that group's id.
 
 use std::io::Read;
-use std::net::{Ipv4Addr, TcpListener};
+
 use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
@@ -94,12 +94,4 @@ impl Running {
         }
         Ok((status.code(), said))
     }
-}
-
-/// A port of this machine on which nothing listens now.
-pub(crate) fn free_port() -> Result<u16, Failure> {
-    TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
-        .and_then(|listener| listener.local_addr())
-        .map(|address| address.port())
-        .map_err(|source| Failure::io("find a free port", source))
 }

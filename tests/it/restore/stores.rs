@@ -65,9 +65,8 @@ fn a_household_comes_back_from_an_encrypted_store_that_ignores_conditions() {
 #[test]
 fn a_household_comes_back_from_an_exfat_disk() {
     let dir = TempDir::new().unwrap();
-    match Disk::exfat(&dir.path().join("disk")) {
-        Ok(disk) => comes_back(&Place::folder(&disk.at().join("backup"))),
-        Err(why) => eprintln!("exFAT may not be mounted here: {why}"),
+    if let Some(disk) = Disk::exfat(&dir.path().join("disk")) {
+        comes_back(&Place::folder(&disk.at().join("backup")));
     }
 }
 

@@ -104,8 +104,8 @@ fn a_disk_that_is_pulled_out_in_a_write_gets_everything_when_it_is_back() {
 fn a_full_backup_says_so_and_catches_up() {
     let family = Family::without_backup();
     fs::remove_dir(&family.folder).unwrap();
-    let Ok(disk) = Disk::mount(&family.folder, "4m") else {
-        return eprintln!("no file system may be mounted here, so none can be filled");
+    let Some(disk) = Disk::mount(&family.folder, "4m") else {
+        return;
     };
     let mut family = family.set_backup("no");
     fill(&disk.at().join("films"), 0);

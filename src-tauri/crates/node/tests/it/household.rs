@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use ed25519_dalek::SigningKey;
+use harness::tools::free_address;
 use kinfolio_node::{DeviceId, Founder, NetworkOptions, Node, NodeError, Payload};
 
 pub(crate) struct Household {
@@ -56,7 +57,7 @@ impl Household {
         founder.found_together(&roots[0], &others).expect("founded");
         let listeners: Vec<_> = roots
             .iter()
-            .map(|_| TcpListener::bind("127.0.0.1:0").expect("bound"))
+            .map(|_| TcpListener::bind(free_address()).expect("bound"))
             .collect();
         let addresses = listeners.iter().map(|one| one.local_addr().expect("bound"));
         let addresses: Vec<_> = addresses.collect();
@@ -80,15 +81,10 @@ impl Household {
     }
 
     pub(crate) fn start(&mut self, n: usize) {
-        let deadline = Instant::now() + Duration::from_secs(60);
-        // The previous node releases its port a moment after it is closed.
-        let listener = loop {
-            match TcpListener::bind(self.addresses[n]) {
-                Ok(listener) => break listener,
-                Err(error) => assert!(Instant::now() < deadline, "not bound again: {error}"),
-            }
-        };
-        self.start_on(n, listener);
+        self.start_on(
+            n,
+            TcpListener::bind(self.addresses[n]).expect("a closed node has released its port"),
+        );
     }
 
     fn start_on(&mut self, n: usize, listener: TcpListener) {

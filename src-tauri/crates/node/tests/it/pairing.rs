@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use bytes::Bytes;
+use harness::tools::free_address;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{
     Admission, Change, Founder, Invitation, InvitationState, JoinError, JoinRefused, Joined,
@@ -21,7 +22,7 @@ pub const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub fn options() -> NetworkOptions {
     NetworkOptions {
-        listener: Some(TcpListener::bind("127.0.0.1:0").unwrap()),
+        listener: Some(TcpListener::bind(free_address()).unwrap()),
         ..NetworkOptions::default()
     }
 }

@@ -134,12 +134,7 @@ async fn lie(root: &Path, at: SocketAddr, events: mpsc::Sender<LinkEvent>) -> Ca
         files: None,
         pairings: None,
     };
-    // The previous listener at this address may not have ended yet.
-    let mut listener = tokio::net::TcpListener::bind(at).await;
-    while listener.is_err() {
-        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
-        listener = tokio::net::TcpListener::bind(at).await;
-    }
+    let listener = tokio::net::TcpListener::bind(at).await;
     let over = CancellationToken::new();
     tokio::spawn(server.serve(listener.unwrap(), over.clone()));
     over

@@ -161,7 +161,7 @@ fn jpeg_xl_is_decoded() {
 #[test]
 fn avif_is_decoded_where_ffmpeg_is_installed() {
     if Command::new("ffmpeg").arg("-version").output().is_err() {
-        eprintln!("skipped: no ffmpeg here");
+        harness::skip::because("no ffmpeg here");
         return;
     }
     check(
@@ -456,7 +456,7 @@ fn red_video(house: &House, name: &str, options: &[&str]) -> Option<PathBuf> {
         .status();
     let made = made.is_ok_and(|status| status.success());
     if !made {
-        eprintln!("skipped: no ffmpeg here that makes {name}");
+        harness::skip::because(&format!("no ffmpeg here that makes {name}"));
     }
     made.then_some(path)
 }

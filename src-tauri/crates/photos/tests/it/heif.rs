@@ -29,7 +29,7 @@ impl Coded {
     fn av1() -> Option<Self> {
         let has_ffmpeg = Command::new("ffmpeg").arg("-version").output().is_ok();
         if !has_ffmpeg {
-            eprintln!("skipped: no ffmpeg here");
+            harness::skip::because("no ffmpeg here");
         }
         let file = include_bytes!("fixtures/quarters.avif");
         has_ffmpeg.then(|| Self::cut_out(file, b"avif", b"av01", b"av1C"))

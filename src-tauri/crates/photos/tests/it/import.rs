@@ -145,10 +145,7 @@ fn unreadable_files_are_named() {
     let house = House::new();
     let path = house.put("secret.jpg", &photo(1));
     fs::set_permissions(&path, fs::Permissions::from_mode(0o000)).unwrap();
-    if fs::File::open(&path).is_ok() {
-        println!("skipped: this user may read everything");
-        return;
-    }
+    harness::disk::obey_file_rights();
     assert_eq!(
         rejected(&house.import(&[path])),
         [("secret.jpg".to_owned(), "permission denied".to_owned())]
@@ -269,7 +266,7 @@ fn a_full_disk_ends_the_import_and_harms_nothing() {
         .arg(&small)
         .output();
     if !mounted.is_ok_and(|output| output.status.success()) {
-        println!("skipped: this user may not mount a small disk");
+        harness::skip::because("this user may not mount a small disk");
         return;
     }
     let outcome = catch_unwind(AssertUnwindSafe(|| {

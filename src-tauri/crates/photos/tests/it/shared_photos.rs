@@ -29,14 +29,14 @@ fn exiftool(folder: &Path) -> Option<HashMap<String, [String; 3]>> {
 fn dates_and_positions_agree_with_exiftool() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../shared/photos");
     let Ok(folder) = folder.canonicalize() else {
-        println!("skipped: no folder of real photos here");
+        harness::skip::because("no folder of real photos here");
         return;
     };
     let house = House::new();
     let import = house.import(std::slice::from_ref(&folder));
     assert_eq!(import.rejected, []);
     let Some(expected) = exiftool(&folder) else {
-        println!("skipped: no exiftool here");
+        harness::skip::because("no exiftool here");
         return;
     };
     let (mut dated, mut located) = (0, 0);
