@@ -219,10 +219,11 @@ impl Model {
         for device in 1..4 {
             let device = DeviceId([device; 16]);
             let mine = self.acts.iter().rev().find(|act| act.edit.device == device);
-            let last = view.last_action(device).unwrap();
+            // The model does not know which actions changed nothing. They are undone first.
+            let (idle, last) = view.to_undo(device).unwrap();
             prop_assert_eq!(
                 mine.map(|act| act.action),
-                last.map(|action| action.name.action)
+                idle.into_iter().chain(last).next().map(|name| name.action)
             );
         }
         Ok(())
