@@ -82,7 +82,11 @@ async fn begin(
         adobe_names: false,
         embed: false,
     };
-    let job = export::ended(&library, export::start(&library, request).await?.id).await?;
+    let job = export::ended(
+        library.exporter(),
+        export::start(library.exporter(), request).await?.id,
+    )
+    .await?;
     if let Some(reason) = job
         .failed
         .first()

@@ -1,7 +1,7 @@
 //! Forwards the library's events to the page as window events named `kinfolio`. The JSON is the same as in
 //! `/api/v1/events`, with the event's name in `type`.
 
-use kinfolio_library::{Event, Library};
+use kinfolio_library::{CoreEvent, Event, Library};
 use tauri::{AppHandle, Emitter};
 use tokio::sync::broadcast::error::RecvError;
 
@@ -27,10 +27,10 @@ pub async fn forward(app: AppHandle, library: Library) {
         let event = match event {
             Ok(event) => event,
             // After missed events, the page reads everything again.
-            Err(RecvError::Lagged(_)) => Event::Photos {
+            Err(RecvError::Lagged(_)) => Event::Core(CoreEvent::Photos {
                 height: library.height(),
                 ids: None,
-            },
+            }),
             Err(RecvError::Closed) => return,
         };
         if let Err(error) = app.emit(NAME, typed(&event)) {

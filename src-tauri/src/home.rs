@@ -11,13 +11,13 @@ use axum::Router;
 use kinfolio_common::platform::socket;
 use kinfolio_http::log::{self, Logging};
 use kinfolio_http::{Access, serve};
-use kinfolio_library::bucket::credentials::Credentials;
+use kinfolio_library::backup::credentials::Credentials;
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::{Invitation, Joined, RecoveryKey};
 use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
 use kinfolio_library::restore::{self, Restored};
-use kinfolio_library::{Founding, Library, LibraryError, bucket, household, import};
+use kinfolio_library::{Founding, Library, LibraryError, household, import};
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, timeout_at};
@@ -234,8 +234,8 @@ impl LibraryHost {
         tokio::spawn(resume_imports(library.clone()));
         tokio::spawn(kinfolio_http::webhooks::deliver(library.clone()));
         tokio::spawn(kinfolio_http::phones::serve(library.clone()));
-        kinfolio_library::watched::start(&library);
-        bucket::start(&library);
+        kinfolio_library::watched::start(library.ingest());
+        library.start_backup();
         self.stage
             .send_replace(Stage::Open(Box::new(Open { library, router })));
     }
@@ -312,7 +312,7 @@ async fn serve_commands(library: Library, router: Router) {
 
 /// Resumes imports that were interrupted when the app ended.
 async fn resume_imports(library: Library) {
-    if let Err(error) = import::resume(&library).await {
+    if let Err(error) = import::resume(library.ingest()).await {
         tracing::error!(%error, "an import that was interrupted was not resumed");
     }
 }

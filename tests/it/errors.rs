@@ -138,8 +138,11 @@ fn every_error_that_people_see_has_a_german_text() {
     let mut codes = BTreeSet::new();
     for path in sources() {
         let path = path.to_string_lossy().into_owned();
-        let has_codes = ["crates/http/src", "crates/library/src", "src-tauri/src"];
-        if !has_codes.iter().any(|folder| path.contains(folder)) || path.contains("tests") {
+        if !path.contains("src-tauri")
+            || path.contains("crates/cli")
+            || path.contains("crates/immich")
+            || path.contains("tests")
+        {
             continue;
         }
         let text = fs::read_to_string(path).unwrap();

@@ -1,7 +1,7 @@
 //! The rules for the code that a machine can check: which crate may use which, how long files and lines may be,
 //! and that no module is forgotten.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,89 +9,49 @@ use std::process::Command;
 use serde_json::Value;
 
 /// The crates that each of our crates may use.
-const DEPENDENCIES: [(&str, &[&str]); 20] = [
-    ("kinfolio-common", &[]),
-    ("kinfolio-consensus", &[]),
-    ("kinfolio-chain", &["kinfolio-common"]),
-    ("kinfolio-proof", &[]),
-    ("kinfolio-places", &[]),
-    ("kinfolio-messages", &[]),
-    ("kinfolio-resize", &[]),
-    (
-        "kinfolio-metadata",
-        &["kinfolio-common", "kinfolio-messages"],
-    ),
-    (
-        "kinfolio-photos",
-        &[
-            "kinfolio-common",
-            "kinfolio-places",
-            "kinfolio-messages",
-            "kinfolio-metadata",
-            "kinfolio-resize",
-        ],
-    ),
-    ("kinfolio-vision", &["kinfolio-metadata", "kinfolio-resize"]),
-    ("kinfolio-bucket", &["kinfolio-common"]),
-    (
-        "kinfolio-catalog",
-        &[
-            "kinfolio-common",
-            "kinfolio-chain",
-            "kinfolio-messages",
-            "kinfolio-metadata",
-        ],
-    ),
-    (
-        "kinfolio-search",
-        &[
-            "kinfolio-common",
-            "kinfolio-catalog",
-            "kinfolio-places",
-            "kinfolio-messages",
-        ],
-    ),
-    (
-        "kinfolio-transport",
-        &["kinfolio-consensus", "kinfolio-chain"],
-    ),
-    (
-        "kinfolio-node",
-        &[
-            "kinfolio-common",
-            "kinfolio-transport",
-            "kinfolio-consensus",
-            "kinfolio-chain",
-        ],
-    ),
-    (
-        "kinfolio-library",
-        &[
-            "kinfolio-common",
-            "kinfolio-photos",
-            "kinfolio-places",
-            "kinfolio-messages",
-            "kinfolio-bucket",
-            "kinfolio-catalog",
-            "kinfolio-search",
-            "kinfolio-node",
-            "kinfolio-vision",
-        ],
-    ),
-    ("kinfolio-immich", &["kinfolio-common", "kinfolio-library"]),
-    (
-        "kinfolio-http",
-        &["kinfolio-common", "kinfolio-immich", "kinfolio-library"],
-    ),
-    (
-        "kinfolio-cli",
-        &["kinfolio-common", "kinfolio-http", "kinfolio-library"],
-    ),
-    (
-        "kinfolio-desktop",
-        &["kinfolio-common", "kinfolio-http", "kinfolio-library"],
-    ),
+#[rustfmt::skip]
+const DEPENDENCIES: [(&str, &str); 27] = [
+    ("common", ""),
+    ("consensus", ""),
+    ("chain", "common"),
+    ("proof", ""),
+    ("places", ""),
+    ("messages", ""),
+    ("resize", ""),
+    ("metadata", "common messages"),
+    ("photos", "common places messages metadata resize"),
+    ("vision", "metadata resize"),
+    ("bucket", "common"),
+    ("catalog", "common chain messages metadata"),
+    ("search", "common catalog places messages"),
+    ("transport", "consensus chain"),
+    ("node", "common transport consensus chain"),
+    ("core", "catalog common messages node photos places search"),
+    ("backup", "bucket catalog common core node photos search"),
+    ("replication", "catalog common core node photos"),
+    ("ingest", "catalog common core messages node photos search"),
+    ("access", "catalog common core node"),
+    ("recognition", "catalog common core node photos search vision"),
+    ("export", "catalog common core photos vision"),
+    ("library", "access backup catalog common core export ingest messages node photos places recognition replication search vision"),
+    ("immich", "common library"),
+    ("http", "common immich library"),
+    ("cli", "common http library"),
+    ("desktop", "common http library"),
 ];
+
+/// The features of a library. None of them may use another one, whatever the list above says.
+const FEATURES: [&str; 6] = [
+    "access",
+    "backup",
+    "export",
+    "ingest",
+    "recognition",
+    "replication",
+];
+
+/// Lines of a feature, of `core` and of `library`, without their tests.
+const CRATE_LINES_MAX: usize = 10_000;
 
 /// Packages under `tests/`, which may use all crates.
 const TESTS: [&str; 3] = ["kinfolio-tests", "kinfolio-sim", "kinfolio-peers"];
@@ -136,23 +96,135 @@ fn dependencies_point_one_way() {
         if TESTS.contains(&name) {
             continue;
         }
+        let name = name.trim_start_matches("kinfolio-");
         let listed = DEPENDENCIES.iter().find(|(listed, _)| *listed == name);
         let (_, allowed) = listed.unwrap_or_else(|| panic!("{name} is not in the list"));
         met.insert(name);
         for dependency in package["dependencies"].as_array().unwrap() {
             let used = dependency["name"].as_str().unwrap();
             let in_test = dependency["kind"] == "dev";
-            let fine = !used.starts_with("kinfolio-") || in_test || allowed.contains(&used);
-            assert!(fine, "{name} may not use {used}");
+            if let Some(ours) = used.strip_prefix("kinfolio-") {
+                assert!(
+                    in_test || allowed.split(' ').any(|one| one == ours),
+                    "{name} may not use {ours}"
+                );
+                assert!(
+                    !FEATURES.contains(&name) || !FEATURES.contains(&ours),
+                    "{name} uses the feature {ours}: declare what it needs in core/services.rs"
+                );
+            }
             let shell = used == "tauri" || used.starts_with("tauri-");
-            assert!(!shell || name == "kinfolio-desktop", "{name} knows {used}");
+            assert!(!shell || name == "desktop", "{name} knows {used}");
         }
     }
     assert_eq!(met.len(), DEPENDENCIES.len(), "a crate is gone: {met:?}");
 }
 
 #[test]
-fn files_fit_a_head_and_lines_a_screen() {
+fn the_crates_of_a_library_are_small_and_have_no_cycles() {
+    for name in FEATURES.into_iter().chain(["core", "library"]) {
+        let modules = modules(&root().join("src-tauri/crates").join(name).join("src"));
+        let lines: usize = modules.values().map(|code| code.lines().count()).sum();
+        assert!(
+            (500..=CRATE_LINES_MAX).contains(&lines),
+            "{name} has {lines} lines"
+        );
+        assert_eq!(
+            in_cycles(&modules),
+            [""; 0],
+            "these modules of {name} use each other"
+        );
+    }
+}
+
+#[test]
+fn a_cycle_is_found_however_the_import_is_written() {
+    let cycle = |of_b: &str| {
+        let modules = [
+            ("a", "use crate::b::B;"),
+            ("b", of_b),
+            ("c", "use crate::a::A;"),
+        ];
+        in_cycles(
+            &modules
+                .into_iter()
+                .map(|(name, code)| (name.to_owned(), code.to_owned()))
+                .collect(),
+        )
+    };
+    for code in [
+        "use crate::a::A;",
+        "use crate::{Handle,\n a};",
+        "fn f() { crate::a::g() }",
+    ] {
+        assert_eq!(cycle(code), ["a", "b"], "{code}");
+    }
+    assert_eq!(cycle("use crate::Handle;\n/// See crate::a."), [""; 0]);
+}
+
+/// The code of each top-level module in `folder`, without tests.
+fn modules(folder: &Path) -> BTreeMap<String, String> {
+    let mut modules = BTreeMap::<_, String>::new();
+    for path in sources() {
+        let Ok(inside) = path
+            .strip_prefix(folder)
+            .map(|inside| inside.with_extension(""))
+        else {
+            continue;
+        };
+        if inside.iter().any(|name| name == "tests") {
+            continue;
+        }
+        let text = fs::read_to_string(&path).unwrap();
+        let code = text.split("#[cfg(test)]\nmod tests").next().unwrap();
+        let to_root = "super::".repeat(inside.iter().count());
+        let top = inside.iter().next().unwrap().to_string_lossy().into_owned();
+        *modules.entry(top).or_default() += &code.replace(&to_root, "crate::");
+    }
+    modules
+}
+
+/// The modules that are part of a cycle. The crate's root puts their state together, so it does not count.
+fn in_cycles(modules: &BTreeMap<String, String>) -> Vec<String> {
+    let used_by = |code: &str| -> BTreeSet<String> {
+        let code: String = code
+            .lines()
+            .filter(|line| !line.trim_start().starts_with("//"))
+            .collect();
+        let paths = code
+            .split("crate::")
+            .skip(1)
+            .flat_map(|after| match after.strip_prefix('{') {
+                Some(list) => list.split(';').next().unwrap().split(',').collect(),
+                None => vec![after],
+            });
+        paths
+            .map(|path| {
+                path.trim()
+                    .chars()
+                    .take_while(|one| one.is_alphanumeric() || *one == '_')
+                    .collect()
+            })
+            .collect()
+    };
+    let mut uses: BTreeMap<_, _> = modules
+        .iter()
+        .map(|(name, code)| (name.clone(), &used_by(code) - &[name.clone()].into()))
+        .collect();
+    loop {
+        let before = uses.clone();
+        uses.retain(|name, used| {
+            used.iter().any(|one| before.contains_key(one))
+                && before.values().any(|used| used.contains(name))
+        });
+        if uses == before {
+            return uses.into_keys().collect();
+        }
+    }
+}
+
+#[test]
+fn files_and_lines_are_not_too_long() {
     let mut faults = Vec::new();
     for path in sources() {
         let text = fs::read_to_string(&path).unwrap();

@@ -71,8 +71,8 @@ impl Caller {
     pub(crate) fn is_valid(&self, library: &Library) -> bool {
         match self {
             Self::Local | Self::Stranger => true,
-            Self::Token(token, _) => access::check_token(library, token).is_ok(),
-            Self::Session(session, _) => sessions::check(library, session).is_ok(),
+            Self::Token(token, _) => access::check_token(library.access(), token).is_ok(),
+            Self::Session(session, _) => sessions::check(library.access(), session).is_ok(),
         }
     }
 
@@ -166,7 +166,7 @@ async fn check_network(
         let grant = check_token(app, client, token).await?;
         (Caller::Token(token.into(), grant), grant)
     } else if let Some(session) = cookie::read(&app.library, client, headers) {
-        let grant = sessions::check(&app.library, session)?;
+        let grant = sessions::check(app.library.access(), session)?;
         if grant.credential != Credential::AdminToken {
             client.expect_secure()?;
         }
@@ -200,7 +200,7 @@ pub(crate) fn expect_scope(grant: Grant, needed: Scope) -> Result<(), Problem> {
 
 /// What a token allows. Wrong ones are logged and answered late.
 pub(crate) async fn check_token(app: &App, client: &Client, token: &str) -> Result<Grant, Problem> {
-    match access::check_token(&app.library, token) {
+    match access::check_token(app.library.access(), token) {
         Ok(grant) => {
             // Scripts of the first release send the admin token without TLS.
             if grant.credential != Credential::AdminToken {

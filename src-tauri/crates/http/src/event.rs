@@ -1,7 +1,7 @@
 //! Events as JSON, in the same form for SSE and the desktop window.
 
-use kinfolio_library::Event;
 use kinfolio_library::changes::Changes;
+use kinfolio_library::{CoreEvent, Event};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -64,14 +64,14 @@ pub struct DevicesEvent {
 /// An event's name and its JSON.
 pub fn named(event: &Event) -> (&'static str, serde_json::Value) {
     let (name, value) = match event {
-        Event::Block { height, tip } => {
+        Event::Core(CoreEvent::Block { height, tip }) => {
             let body = BlockEvent {
                 height: *height,
                 tip: tip.to_string(),
             };
             ("block", serde_json::to_value(body))
         }
-        Event::Photos { height, ids } => {
+        Event::Core(CoreEvent::Photos { height, ids }) => {
             let ids = ids
                 .as_ref()
                 .map(|ids| ids.iter().map(ToString::to_string).collect());
@@ -83,11 +83,11 @@ pub fn named(event: &Event) -> (&'static str, serde_json::Value) {
                 }),
             )
         }
-        Event::Devices {
+        Event::Core(CoreEvent::Devices {
             members,
             reachable,
             quorum,
-        } => {
+        }) => {
             let body = DevicesEvent {
                 members: *members,
                 reachable: *reachable,
@@ -96,7 +96,7 @@ pub fn named(event: &Event) -> (&'static str, serde_json::Value) {
             ("devices", serde_json::to_value(body))
         }
         Event::Import(job) => ("import", serde_json::to_value(ImportJob::new(job))),
-        Event::Changing => ("changing", Ok(serde_json::json!({}))),
+        Event::Core(CoreEvent::Changing) => ("changing", Ok(serde_json::json!({}))),
         Event::Recognition => ("recognition", Ok(serde_json::json!({}))),
         Event::Export(job) => ("export", serde_json::to_value(ExportJob::from(&**job))),
     };

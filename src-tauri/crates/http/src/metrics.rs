@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{MemberStatus, Role};
-use kinfolio_library::{Library, LibraryError, bucket, import, ledger};
+use kinfolio_library::{Library, LibraryError, backup, import, ledger};
 
 use crate::webhooks;
 
@@ -132,7 +132,7 @@ fn device_metrics(all: &mut Metrics, status: &ledger::Status) {
 
 #[rustfmt::skip]
 fn photo_metrics(all: &mut Metrics, status: &ledger::Status, library: &Library) {
-    let (jobs, scrub) = (import::list(library), &status.scrub);
+    let (jobs, scrub) = (import::list(library.ingest()), &status.scrub);
     all.count("photos", "Known photos, including the trash.", status.photos);
     all.count("imports_running", "Running imports.", jobs.iter().filter(|job| !job.state.is_over()).count() as u64);
     all.count("imports_total", "Imports.", jobs.len() as u64);
@@ -163,7 +163,7 @@ fn process_metrics(all: &mut Metrics) {
 
 /// The bucket's current problem is a label.
 #[rustfmt::skip]
-fn bucket_metrics(all: &mut Metrics, status: &bucket::Status) {
+fn bucket_metrics(all: &mut Metrics, status: &backup::Status) {
     let label = |text: &Option<String>| text.clone().unwrap_or_default();
     let labels = vec![("bucket", label(&status.bucket)), ("trouble", label(&status.trouble))];
     let up = vec![(labels, status.trouble.is_none().into())];

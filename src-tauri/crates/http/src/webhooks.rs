@@ -62,7 +62,7 @@ fn all(library: &Library) -> BTreeMap<String, Webhook> {
     let read = |(name, secret): (String, secrets::Secret)| {
         Some((name, serde_json::from_str(&secret.value).ok()?))
     };
-    secrets::all(library, SECRETS)
+    secrets::all(library.access(), SECRETS)
         .into_iter()
         .filter_map(read)
         .collect()
@@ -130,7 +130,12 @@ pub(crate) async fn create(library: &Library, new: NewWebhook) -> Result<Webhook
         height: library.height(),
     };
     let name = format!("{SECRETS}{}", new.name);
-    secrets::set(library, &name, serde_json::to_string(&webhook).ok()).await?;
+    secrets::set(
+        library.access(),
+        &name,
+        serde_json::to_string(&webhook).ok(),
+    )
+    .await?;
     Ok(WebhookCreated {
         secret: format!("whsec_{}", webhook.key),
         details: describe(new.name, &webhook),
@@ -147,7 +152,7 @@ pub(crate) async fn remove(library: &Library, name: &str) -> Result<(), Problem>
             detail,
         ));
     }
-    Ok(secrets::set(library, &format!("{SECRETS}{name}"), None).await?)
+    Ok(secrets::set(library.access(), &format!("{SECRETS}{name}"), None).await?)
 }
 
 /// Clouds answer with their credentials at link-local addresses.
@@ -173,7 +178,7 @@ pub async fn deliver(library: Library) {
     let saved = tokio::fs::read(&path).await.unwrap_or_default();
     let mut saved: BTreeMap<String, u64> = serde_json::from_slice(&saved).unwrap_or_default();
     let device = library.device().to_string();
-    let mut secrets = secrets::watch(&library);
+    let mut secrets = secrets::watch(library.access());
     let work = async {
         loop {
             let mut own = all(&library);

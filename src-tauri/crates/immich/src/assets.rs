@@ -85,7 +85,8 @@ async fn read_form(
                         .clone_into(&mut about.name);
                 }
                 received = Some(
-                    Received::from_sender(library, field.map_err(std::io::Error::other)).await?,
+                    Received::from_sender(library.ingest(), field.map_err(std::io::Error::other))
+                        .await?,
                 );
             }
             "sidecarData" => about.beside = vec![field.bytes().await.map_err(broken)?],
@@ -125,7 +126,7 @@ pub(crate) async fn upload(
     let (about, received) = read_form(&library, &headers, body).await?;
     let id = ids::of_asset(&received.sha1().unwrap_or_default());
     let stored = upload::record(
-        &library,
+        library.ingest(),
         Upload {
             sender: Some(user.sender.id),
             ..about

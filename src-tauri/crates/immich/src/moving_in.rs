@@ -28,7 +28,7 @@ const VISIBILITIES: [&str; 3] = ["timeline", "archive", "hidden"];
 
 /// Starts the import and returns at once. Its photos get these tags and albums too.
 pub fn start(library: &Library, address: &str, key: &str, labels: LibraryEntry) -> Job {
-    let (download, server) = (Download::begin(library), Server::at(address, key));
+    let (download, server) = (Download::begin(library.ingest()), Server::at(address, key));
     let job = download.job();
     tokio::spawn(async move {
         let copied = async { copy(&server?, &download, &labels).await }.await;

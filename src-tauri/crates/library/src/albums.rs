@@ -5,18 +5,19 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
 use kinfolio_catalog::{
     FeatureLevel, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange, View,
 };
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::query::{self, Found};
+use kinfolio_core::submit::CommitState;
+use kinfolio_core::{features, labels, photo};
 use parking_lot::Mutex;
 
-use crate::edit::CommitState;
-use crate::error::LibraryError;
+use crate::Library;
 use crate::household::change_settings;
-use crate::library::Library;
-use crate::query::{self, Found};
-use crate::{features, labels};
+
+pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
 
 /// The photos of this many albums are kept in memory.
 const CACHED_MAX: usize = 8;
@@ -53,7 +54,7 @@ pub struct Listed {
 /// The settings of all albums that have any.
 pub(crate) fn settings(library: &Library) -> Result<Albums, LibraryError> {
     let view = library.shown().view();
-    let mut cached = library.albums().0.lock();
+    let mut cached = library.inner.albums.0.lock();
     if cached.revision != Some(view.revision()) {
         *cached = Cached {
             revision: Some(view.revision()),
@@ -133,7 +134,7 @@ pub async fn change(
     let name = known(library, name).await?;
     for setting in &settings {
         match setting {
-            AlbumSetting::Cover(Some(id)) => drop(crate::browse::photo(library, *id).await?),
+            AlbumSetting::Cover(Some(id)) => drop(photo::photo(library, *id).await?),
             AlbumSetting::Search(search @ Some(alone)) => {
                 query::parse(library, alone)?;
                 query::parse(
@@ -256,15 +257,15 @@ pub(crate) async fn page_of(
 pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId]>, LibraryError> {
     let album = settings(library)?.get(name).cloned().unwrap_or_default();
     let revision = {
-        let cached = library.albums().0.lock();
+        let cached = library.inner.albums.0.lock();
         match cached.photos.get(name) {
             Some((read, photos)) if read.elapsed() < CACHED_FOR => return Ok(Arc::clone(photos)),
             _ => cached.revision,
         }
     };
-    let found = query::all(library, &query(name, &album), true).await?;
+    let found = query::all(library.searcher(), &query(name, &album), true).await?;
     let matching = match &album.search {
-        Some(search) => query::all(library, search, true).await?,
+        Some(search) => query::all(library.searcher(), search, true).await?,
         None => Vec::new(),
     };
     let label = LabelRename {
@@ -285,7 +286,7 @@ pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId
         in_order(view, &album, photos)
     };
     let photos: Arc<[PhotoId]> = library.read(read).await?.value.into();
-    let mut cached = library.albums().0.lock();
+    let mut cached = library.inner.albums.0.lock();
     if cached.revision == revision {
         if cached.photos.len() >= CACHED_MAX {
             cached.photos.clear();

@@ -8,11 +8,11 @@
 use std::cmp::Reverse;
 
 use kinfolio_catalog::{Change, ChangeError, LabelKind, LibraryEdit, Photo, PhotoId};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::items;
+use kinfolio_core::submit::{Done, send, undoable_context};
 
-use crate::edit::{Done, send, undoable_context};
-use crate::error::LibraryError;
-use crate::items;
-use crate::library::Library;
+use crate::Library;
 
 /// Most groups on one page.
 pub const GROUPS_MAX: usize = 500;

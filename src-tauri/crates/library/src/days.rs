@@ -4,9 +4,8 @@
 use std::collections::HashMap;
 
 use kinfolio_catalog::{PhotoId, TimelineRow, View};
-
-use crate::browse;
-use crate::error::LibraryError;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo;
 
 /// Photo records held in memory at a time.
 const RECORDS: usize = 256;
@@ -42,7 +41,7 @@ pub(crate) fn of(view: &View, rows: &[TimelineRow]) -> Result<Vec<Day>, LibraryE
             let photos = view.photos(&ids)?;
             taken.extend(photos.iter().map(|photo| match photo.position {
                 None => PhotoPlace::Unknown,
-                Some(_) => browse::place(photo).map_or(PhotoPlace::Nowhere, PhotoPlace::Near),
+                Some(_) => photo::place(photo).map_or(PhotoPlace::Nowhere, PhotoPlace::Near),
             }));
         }
         let place = dominant(&taken).map(str::to_owned);

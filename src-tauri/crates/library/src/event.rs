@@ -1,47 +1,17 @@
 //! Events of a library, sent to all listeners. A listener that is too slow misses events, and the
 //! channel reports that to it. The current state can always be read from the library.
 
-use kinfolio_catalog::PhotoId;
-use kinfolio_node::BlockHash;
-
-use crate::export;
-use crate::import;
+pub use kinfolio_core::event::Event as CoreEvent;
 
 /// An event.
 #[derive(Clone, Debug)]
 pub enum Event {
-    /// The catalogue has applied a new block.
-    Block {
-        /// Its height.
-        height: u64,
-        /// The chain's tip at that time.
-        tip: BlockHash,
-    },
-    /// Photos were added or changed in the blocks up to `height`.
-    Photos {
-        /// The height that shows the change.
-        height: u64,
-        /// The photos. `None` if there are more than [`PHOTOS_NAMED_MAX`].
-        ids: Option<Vec<PhotoId>>,
-    },
-    /// A device came online or went offline, or the household's members changed.
-    Devices {
-        /// Number of members.
-        members: usize,
-        /// Number of reachable members, including this one.
-        reachable: usize,
-        /// Whether the reachable members are a quorum.
-        quorum: bool,
-    },
+    /// Blocks, photos or devices have changed.
+    Core(CoreEvent),
     /// An import has made progress or ended.
-    Import(Box<import::Job>),
+    Import(Box<kinfolio_ingest::import::Job>),
     /// An export has made progress or ended.
-    Export(Box<export::Job>),
+    Export(Box<kinfolio_export::Job>),
     /// More was recognised in photos, or the state of that work has changed.
     Recognition,
-    /// A change of very many photos has begun. The ledger's status has its progress.
-    Changing,
 }
-
-/// Largest number of photos listed in an event.
-pub const PHOTOS_NAMED_MAX: usize = 500;

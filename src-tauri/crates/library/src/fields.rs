@@ -5,13 +5,15 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{Change, ChangeError, FieldType, SettingsChange, SettingsError, field};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::query;
+use kinfolio_core::settings::settings;
+use kinfolio_core::submit::CommitState;
 use kinfolio_search::{Query, Sort, folded};
 
-use crate::edit::CommitState;
-use crate::error::LibraryError;
-use crate::household::{change_settings, settings};
-use crate::library::Library;
-use crate::query;
+use crate::Library;
+use crate::error::EditError;
+use crate::household::change_settings;
 
 /// Most fields that are suggested.
 const OFFERED_MAX: usize = 100;
@@ -37,7 +39,7 @@ pub struct CustomField {
 pub async fn list(library: &Library) -> Result<Vec<CustomField>, LibraryError> {
     let mut fields = Vec::new();
     for (name, of) in settings(library).fields {
-        let count = query::count(library, &format!("field.{name}:*")).await?;
+        let count = query::count(library.searcher(), &format!("field.{name}:*")).await?;
         fields.push(CustomField { name, of, count });
     }
     Ok(fields)
@@ -104,7 +106,7 @@ pub async fn define(
     let alike = known.keys().find(|one| folded(one) == folded(name));
     if let Some(alike) = alike.filter(|alike| *alike != name) {
         let (name, alike) = (name.to_owned(), alike.clone());
-        return Err(LibraryError::FieldAlike { name, alike });
+        return Err(EditError::FieldAlike { name, alike }.into());
     }
     let many = kinfolio_catalog::settings::FIELDS_MAX;
     if alike.is_none() && known.len() >= many {
@@ -119,7 +121,7 @@ pub async fn define(
 /// Changes the type of an existing field.
 ///
 /// # Errors
-/// [`LibraryError::FieldUnknown`], the choices are invalid, or the ledger cannot write.
+/// [`EditError::FieldUnknown`], the choices are invalid, or the ledger cannot write.
 pub async fn change(
     library: &Library,
     name: &str,
@@ -133,7 +135,7 @@ pub async fn change(
 /// name is defined.
 ///
 /// # Errors
-/// [`LibraryError::FieldUnknown`], or the ledger cannot write.
+/// [`EditError::FieldUnknown`], or the ledger cannot write.
 pub async fn remove(library: &Library, name: &str) -> Result<CommitState, LibraryError> {
     let (name, _) = known(library, name)?;
     set(library, &name, None).await
@@ -165,7 +167,7 @@ fn known(library: &Library, name: &str) -> Result<(String, FieldType), LibraryEr
         "" => "it has no fields".to_owned(),
         names => format!("its fields are {names}"),
     };
-    Err(LibraryError::FieldUnknown { name, known })
+    Err(EditError::FieldUnknown { name, known }.into())
 }
 
 /// The change with its values in the format of their fields.
@@ -224,9 +226,10 @@ pub async fn save_search(
 /// There is none with this name, or the ledger cannot write.
 pub async fn forget_search(library: &Library, name: &str) -> Result<CommitState, LibraryError> {
     if !searches(library).contains_key(name) {
-        return Err(LibraryError::SearchUnknown {
+        return Err(EditError::SearchUnknown {
             name: name.to_owned(),
-        });
+        }
+        .into());
     }
     set_search(library, name, None).await
 }

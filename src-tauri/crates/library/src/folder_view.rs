@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinfolio_catalog::{LabelKind, Photo, Revision};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::{labels, query};
 use parking_lot::Mutex;
 
-use crate::error::LibraryError;
-use crate::library::Library;
 use crate::phones::inbox::{Content, Entry};
-use crate::{albums, browse, labels, query};
+use crate::{Library, albums, browse};
 
 /// The folders at the top.
 pub const TOPS: [&str; 3] = ["Albums", "People", "Years"];
@@ -96,13 +96,23 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
             let (all, name) = (albums::list(library, false).await?, label(name));
             match all.iter().find(|album| album.name == name) {
                 Some(album) => {
-                    query::all(library, &albums::query(&album.name, &album.album), false).await?
+                    query::all(
+                        library.searcher(),
+                        &albums::query(&album.name, &album.album),
+                        false,
+                    )
+                    .await?
                 }
                 None => Vec::new(),
             }
         }
         ["People", name] => {
-            query::all(library, &query::term("person", &label(name)), false).await?
+            query::all(
+                library.searcher(),
+                &query::term("person", &label(name)),
+                false,
+            )
+            .await?
         }
         ["Years", _, month] => match month.parse() {
             Ok(month) => {

@@ -8,6 +8,11 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
 use std::time::Duration;
 
+use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::founding::check_name;
+use kinfolio_core::rebuilding::Reporter;
+use kinfolio_core::submit::CommitState;
+use kinfolio_core::{features, wrong_clock};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{
     Admission, Change, DeviceId, EditState, Invitation, InvitationId, InvitationState,
@@ -15,18 +20,14 @@ use kinfolio_node::{
     is_same_name,
 };
 
-use crate::bucket;
-use crate::clock;
-use crate::edit::CommitState;
-use crate::error::LibraryError;
-use crate::features;
-use crate::founding::check_name;
-use crate::library::{Library, node_error};
-use crate::rebuilding::Reporter;
+use crate::Library;
+use crate::error::HouseholdError;
 
 pub use kinfolio_catalog::{Placement, Settings, SettingsChange, Span};
+pub use kinfolio_core::peers::is_removed;
+pub use kinfolio_core::settings::settings;
 pub use recovery::{follow, recover, remove_gone};
-pub use settings::{change_settings, choose, conflicts, settings};
+pub use settings::{change_settings, choose, conflicts};
 pub use voter::set_bucket_voter;
 
 /// The port that a device listens on, unless it is taken.
@@ -56,11 +57,6 @@ pub async fn open(root: &Path, reporter: &Reporter) -> Result<Library, LibraryEr
 /// The status of the household and this device.
 pub fn status(library: &Library) -> Status {
     library.node().status()
-}
-
-/// Whether the household has removed this device.
-pub fn is_removed(library: &Library) -> bool {
-    matches!(status(library).standing, VotingStatus::Removed)
 }
 
 /// A device of the household.
@@ -93,9 +89,9 @@ pub fn devices(library: &Library) -> Result<Vec<Device>, LibraryError> {
     let settings = settings(library);
     let counts = library.copy_counts().borrow().clone();
     let mut members = library.node().status().members;
-    let clock_wrong = clock::put_right(here, &mut members);
+    let clock_wrong = wrong_clock::put_right(here, &mut members);
     let members = members.into_iter();
-    let bucket = library.bucket().name();
+    let bucket = library.backup_place().name();
     let held = |member: &MemberStatus| counts.as_ref()?.on(member.id);
     let stored = || counts.as_ref()?.bucket(bucket.as_ref()?);
     let device = |member: MemberStatus| {
@@ -202,7 +198,7 @@ pub async fn listen(library: &Library) -> Result<(), LibraryError> {
     }
     let all = Ipv4Addr::UNSPECIFIED;
     let listener = TcpListener::bind((all, PEER_PORT)).or_else(|_| TcpListener::bind((all, 0)));
-    let listener = listener.map_err(LibraryError::NoPort)?;
+    let listener = listener.map_err(HouseholdError::NoPort)?;
     let listening = library.node().listen(listener).await;
     listening.map_err(|error| node_error(library.layout().root(), error))
 }
@@ -221,9 +217,10 @@ pub async fn rename(
         let member = member(status, device)?;
         let others = status.members.iter().filter(|one| one.id != device);
         if let Some(other) = others.into_iter().find(|one| is_same_name(&one.name, name)) {
-            return Err(LibraryError::NameTaken {
+            return Err(HouseholdError::NameTaken {
                 name: other.name.clone(),
-            });
+            }
+            .into());
         }
         Ok((member.name != name).then(|| Change::Name {
             device,
@@ -246,7 +243,7 @@ pub async fn set_role(
         let member = member(status, device)?;
         if [member.role, role].contains(&Role::Bucket) {
             let name = member.name.clone();
-            return Err(LibraryError::BucketRole { name });
+            return Err(HouseholdError::BucketRole { name }.into());
         }
         if role == Role::Observer {
             require_quorum_without(status, member)?;
@@ -263,7 +260,7 @@ pub async fn set_role(
 /// There is no such device, it is the last voter, or the ledger cannot write.
 pub async fn remove(library: &Library, device: DeviceId) -> Result<CommitState, LibraryError> {
     if !member(&library.node().status(), device)?.reachable {
-        bucket::take_before_removal(library, device).await;
+        kinfolio_backup::take_before_removal(library.backup(), device).await;
     }
     let wanted = |status: &Status| {
         let Some(leaving) = status.members.iter().find(|one| one.id == device) else {
@@ -294,12 +291,12 @@ async fn change(
             return Ok(CommitState::Pending);
         }
     }
-    Err(LibraryError::MembersChange)
+    Err(HouseholdError::MembersChange.into())
 }
 
 fn member(status: &Status, device: DeviceId) -> Result<&MemberStatus, LibraryError> {
     let member = status.members.iter().find(|one| one.id == device);
-    member.ok_or(LibraryError::DeviceUnknown { device })
+    member.ok_or(HouseholdError::DeviceUnknown { device }.into())
 }
 
 /// Refuses to take a device's vote if the others would lose their quorum. If there is no quorum now
@@ -308,7 +305,7 @@ fn require_quorum_without(status: &Status, leaving: &MemberStatus) -> Result<(),
     let mut others = status.members.iter().filter(|one| one.id != leaving.id);
     if !others.any(|one| one.role == Role::Voter) {
         let name = leaving.name.clone();
-        return Err(LibraryError::LastVoter { name });
+        return Err(HouseholdError::LastVoter { name }.into());
     }
     match status.quorum && leaving.role == Role::Voter {
         true => voter::require_majority(status, leaving),

@@ -2,10 +2,10 @@
 //! long.
 
 use kinfolio_common::now_ms;
+use kinfolio_core::error::LibraryError;
 use kinfolio_node::{DeviceId, Height};
 
-use crate::error::LibraryError;
-use crate::library::Library;
+use crate::Library;
 
 /// A task that a device has claimed.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,21 +4,19 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;
+use kinfolio_core::checkpoint::{self, CheckpointVerification};
+use kinfolio_core::copy_counts::{self, CopyCounts};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::features::{self, Features};
+use kinfolio_core::safety::{self, SafetyCounts};
+use kinfolio_core::{changing, rebuilding};
 use kinfolio_node::{
     Block, ConsistencyProof, EditName, InclusionProof, Receipt, Status as NodeStatus,
 };
+use kinfolio_replication::scrub;
 
-use crate::bucket;
-use crate::changing;
-use crate::checkpoint::{self, CheckpointVerification};
-use crate::copy_counts::{self, CopyCounts};
-use crate::error::LibraryError;
-use crate::features::{self, Features};
-use crate::household;
-use crate::library::Library;
-use crate::rebuilding;
-use crate::safety::{self, SafetyCounts};
-use crate::scrub;
+use crate::error::HouseholdError;
+use crate::{Library, household};
 
 /// Blocks read from disk at a time, so that a long list needs little memory.
 const BLOCKS_PER_READ: usize = 64;
@@ -38,7 +36,7 @@ pub struct Status {
     /// The status of the current or latest scrub.
     pub scrub: scrub::Status,
     /// The status of the bucket. `None` if none is set.
-    pub bucket: Option<bucket::Status>,
+    pub bucket: Option<kinfolio_backup::Status>,
     /// How far the shown catalogue is verified. Set only while this device is new and the check is
     /// running.
     pub proving: Option<CheckpointVerification>,
@@ -73,8 +71,8 @@ pub async fn status(library: &Library) -> Result<Status, LibraryError> {
         devices: household::devices(library)?,
         restored: library.node().is_restored(),
         photos,
-        scrub: scrub::status(library),
-        bucket: bucket::status(library),
+        scrub: scrub::status(library.replication()),
+        bucket: kinfolio_backup::status(library.backup()),
         proving: checkpoint::proving(library),
         changing: changing::progress(library),
         indexing: rebuilding::index(library).await?,
@@ -140,18 +138,20 @@ pub const ENTRY_BYTES_MAX: usize = 64 << 10;
 /// written.
 pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt, LibraryError> {
     if entry.is_empty() || entry.len() > ENTRY_BYTES_MAX {
-        return Err(LibraryError::BadEntry {
+        return Err(HouseholdError::BadEntry {
             reason: format!(
                 "an entry has 1 to {ENTRY_BYTES_MAX} bytes, this one has {}",
                 entry.len()
             ),
-        });
+        }
+        .into());
     }
     if LibraryEdit::is_library_edit(&entry) {
         let reason = "it starts like an edit of the library: use the routes for photos instead";
-        return Err(LibraryError::BadEntry {
+        return Err(HouseholdError::BadEntry {
             reason: reason.to_owned(),
-        });
+        }
+        .into());
     }
     let submitted = library.node().submit(vec![entry]).await;
     submitted.map_err(|error| library.submit_error(error))
@@ -168,7 +168,7 @@ pub async fn consistent(library: &Library, timeout: Duration) -> Result<(), Libr
         let height = height.map_err(|error| library.submit_error(error))?;
         library.wait_until_shown(height).await
     });
-    waited.await.unwrap_or(Err(LibraryError::NoQuorum))
+    waited.await.unwrap_or(Err(HouseholdError::NoQuorum.into()))
 }
 
 /// Proves that an edit is in the chain up to the current tip.

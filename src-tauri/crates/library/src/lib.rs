@@ -1,8 +1,7 @@
 //! The use cases of a photo library: import, browse, edit, search, verify.
 //!
-//! This crate connects the ledger node, the photo files, the catalogue and the search index of one
-//! library folder, and offers the use cases as plain functions. It contains no protocol or
-//! interface: no HTTP, JSON, windows or terminals.
+//! This crate connects the core and the features of one library folder, and adds browsing, editing, and the use cases
+//! that need several features. It contains no protocol or interface: no HTTP, JSON, windows or terminals.
 //!
 //! Invariants:
 //! * One process owns a library. [`Library::open`] takes its lock, which is released when the
@@ -12,85 +11,136 @@
 //!   rebuilt.
 //! * A durably pending edit is shown exactly once, from its acknowledgement on.
 
-pub mod access;
 pub mod albums;
 pub mod alike;
-mod arrival;
-mod background;
 pub mod browse;
-pub mod bucket;
-pub mod changes;
-mod changing;
-pub mod checkpoint;
-mod clock;
-mod copy_counts;
 mod days;
-mod device_settings;
 pub mod edit;
 mod error;
-pub mod event;
-mod exchange;
-pub mod export;
-mod features;
+mod event;
 pub mod fields;
-pub mod file_names;
-mod folder_access;
 pub mod folder_view;
-mod follow;
-mod follow_progress;
-pub mod founding;
 pub mod household;
 pub mod household_tasks;
-pub mod import;
-pub mod items;
-mod jobs;
-pub mod labels;
-pub mod layout;
 pub mod ledger;
-mod library;
 pub mod links;
-mod log_limit;
 pub mod messages;
-mod pending;
+mod opening;
 pub mod phones;
 pub mod pictures;
 pub mod purge;
-pub mod query;
-pub mod rebuilding;
-pub mod recognition;
 pub mod reindex;
-mod renewal;
-mod reread;
-pub mod restore;
-pub mod safety;
-pub mod scrub;
-pub mod secrets;
 pub mod shift;
-mod shown;
 pub mod streets;
 pub mod suggest;
-mod takeout_parts;
-mod token;
 pub mod undo;
-mod unfinished;
-pub mod upload;
 pub mod verify;
 pub mod videos;
-pub mod watched;
 
-pub use device_settings::{DeviceSettings, Limits};
-pub use error::{Code, LibraryError};
-pub use event::Event;
-pub use features::Features;
-pub use folder_access::FolderError;
-pub use founding::Founding;
-pub use layout::device_name;
-pub use library::Library;
-pub use token::Token;
+use std::ops::Deref;
+use std::sync::Arc;
 
+use kinfolio_core::Core;
+use tokio::sync::{Mutex, broadcast};
+
+pub use error::HouseholdError;
+pub use event::{CoreEvent, Event};
+pub use kinfolio_access as access;
+pub use kinfolio_access::secrets;
+pub use kinfolio_backup as backup;
+pub use kinfolio_backup::restore;
 pub use kinfolio_catalog as catalog;
-pub use kinfolio_messages as said;
+pub use kinfolio_core::device_settings::{DeviceSettings, Limits};
+pub use kinfolio_core::error::{Code, LibraryError};
+pub use kinfolio_core::event::PHOTOS_NAMED_MAX;
+pub use kinfolio_core::features::Features;
+pub use kinfolio_core::folder_access::FolderError;
+pub use kinfolio_core::founding::{self, Founding};
+pub use kinfolio_core::layout::{self, device_name};
+pub use kinfolio_core::token::Token;
+pub use kinfolio_core::{
+    changes, checkpoint, file_names, items, labels, query, rebuilding, safety,
+};
+pub use kinfolio_export as export;
+pub use kinfolio_ingest::{import, upload, watched};
 pub use kinfolio_node as node;
 pub use kinfolio_photos::other_libraries::LibraryEntry;
 pub use kinfolio_photos::sample;
+pub use kinfolio_recognition as recognition;
+pub use kinfolio_replication::scrub;
 pub use kinfolio_vision as vision;
+
+/// An open library; clones share it.
+#[derive(Clone)]
+pub struct Library {
+    inner: Arc<Inner>,
+}
+
+struct Inner {
+    core: Core,
+    access: access::Access,
+    backup: backup::Backup,
+    exporter: export::Exporter,
+    ingest: kinfolio_ingest::Ingest,
+    recognizer: recognition::Recognizer,
+    replication: kinfolio_replication::Replication,
+    searcher: query::Searcher,
+    events: broadcast::Sender<Event>,
+    albums: albums::Cache,
+    conversions: videos::Conversions,
+    phones: phones::State,
+    redo: Mutex<undo::RedoStack>,
+}
+
+impl Library {
+    /// Who may use it.
+    pub fn access(&self) -> &access::Access {
+        &self.inner.access
+    }
+
+    /// Its backup.
+    pub fn backup(&self) -> &backup::Backup {
+        &self.inner.backup
+    }
+
+    /// The ways out.
+    pub fn exporter(&self) -> &export::Exporter {
+        &self.inner.exporter
+    }
+
+    /// The ways in.
+    pub fn ingest(&self) -> &kinfolio_ingest::Ingest {
+        &self.inner.ingest
+    }
+
+    /// What is recognised in its photos.
+    pub fn recognizer(&self) -> &recognition::Recognizer {
+        &self.inner.recognizer
+    }
+
+    /// The copies of its files.
+    pub fn replication(&self) -> &kinfolio_replication::Replication {
+        &self.inner.replication
+    }
+
+    /// Its search.
+    pub fn searcher(&self) -> &query::Searcher {
+        &self.inner.searcher
+    }
+
+    /// Events from now on.
+    pub fn events(&self) -> broadcast::Receiver<Event> {
+        self.inner.events.subscribe()
+    }
+}
+
+impl Deref for Library {
+    type Target = Core;
+
+    fn deref(&self) -> &Core {
+        &self.inner.core
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -5,20 +5,19 @@
 mod error;
 mod visit;
 
+use kinfolio_access::password;
 use kinfolio_catalog::Span;
 use kinfolio_catalog::album::{AlbumSetting, Link, LinkHash};
 use kinfolio_common::{hex_id, now_ms, random};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::settings::settings;
+use kinfolio_core::submit::CommitState;
 use sha2::{Digest, Sha256};
+
+use crate::{Library, albums};
 
 pub use error::LinkError;
 pub use visit::{FILE_BYTES_MAX, Visit};
-
-use crate::access::password;
-use crate::albums;
-use crate::edit::CommitState;
-use crate::error::LibraryError;
-use crate::household::settings;
-use crate::library::Library;
 
 /// Most links of a household, including expired ones.
 const LINKS_MAX: usize = 1_000;
@@ -103,7 +102,7 @@ pub async fn create(
         return Err(LibraryError::TooMany { what, max }.into());
     }
     let password_hash = match new.password {
-        Some(given) => Some(password::hashed(library, &given).await?),
+        Some(given) => Some(password::hashed(library.access(), &given).await?),
         None => None,
     };
     let (secret, created_ms) = (hex::encode(random::<16>()), now_ms());

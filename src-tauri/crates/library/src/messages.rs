@@ -1,33 +1,15 @@
-//! Messages of this crate about queries and imported files, and the list of all messages that the
-//! UI can translate.
+//! Texts for people, which the UI translates.
 
-use kinfolio_messages::MessageText;
+pub use kinfolio_messages::{Message, MessageText, united};
 
-kinfolio_messages::messages! {
-    NO_FIELD = "the household has no field `{field}`; it has {fields}";
-    NO_FIELDS = "the household has defined no field `{field}`, nor any other";
-    NUMBERS = "`{field}` holds numbers: write 5, >5 or 3..8";
-    DAYS = "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019";
-    PURGED = "its original was being purged: import it again";
-    CAPTION_DIFFERS = "its caption stays as it is here; the file says: {told}";
-    RATING_DIFFERS = "its rating stays as it is here; the file says {told}";
-    FAVORITE_DIFFERS = "it stays no favourite here; the file says that it is one";
-    DATE_DIFFERS = "its date stays as it is here; the file says {told}";
-    PLACE_DIFFERS = "its place stays as it is here; the file says {told}";
-    FIELD_DIFFERS = "its field `{field}` stays as it is here; the file says {told}";
-    GONE = "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself";
-    BACKUP_GONE = "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`";
-    UNDEFINED_FIELDS = "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields";
-    NOT_DOWNLOADED = "it could not be downloaded ({error}): import again, which skips what is here";
-    CLOCK = "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
-}
-
-/// The messages of this crate and all crates below it.
+/// The messages of all crates.
 pub fn of_all_crates() -> impl Iterator<Item = MessageText> {
     let below = [
         kinfolio_search::messages::ALL,
         kinfolio_photos::pipeline::messages::ALL,
         kinfolio_photos::messages::ALL,
+        kinfolio_core::messages::ALL,
+        kinfolio_ingest::messages::ALL,
     ];
-    below.into_iter().chain([ALL]).flatten().copied()
+    below.into_iter().flatten().copied()
 }

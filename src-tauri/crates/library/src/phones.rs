@@ -1,23 +1,20 @@
 //! Phones and apps that upload by themselves: the household's switch, the phones' tokens, the addresses at which they
 //! reach the devices, and what they may ask. It knows none of their protocols.
 
-mod hashing;
 pub mod inbox;
 pub mod uploads;
 
 use std::net::SocketAddr;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
-use kinfolio_catalog::{InboxFile, PhotoId, SenderId, Sha1, UploadNote};
-use kinfolio_common::now_ms;
+use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
+use kinfolio_catalog::SenderId;
+use kinfolio_core::error::{Code, LibraryError};
 use parking_lot::Mutex;
 
-use crate::access::{Credential, Grant, Scope, TokenHash, tokens};
-use crate::error::{Code, LibraryError};
-use crate::library::Library;
-use crate::secrets;
-use crate::upload::Upload;
-pub(crate) use hashing::Hashing;
+use crate::Library;
+
+pub use kinfolio_core::settings::allows_phones as are_allowed;
 pub use kinfolio_photos::described::{MOVIES, PICTURES};
 
 /// The names of the secrets with each device's addresses begin with this. They change too often for the ledger.
@@ -104,7 +101,7 @@ impl Sender {
 
     /// The name of its token, or of the household for the admin.
     pub fn name(self, library: &Library) -> String {
-        let token = tokens::list(library)
+        let token = tokens::list(library.access())
             .unwrap_or_default()
             .into_iter()
             .find(|one| sender_id(&one.hash) == self.id);
@@ -134,7 +131,7 @@ pub struct Phone {
 /// The catalogue cannot be read.
 pub fn list(library: &Library) -> Result<Vec<Phone>, LibraryError> {
     let view = library.shown().view();
-    let phones = tokens::list(library)?
+    let phones = tokens::list(library.access())?
         .into_iter()
         .filter(|listed| listed.token.scope == Scope::Phone);
     phones
@@ -145,11 +142,6 @@ pub fn list(library: &Library) -> Result<Vec<Phone>, LibraryError> {
             })
         })
         .collect()
-}
-
-/// Whether the household allows phones. If that cannot be read, it does not.
-pub fn are_allowed(library: &Library) -> bool {
-    library.shown().view().allows_phones().unwrap_or(false)
 }
 
 /// Waits until phones are allowed, or until they are not.
@@ -174,12 +166,12 @@ pub fn disk_space(library: &Library) -> (u64, u64) {
 
 /// Where this device listens for phones, or why it cannot; `None` if it does not try.
 pub fn listening(library: &Library) -> Option<Result<SocketAddr, String>> {
-    library.phones().listening.lock().clone()
+    library.inner.phones.listening.lock().clone()
 }
 
 /// Records the result for [`listening`].
 pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, String>>) {
-    *library.phones().listening.lock() = result;
+    *library.inner.phones.listening.lock() = result;
 }
 
 /// Tells the other devices at which addresses phones reach this one, if these have changed.
@@ -194,16 +186,16 @@ pub async fn publish_addresses(
         format!("{ADDRESSES}{}", library.device()),
         serde_json::to_string(addresses).ok(),
     );
-    match secrets::get(library, &name).map(|secret| secret.value) == value {
+    match secrets::get(library.access(), &name).map(|secret| secret.value) == value {
         true => Ok(()),
-        false => secrets::set(library, &name, value).await,
+        false => secrets::set(library.access(), &name, value).await,
     }
 }
 
 /// The last known addresses of the household's devices, each with the device's name. This device comes first.
 pub fn addresses(library: &Library) -> Vec<(String, SocketAddr)> {
     let (known, mut members) = (
-        secrets::all(library, ADDRESSES),
+        secrets::all(library.access(), ADDRESSES),
         library.node().status().members,
     );
     members.sort_by_key(|member| member.id != library.device());
@@ -217,36 +209,4 @@ pub fn addresses(library: &Library) -> Vec<(String, SocketAddr)> {
             .map(move |address| (member.name.clone(), address))
     });
     of_member.collect()
-}
-
-/// What is recorded about an upload if it has a sender.
-pub(crate) fn notes(
-    library: &Library,
-    upload: &Upload,
-    photo: PhotoId,
-    sha1: Option<Sha1>,
-) -> Result<Vec<UploadNote>, LibraryError> {
-    let Some(sender) = upload.sender else {
-        return Ok(Vec::new());
-    };
-    let (view, mut notes) = (library.shown().view(), Vec::new());
-    if view.sha1(&photo)?.is_none() {
-        notes.extend(sha1.map(|sha1| UploadNote::Sha1(photo, sha1)));
-    }
-    if !view.is_from(sender, &photo)? {
-        notes.push(UploadNote::Received(sender, photo, now_ms()));
-    }
-    if let Some(path) = &upload.inbox_path {
-        let modified_ms = unix_ms(upload.modified.unwrap_or_else(SystemTime::now));
-        notes.push(UploadNote::Inbox(
-            sender,
-            path.clone(),
-            Some(InboxFile { photo, modified_ms }),
-        ));
-    }
-    Ok(notes)
-}
-
-pub(crate) fn unix_ms(time: SystemTime) -> i64 {
-    jiff::Timestamp::try_from(time).map_or(0, jiff::Timestamp::as_millisecond)
 }

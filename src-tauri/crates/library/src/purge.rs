@@ -8,13 +8,15 @@
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, View};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::items::Items;
+use kinfolio_core::safety::Places;
+use kinfolio_core::selection::{Selection, resolve};
+use kinfolio_core::submit::{CommitState, Done, PHOTOS_PER_PAYLOAD, edit_context, send};
 use kinfolio_node::{MemberStatus, Role};
 
-use crate::edit::{CommitState, Done, PHOTOS_PER_PAYLOAD, Selection, edit_context, resolve, send};
-use crate::error::LibraryError;
-use crate::items::Items;
-use crate::library::Library;
-use crate::safety::Places;
+use crate::Library;
+use crate::error::EditError;
 
 /// Purges every photo of `selection`, or none: everything is checked first. Photos that somebody
 /// restores from the trash in the meantime stay.
@@ -27,7 +29,7 @@ pub async fn purge(
     selection: Selection,
     last_copies: Vec<PhotoId>,
 ) -> Result<Done, LibraryError> {
-    let Items { files, count } = resolve(library, selection).await?;
+    let Items { files, count } = resolve(library.searcher(), selection).await?;
     if files.is_empty() {
         return Ok(Done {
             settled: CommitState::Committed,
@@ -40,7 +42,7 @@ pub async fn purge(
     last.retain(|id| !named.contains(id));
     if let Some(&id) = last.first() {
         let count = last.len() as u64;
-        return Err(LibraryError::LastCopy { count, id });
+        return Err(EditError::LastCopy { count, id }.into());
     }
     let context = edit_context();
     let payloads = files.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
@@ -75,7 +77,7 @@ pub async fn consequences(
     library: &Library,
     selection: Selection,
 ) -> Result<Consequences, LibraryError> {
-    let Items { files, count } = resolve(library, selection).await?;
+    let Items { files, count } = resolve(library.searcher(), selection).await?;
     let here = library.device();
     let mut away = library.node().status().members;
     away.retain(|one| one.id != here && one.role != Role::Bucket && !one.reachable);
@@ -95,7 +97,7 @@ async fn last_copies_of(
     let look = move |catalog: &View| {
         for &id in &photos {
             if !catalog.photo(&id)?.is_some_and(|photo| photo.trashed) {
-                return Err(LibraryError::NotInTrash { id });
+                return Err(EditError::NotInTrash { id }.into());
             }
         }
         let mut failed = None;

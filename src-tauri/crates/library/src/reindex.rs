@@ -6,12 +6,13 @@ use std::pin::pin;
 use std::time::Duration;
 
 use kinfolio_common::files::ignore_missing;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::lock;
+use kinfolio_core::layout::Layout;
+use kinfolio_core::rebuilding::{self, Rebuilding, Reporter};
 use tokio::time::timeout;
 
-use crate::error::LibraryError;
-use crate::layout::Layout;
-use crate::library::{Library, lock};
-use crate::rebuilding::{self, Rebuilding, Reporter};
+use crate::Library;
 
 const REPORT_EVERY: Duration = Duration::from_millis(500);
 

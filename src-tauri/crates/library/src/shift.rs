@@ -5,10 +5,11 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Change, LibraryEdit, Photo, Precision, WallTime};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::selection::{Selection, resolve};
+use kinfolio_core::submit::{Done, undoable_context, write};
 
-use crate::edit::{Done, Selection, resolve, undoable_context, write};
-use crate::error::LibraryError;
-use crate::library::Library;
+use crate::Library;
 
 /// Most files in one shift. Each needs an edit of its own, and all have to fit one batch of 4 MiB.
 pub const FILES_MAX: usize = 30_000;
@@ -27,7 +28,7 @@ pub async fn apply(
 ) -> Result<Done, LibraryError> {
     // Two shifts at the same time would begin from the same times.
     let _alone = library.undoing().lock().await;
-    let items = resolve(library, selection).await?;
+    let items = resolve(library.searcher(), selection).await?;
     if items.files.len() > FILES_MAX {
         let (given, max) = (items.files.len() as u64, FILES_MAX as u64);
         return Err(LibraryError::TooManyPhotos { given, max });

@@ -2,19 +2,19 @@
 
 mod pmtiles;
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::ignore_missing;
 use kinfolio_common::random;
+use kinfolio_core::error::{Code, LibraryError};
 use tokio::io::AsyncWriteExt;
 
-use crate::error::{Code, LibraryError};
-use crate::library::Library;
+use crate::Library;
 use pmtiles::Archive;
+
 pub use pmtiles::{ArchiveError, Coverage};
 
 const ENDING: &str = ".pmtiles";

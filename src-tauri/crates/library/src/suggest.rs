@@ -1,11 +1,12 @@
 //! Suggestions for the beginning of a word: tags, albums, people, places, cameras and fields.
 
 use kinfolio_catalog::LabelKind;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::query;
+use kinfolio_core::settings::settings;
 use kinfolio_search::{Named, Query, folded};
 
-use crate::error::LibraryError;
-use crate::household::settings;
-use crate::library::Library;
+use crate::Library;
 
 /// Most suggestions in one answer.
 pub const SUGGESTIONS_MAX: usize = 10;
@@ -87,7 +88,7 @@ fn begins(name: &str, typed: &str) -> bool {
 fn suggestion(field: &str, name: String, count: u64) -> Suggestion {
     Suggestion {
         field: field.to_owned(),
-        query: crate::query::term(field, &name),
+        query: query::term(field, &name),
         name,
         count,
     }

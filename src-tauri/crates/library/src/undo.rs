@@ -7,16 +7,17 @@
 mod redo;
 
 use kinfolio_catalog::{Action, ActionKind, LibraryEdit, View};
+use kinfolio_core::changing;
+use kinfolio_core::copy_counts::CopyCounts;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::safety::Places;
+use kinfolio_core::submit::{CommitState, edit_context, send};
 
+use crate::Library;
+use crate::error::EditError;
 pub(crate) use redo::RedoStack;
-pub use redo::redo;
 
-use crate::changing;
-use crate::copy_counts::CopyCounts;
-use crate::edit::{CommitState, edit_context, send};
-use crate::error::LibraryError;
-use crate::library::Library;
-use crate::safety::Places;
+pub use redo::redo;
 
 /// Largest number of names listed of photos without an original.
 const NAMED_MAX: usize = 5;
@@ -46,10 +47,11 @@ pub struct Undone {
 /// can be undone again.
 ///
 /// # Errors
-/// [`LibraryError::NothingToUndo`], or a ledger that cannot write.
+/// [`EditError::NothingToUndo`], or a ledger that cannot write.
 pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
     // Two undos at the same time would refer to the same action.
-    let mut redo = library.undoing().lock().await;
+    let _alone = library.undoing().lock().await;
+    let mut redo = library.inner.redo.lock().await;
     let device = library.device();
     let last = library.read(move |view| {
         let Some(action) = view.last_action(device)? else {
@@ -61,7 +63,7 @@ pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
             action,
         )))
     });
-    let (idle, edits, action) = last.await?.value.ok_or(LibraryError::NothingToUndo)?;
+    let (idle, edits, action) = last.await?.value.ok_or(EditError::NothingToUndo)?;
     let _changing = changing::begin(library, action.photos);
     let undoing = |name| LibraryEdit::Undo(name).encode_on(edit_context());
     if !idle.is_empty() {
@@ -103,7 +105,7 @@ pub struct Consequences {
 /// Reports what [`undo`] would do now, without changing anything. Takes as long as the action took.
 ///
 /// # Errors
-/// [`LibraryError::NothingToUndo`], or a catalogue that cannot be read.
+/// [`EditError::NothingToUndo`], or a catalogue that cannot be read.
 pub async fn consequences(library: &Library) -> Result<Consequences, LibraryError> {
     let device = library.device();
     let places = Places::of(library);
@@ -139,7 +141,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences, LibraryErro
         Ok(Some(foreseen))
     };
     let foreseen = library.read(look).await?.value;
-    foreseen.ok_or(LibraryError::NothingToUndo)
+    foreseen.ok_or(EditError::NothingToUndo.into())
 }
 
 /// Whether this device's latest edit changed nothing, so that an undo would revert the one before it.

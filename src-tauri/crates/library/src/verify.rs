@@ -2,18 +2,15 @@
 //! no lock, and works while a node is running. It does not rely on the catalogue or the index.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::io;
 use std::path::Path;
+use std::{fs, io};
 
-use kinfolio_catalog::PhotoId;
-use kinfolio_catalog::{LibraryEdit, Placement};
+use kinfolio_catalog::{LibraryEdit, PhotoId, Placement};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::layout::Layout;
 use kinfolio_node::{Block, DeviceId, Payload};
 use kinfolio_photos::original_check::{self, Expected, OriginalFault};
 use kinfolio_photos::preview_store;
-
-use crate::error::LibraryError;
-use crate::layout::Layout;
 
 /// The result of a verification.
 #[derive(Clone, Debug, Default)]

@@ -11,23 +11,23 @@ use std::time::Duration;
 use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
-use kinfolio_catalog::{EmbeddedVideo, Kind, Photo, PhotoId};
+use kinfolio_catalog::{EmbeddedVideo, Kind, PhotoId};
 use kinfolio_common::files::is_disk_full;
+use kinfolio_core::error::LibraryError;
 use kinfolio_node::OpenedFile;
 use kinfolio_photos::converted_videos::Draft;
 use kinfolio_photos::ffmpeg::FfmpegError;
 use kinfolio_photos::playback;
+use kinfolio_replication::reading::fetch_original;
+use kinfolio_replication::video;
 use parking_lot::Mutex;
 use tokio::fs::File;
 use tokio::io::AsyncReadExt;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use crate::browse::is_stored;
-use crate::error::LibraryError;
-use crate::exchange;
-use crate::library::Library;
-
+use crate::Library;
+use crate::error::VideoError;
 pub(crate) use background::Converting;
 
 /// Space for converted videos on one device, in bytes.
@@ -95,12 +95,12 @@ pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable, Librar
     if let Some(ready) = ready(library, id).await? {
         return Ok(ready);
     }
-    let offered = match library.conversions().is_watched(id) {
+    let offered = match library.inner.conversions.is_watched(id) {
         true => None,
-        false => exchange::video(library, &photo).await,
+        false => video::fetch(library.replication(), &photo).await,
     };
     if offered.is_none() {
-        fetch_original(library, &photo).await?;
+        fetch_original(library.replication(), &photo).await?;
     }
     let mut conversion = convert(library, id, photo.metadata.motion, false, offered)?;
     let is_begun = |state: &State| !matches!(state, State::Written(0));
@@ -132,14 +132,6 @@ async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>, Libra
     library.blocking(open).await
 }
 
-async fn fetch_original(library: &Library, photo: &Photo) -> Result<(), LibraryError> {
-    if is_stored(library, photo.id) {
-        return exchange::ensure_intact(library, photo).await;
-    }
-    library.recently_used().note(photo.id);
-    exchange::fetch(library, photo).await
-}
-
 /// Starts to convert a video whose original is here, unless that is in progress, or to store the version `offered` by
 /// another device. Conversions that nobody watches are stopped for one that somebody waits for, which is one that is
 /// not done `gently`.
@@ -150,7 +142,7 @@ fn convert(
     gently: bool,
     offered: Option<OpenedFile>,
 ) -> Result<Conversion, LibraryError> {
-    let mut running = library.conversions().running.lock();
+    let mut running = library.inner.conversions.running.lock();
     if let Some(conversion) = running.get(&id)
         && (gently || !conversion.gently)
         && !conversion.stop.is_cancelled()
@@ -195,7 +187,7 @@ fn convert(
             }
         };
         let converted = stop.run_until_cancelled(converted).await;
-        here.conversions().forget(id, &stop);
+        here.inner.conversions.forget(id, &stop);
         match converted {
             None => tracing::debug!(%id, "the conversion of a video was stopped"),
             Some(Ok(())) => {
@@ -221,7 +213,7 @@ fn limit(library: &Library, new: PhotoId) {
 fn failed(library: &Library, error: &Arc<FfmpegError>) -> LibraryError {
     match &**error {
         FfmpegError::Store(source) if is_disk_full(source) => library.disk_full(),
-        _ => LibraryError::NotConverted(Arc::clone(error)),
+        _ => VideoError::NotConverted(Arc::clone(error)).into(),
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
-use kinfolio_library::bucket;
+use kinfolio_library::backup;
 
 use crate::api::Api;
 use crate::failure::Failure;
@@ -119,7 +119,7 @@ async fn last_to_keep_all(
 /// Why the backup does not follow the library at the moment. `None` if it does, or if there is none.
 pub(super) async fn why_no_backup(api: &Api) -> Option<String> {
     match api.library() {
-        Some(library) => bucket::status(library).map(|_| {
+        Some(library) => backup::status(library.backup()).map(|_| {
             "it is kept up to date only while the app or `kinfolio serve` runs".to_owned()
         }),
         None => {

@@ -5,12 +5,13 @@ use std::fmt::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::household::{
     HouseholdBody, HouseholdChange, HouseholdChanged, SettingConflictBody, SettingValue,
 };
 use kinfolio_http::dto::ledger::MemberBody;
-use kinfolio_library::bucket::setup::{Address, is_on_library_disk, typed_address};
+use kinfolio_library::backup::setup::{Address, is_on_library_disk, typed_address};
 
 use super::copies::before_placing;
 use super::devices::named;
@@ -18,7 +19,6 @@ use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, print_error, safe};
 use crate::usage::{OnOff, YesNo};
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct HouseholdArgs {

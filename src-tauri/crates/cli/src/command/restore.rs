@@ -7,9 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
 
+use clap::Args;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kinfolio_http::dto::moment;
-use kinfolio_library::bucket::setup::{existing_backup, typed_address};
+use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
 use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
@@ -17,7 +18,6 @@ use serde::Serialize;
 
 use crate::failure::{Failure, PARTLY_DONE};
 use crate::output::{Output, counted, safe};
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
@@ -105,9 +105,9 @@ pub(crate) async fn run(
     };
     let (status, as_of, originals, bucket) = loop {
         let library = Library::open(root).await?;
-        let originals = restore::originals(&library, show).await;
+        let originals = restore::originals(library.backup(), show).await;
         let status = ledger::status(&library).await?;
-        let as_of = restore::as_of_ms(&library);
+        let as_of = restore::as_of_ms(library.backup());
         let bucket = household::settings(&library).bucket;
         library.close().await;
         match originals {

@@ -85,7 +85,7 @@ async fn watch(library: &Library, api: &Api) -> Result<(), Failure> {
         router(library.clone(), Access::Local),
         library.closing(),
     ));
-    watched::start(library);
+    watched::start(library.ingest());
     print_error(
         "Watching until Ctrl-C. Afterwards the app and `kinfolio serve` continue, until `import --unwatch`.",
     );

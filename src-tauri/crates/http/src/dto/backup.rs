@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use kinfolio_library::bucket::credentials::Credentials;
-use kinfolio_library::bucket::setup::{Folder, Tested};
+use kinfolio_library::backup::credentials::Credentials;
+use kinfolio_library::backup::setup::{Folder, Tested};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

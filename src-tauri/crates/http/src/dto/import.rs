@@ -1,7 +1,7 @@
 //! Imports: their sources and progress.
 
 use kinfolio_library::import::{Job, JobState, path_text};
-use kinfolio_library::said::{Message, united};
+use kinfolio_library::messages::{Message, united};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -7,7 +7,7 @@ use base64::engine::general_purpose::STANDARD;
 use kinfolio_library::browse::{self, At, WithDeviceNames};
 use kinfolio_library::catalog::{Kind, Part, Photo, Precision, TakenSource};
 use kinfolio_library::items::Item;
-use kinfolio_library::said::united;
+use kinfolio_library::messages::united;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -1,6 +1,6 @@
 //! How safe the photos are, and what becomes of a device that is gone.
 
-use kinfolio_library::bucket::LateChanges;
+use kinfolio_library::backup::LateChanges;
 use kinfolio_library::safety::SafetyCounts;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};

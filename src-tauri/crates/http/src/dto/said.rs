@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::messages;
-use kinfolio_library::said::Message;
+use kinfolio_library::messages::Message;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa::openapi::schema::{Object, ObjectBuilder, Type};

@@ -1,6 +1,6 @@
 //! Tasks claimed in the household, and the state of the bucket.
 
-use kinfolio_library::bucket::{Disk, Refused, Status};
+use kinfolio_library::backup::{Disk, Refused, Status};
 use kinfolio_library::household_tasks::Claimed;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

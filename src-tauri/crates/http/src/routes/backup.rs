@@ -7,7 +7,7 @@ use std::sync::Arc;
 use axum::extract::{FromRef, State};
 use axum::http::StatusCode;
 use axum::{Extension, Json};
-use kinfolio_library::bucket::setup;
+use kinfolio_library::backup::setup;
 use kinfolio_library::{Code, LibraryError};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -140,7 +140,12 @@ pub(crate) async fn prepare_backup(
     extract::Json(body): extract::Json<BackupLocation>,
 ) -> Result<Json<BackupTested>, Problem> {
     caller.expect_token()?;
-    let tested = setup::prepare(&app.library, &body.bucket, body.credentials.map(Into::into)).await;
+    let tested = setup::prepare(
+        app.library.backup(),
+        &body.bucket,
+        body.credentials.map(Into::into),
+    )
+    .await;
     Ok(Json(tested.map_err(unusable)?.into()))
 }
 

@@ -139,7 +139,8 @@ pub(crate) async fn names(
     State(app): State<Arc<App>>,
     extract::Json(body): extract::Json<NamesBody>,
 ) -> Result<Json<NamesFound>, Problem> {
-    let called = file_names::find_by_name(&app.library, body.names, body.query.as_deref()).await?;
+    let called =
+        file_names::find_by_name(app.library.searcher(), body.names, body.query.as_deref()).await?;
     let names = called.into_iter().map(Into::into).collect();
     Ok(Json(NamesFound { names }))
 }

@@ -11,8 +11,8 @@ use axum::http::HeaderMap;
 use axum::response::Sse;
 use axum::response::sse::{self, KeepAlive};
 use futures_util::{Stream, StreamExt, stream};
-use kinfolio_library::event::PHOTOS_NAMED_MAX;
-use kinfolio_library::{Event, Library, changes};
+use kinfolio_library::PHOTOS_NAMED_MAX;
+use kinfolio_library::{CoreEvent, Event, Library, changes};
 use serde::Deserialize;
 use tokio_stream::wrappers::BroadcastStream;
 use utoipa::IntoParams;
@@ -71,15 +71,17 @@ pub(crate) async fn stream(
     let live = events
         .map(move |event| {
             // After missed events, the client reads everything again.
-            event.unwrap_or_else(|_| Event::Photos {
-                height: library.height(),
-                ids: None,
+            event.unwrap_or_else(|_| {
+                Event::Core(CoreEvent::Photos {
+                    height: library.height(),
+                    ids: None,
+                })
             })
         })
         .filter(move |event| ready(is_local || !matches!(event, Event::Export(_))))
         .map(move |event| match event {
             // The event of its photos follows it, so only the blocks before it are complete.
-            Event::Block { height, .. } => {
+            Event::Core(CoreEvent::Block { height, .. }) => {
                 let complete =
                     std::mem::replace(&mut announced, height).min(height.saturating_sub(1));
                 encoded(&event).id(complete.to_string())
@@ -103,10 +105,13 @@ fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event
     stream::unfold((library, since), async |(library, since)| {
         let Ok(page) = changes::since(&library, since?, PHOTOS_NAMED_MAX).await else {
             let (height, ids) = (library.height(), None);
-            return Some((encoded(&Event::Photos { height, ids }), (library, None)));
+            return Some((
+                encoded(&Event::Core(CoreEvent::Photos { height, ids })),
+                (library, None),
+            ));
         };
         let (height, ids) = (page.height, Some(page.ids));
-        let event = encoded(&Event::Photos { height, ids }).id(height.to_string());
+        let event = encoded(&Event::Core(CoreEvent::Photos { height, ids })).id(height.to_string());
         Some((event, (library, page.more.then_some(height))))
     })
 }

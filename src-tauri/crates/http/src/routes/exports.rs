@@ -35,7 +35,7 @@ pub(crate) async fn exports(
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Exports>, Problem> {
     local_only(&caller)?;
-    let exports = export::list(&app.library);
+    let exports = export::list(app.library.exporter());
     let exports = exports.iter().map(ExportJob::from).collect();
     Ok(Json(Exports { exports }))
 }
@@ -69,7 +69,7 @@ pub(crate) async fn start_export(
         adobe_names: body.adobe_names,
         embed: body.embed,
     };
-    let job = export::start(&app.library, request).await?;
+    let job = export::start(app.library.exporter(), request).await?;
     Ok((StatusCode::ACCEPTED, Json(ExportJob::from(&job))))
 }
 
@@ -87,7 +87,10 @@ pub(crate) async fn export_job(
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
     local_only(&caller)?;
-    Ok(Json(ExportJob::from(&export::get(&app.library, id)?)))
+    Ok(Json(ExportJob::from(&export::get(
+        app.library.exporter(),
+        id,
+    )?)))
 }
 
 /// Cancels an export; files already written stay
@@ -104,7 +107,7 @@ pub(crate) async fn cancel_export(
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
     local_only(&caller)?;
-    let job = export::cancel(&app.library, id).await?;
+    let job = export::cancel(app.library.exporter(), id).await?;
     Ok(Json(ExportJob::from(&job)))
 }
 
@@ -137,10 +140,10 @@ pub(crate) async fn photo_list(
     };
     if let Some(to) = body.to {
         local_only(&caller)?;
-        export::write_photo_list(&app.library, request, &absolute(&to)?).await?;
+        export::write_photo_list(app.library.exporter(), request, &absolute(&to)?).await?;
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    let list = export::photo_list(&app.library, request)?;
+    let list = export::photo_list(app.library.exporter(), request)?;
     let headers = [
         (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
         (

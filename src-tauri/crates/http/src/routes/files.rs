@@ -14,7 +14,7 @@ use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use kinfolio_library::catalog::ImportId;
-use kinfolio_library::said::united;
+use kinfolio_library::messages::united;
 use kinfolio_library::upload::{self, Upload};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -198,7 +198,7 @@ async fn store(
     let mut body = body.into_data_stream().map_err(std::io::Error::other);
     let (beside, begun) = beside(&mut body, lengths).await?;
     let mut bytes = stream::iter(begun.map(Ok)).chain(body);
-    let stored = upload::store(&app.library, Upload { beside, ..about }, &mut bytes).await;
+    let stored = upload::store(app.library.ingest(), Upload { beside, ..about }, &mut bytes).await;
     if stored.is_err() {
         read_on(bytes).await;
     }

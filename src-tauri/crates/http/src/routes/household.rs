@@ -10,7 +10,7 @@ use kinfolio_library::catalog::{Setting, SettingConflict};
 use kinfolio_library::edit::CommitState;
 use kinfolio_library::household::{self, SettingsChange};
 use kinfolio_library::node::{Admission, DeviceId, InvitationId, Role};
-use kinfolio_library::{LibraryError, bucket};
+use kinfolio_library::{HouseholdError, LibraryError, backup};
 use qrcode::render::svg;
 use qrcode::{EcLevel, QrCode};
 
@@ -84,7 +84,7 @@ pub(crate) async fn choose_setting(
         Some((edit, one.setting.clone()))
     };
     let Some((edit, setting)) = conflicts.iter().find_map(edit) else {
-        return Err(LibraryError::ConflictUnknown.into());
+        return Err(LibraryError::from(HouseholdError::ConflictUnknown).into());
     };
     // A new bucket receives a copy of everything in the household.
     if matches!(setting, Setting::Bucket | Setting::BucketEncrypted) {
@@ -128,7 +128,7 @@ pub(crate) async fn change_settings(
         settled = Some(household::change_settings(&app.library, change).await?);
     }
     if add_disk {
-        bucket::add_disk(&app.library).await?;
+        backup::add_disk(app.library.backup()).await?;
     }
     if voter == Some(true) {
         settled = Some(household::set_bucket_voter(&app.library, true).await?);
@@ -220,7 +220,7 @@ pub(crate) async fn settle_late_changes(
     Segment(device): Segment<DeviceId>,
     extract::Json(body): extract::Json<LateChangesAnswer>,
 ) -> Result<StatusCode, Problem> {
-    if bucket::settle_late_changes(&app.library, device, body.accept).await? {
+    if backup::settle_late_changes(app.library.backup(), device, body.accept).await? {
         return Ok(StatusCode::NO_CONTENT);
     }
     let detail = format!(

@@ -24,8 +24,8 @@ use crate::problem::Problem;
     responses((status = 200, body = Imports))
 )]
 pub(crate) async fn list(State(app): State<Arc<App>>) -> Result<Json<Imports>, Problem> {
-    let mut jobs = import::unfinished(&app.library).await?;
-    jobs.extend(import::list(&app.library));
+    let mut jobs = import::unfinished(app.library.ingest()).await?;
+    jobs.extend(import::list(app.library.ingest()));
     let imports = jobs.iter().map(ImportJob::new).collect();
     Ok(Json(Imports { imports }))
 }
@@ -68,7 +68,7 @@ pub(crate) async fn start(
         .map(|text| absolute(text))
         .collect::<Result<_, _>>()?;
     let job = import::start(
-        &app.library,
+        app.library.ingest(),
         Request {
             paths,
             tags: body.tags,
@@ -91,7 +91,10 @@ pub(crate) async fn get(
     State(app): State<Arc<App>>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<ImportJob>, Problem> {
-    Ok(Json(ImportJob::new(&import::get(&app.library, id)?)))
+    Ok(Json(ImportJob::new(&import::get(
+        app.library.ingest(),
+        id,
+    )?)))
 }
 
 /// Cancels an import; photos already added stay
@@ -108,7 +111,7 @@ pub(crate) async fn cancel(
 ) -> Result<Json<ImportJob>, Problem> {
     local_only(&app)?;
     Ok(Json(ImportJob::new(
-        &import::cancel(&app.library, id).await?,
+        &import::cancel(app.library.ingest(), id).await?,
     )))
 }
 
@@ -123,7 +126,7 @@ pub(crate) async fn cancel(
 )]
 pub(crate) async fn give_up(State(app): State<Arc<App>>) -> Result<Json<Imports>, Problem> {
     local_only(&app)?;
-    let given_up = import::give_up(&app.library).await?;
+    let given_up = import::give_up(app.library.ingest()).await?;
     Ok(Json(Imports {
         imports: given_up.iter().map(ImportJob::new).collect(),
     }))

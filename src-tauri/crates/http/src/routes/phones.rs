@@ -111,7 +111,7 @@ pub(crate) async fn connect_phone(
         .then_some(())
         .ok_or(PhoneError::Off)?;
     wait_for_listener(&app.library, true).await;
-    let (token, _) = tokens::create(&app.library, &body.name, Scope::Phone, None).await?;
+    let (token, _) = tokens::create(app.library.access(), &body.name, Scope::Phone, None).await?;
     let all = addresses(&app.library);
     let hosts: Vec<_> = all
         .iter()

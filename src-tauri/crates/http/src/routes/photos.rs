@@ -55,7 +55,8 @@ async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
         .await?
         .map(hex::encode);
     let recognised =
-        kinfolio_library::recognition::people::in_photo(&app.library, &at.value.what).await?;
+        kinfolio_library::recognition::people::in_photo(app.library.recognizer(), &at.value.what)
+            .await?;
     Ok(PhotoRecord {
         sha1,
         ..PhotoRecord::new(&at, &replicas, &item).with_recognised(recognised)
@@ -148,7 +149,7 @@ pub(crate) async fn sidecar(
     State(app): State<Arc<App>>,
     Segment(id): Segment<PhotoId>,
 ) -> Result<Response, Problem> {
-    let sidecar = export::xmp(&app.library, id).await?;
+    let sidecar = export::xmp(app.library.exporter(), id).await?;
     let kind = [(header::CONTENT_TYPE, "application/rdf+xml")];
     Ok((kind, sidecar).into_response())
 }
@@ -282,7 +283,7 @@ async fn file_part(
         None if size < photo.size => Some(within.clone()),
         None => None,
     };
-    let bytes = browse::original(&app.library, photo, in_file).await?;
+    let bytes = browse::original(app.library.replication(), photo, in_file).await?;
     let mut response = range::response(range.as_ref(), size, Body::from_stream(bytes));
     let into = response.headers_mut();
     let mut set = |name: HeaderName, value: &str| {

@@ -146,7 +146,7 @@ pub(crate) async fn picture(
         return Ok(response);
     }
     Ok(jpeg_response(
-        pictures::whole(&app.library, &photo, adjustments).await?,
+        pictures::whole(app.library.exporter(), &photo, adjustments).await?,
         tag,
         ASK_AGAIN,
     ))
@@ -166,7 +166,7 @@ pub(crate) async fn exported(
     Query(format): Query<FormatBody>,
 ) -> Result<Response, Problem> {
     let photo = browse::photo(&app.library, id).await?.value.what;
-    match export::one(&app.library, &photo, format.try_into()?).await? {
+    match export::one(app.library.exporter(), &photo, format.try_into()?).await? {
         Exported::Jpeg { name, bytes } => Ok(jpeg_file(&name, bytes)),
         Exported::Original => {
             let mut response = whole_file(&app, &photo, &HeaderMap::new()).await?;

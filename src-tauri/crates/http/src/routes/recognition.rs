@@ -28,7 +28,7 @@ const FACES_DEFAULT: u32 = 200;
 /// Lists the people with names, and the groups of faces that have none yet
 #[utoipa::path(get, path = "/api/v1/face-groups", tag = "organise", responses((status = 200, body = FaceGroups)))]
 pub(crate) async fn face_groups(State(app): State<Arc<App>>) -> Result<Json<FaceGroups>, Problem> {
-    let groups = people::list(&app.library)
+    let groups = people::list(app.library.recognizer())
         .await?
         .into_iter()
         .map(Into::into)
@@ -50,7 +50,7 @@ pub(crate) async fn face_group(
     Query(params): Query<FacesParams>,
 ) -> Result<Json<GroupFaces>, Problem> {
     let limit = bounded(params.limit, FACES_DEFAULT, SEARCH_LIMIT_MAX)?;
-    let (person, members) = people::one(&app.library, group_id(&id)?).await?;
+    let (person, members) = people::one(app.library.recognizer(), group_id(&id)?).await?;
     Ok(Json(GroupFaces {
         group: person.into(),
         faces: members
@@ -78,7 +78,7 @@ pub(crate) async fn decide_faces(
     extract::Json(body): extract::Json<FaceDecision>,
 ) -> Result<Json<Decided>, Problem> {
     let (decision, faces) = body.try_into()?;
-    let (done, group) = decisions::decide(&app.library, decision, faces).await?;
+    let (done, group) = decisions::decide(app.library.recognizer(), decision, faces).await?;
     Ok(Json(Decided {
         state: done.settled.into(),
         height: done.height,
@@ -106,7 +106,7 @@ pub(crate) async fn face(
     })?;
     let tag = format!("\"{id}-face-{}\"", area.to_string().replace(',', "-"));
     Ok(jpeg_response(
-        people::picture(&app.library, id, area).await?,
+        people::picture(app.library.recognizer(), id, area).await?,
         tag,
         FOR_GOOD,
     ))
@@ -115,7 +115,9 @@ pub(crate) async fn face(
 /// Lists the known birthdays
 #[utoipa::path(get, path = "/api/v1/birthdays", tag = "organise", responses((status = 200, body = Birthdays)))]
 pub(crate) async fn birthdays(State(app): State<Arc<App>>) -> Result<Json<Birthdays>, Problem> {
-    let all = people::birthdays(&app.library).await?.into_iter();
+    let all = people::birthdays(app.library.recognizer())
+        .await?
+        .into_iter();
     let birthdays = all
         .map(|(name, day)| BirthdayBody {
             name,
@@ -139,7 +141,7 @@ pub(crate) async fn set_birthday(
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<BirthdayChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = people::set_birthday(&app.library, &name, body.birthday.as_deref())
+    let state = people::set_birthday(app.library.recognizer(), &name, body.birthday.as_deref())
         .await?
         .into();
     Ok(Json(Defined { state }))
@@ -155,7 +157,7 @@ pub(crate) async fn set_birthday(
 pub(crate) async fn recognition_status(
     State(app): State<Arc<App>>,
 ) -> Result<Json<RecognitionStatus>, Problem> {
-    let status = recognition::status(&app.library).await?;
+    let status = recognition::status(app.library.recognizer()).await?;
     let folder = app.library.layout().models();
     Ok(Json(RecognitionStatus {
         jobs: status.jobs.into_iter().map(Into::into).collect(),
@@ -181,6 +183,8 @@ pub(crate) async fn switch_recognition(
     State(app): State<Arc<App>>,
     extract::Json(body): extract::Json<RecognitionChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = recognition::switch(&app.library, body.into()).await?.into();
+    let state = recognition::switch(app.library.recognizer(), body.into())
+        .await?
+        .into();
     Ok(Json(Defined { state }))
 }

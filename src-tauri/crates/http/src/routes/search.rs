@@ -42,7 +42,7 @@ pub(crate) async fn search(
             SortBy::Relevance => Sort::Relevance,
         }),
     };
-    let found = query::search(&app.library, wanted).await?;
+    let found = query::search(app.library.searcher(), wanted).await?;
     Ok(Json(SearchResults::new(found, begun)))
 }
 

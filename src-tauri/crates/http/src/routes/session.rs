@@ -49,14 +49,14 @@ pub(crate) async fn begin(
     let token = body.token.as_deref().map(str::trim);
     let is_wrong = |token| {
         matches!(
-            access::check_token(library, token),
+            access::check_token(library.access(), token),
             Err(AccessError::WrongToken)
         )
     };
     let grant = match (token, &body.password, &body.code) {
         (_, _, Some(code)) => {
             client.expect_secure()?;
-            let taken = sessions::take_code(library, code);
+            let taken = sessions::take_code(library.access(), code);
             if taken.is_err() {
                 tokio::time::sleep(app.throttle.token_refused(client.address, "sign-in code"))
                     .await;
@@ -64,7 +64,7 @@ pub(crate) async fn begin(
             taken?
         }
         (Some(token), Some(given), None)
-            if is_wrong(token) && password::version(library).is_some() =>
+            if is_wrong(token) && password::version(library.access()).is_some() =>
         {
             check_password(&app, &client, given).await?
         }
@@ -80,14 +80,18 @@ pub(crate) async fn begin(
         }
     };
     crate::access::expect_scope(grant, access::Scope::Metrics)?;
-    let cookie = cookie::write(library, &client, Some(&sessions::begin(library, grant)?));
+    let cookie = cookie::write(
+        library,
+        &client,
+        Some(&sessions::begin(library.access(), grant)?),
+    );
     Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
 }
 
 async fn check_password(app: &App, client: &Client, given: &str) -> Result<Grant, Problem> {
     client.expect_secure()?;
     let attempt = password_attempt(app, client)?;
-    let checked = password::check(&app.library, given).await;
+    let checked = password::check(app.library.access(), given).await;
     app.throttle
         .password_checked(client.address, attempt, checked.is_ok());
     Ok(checked?)
@@ -121,7 +125,7 @@ pub(crate) async fn session(
     Ok(axum::Json(SessionState {
         scope: grant(&caller)?.scope.into(),
         signed_in: matches!(caller, Caller::Session(..)),
-        has_password: password::version(&app.library).is_some(),
+        has_password: password::version(app.library.access()).is_some(),
     }))
 }
 
@@ -140,7 +144,7 @@ pub(crate) async fn sign_out(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     if let Some(session) = cookie::read(&app.library, &client, &headers) {
-        sessions::end(&app.library, session).await?;
+        sessions::end(app.library.access(), session).await?;
     }
     let cookie = cookie::write(&app.library, &client, None);
     Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
@@ -154,7 +158,7 @@ pub(crate) async fn sign_out(
     responses((status = 204, description = "All are signed out"))
 )]
 pub(crate) async fn sign_out_all(State(app): State<Arc<App>>) -> Result<StatusCode, Problem> {
-    sessions::end_all(&app.library).await?;
+    sessions::end_all(app.library.access()).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -184,7 +188,7 @@ pub(crate) async fn new_code(
             https://192.168.1.5:8787";
         return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_address", detail));
     };
-    let code = sessions::new_code(&app.library, grant(&caller)?);
+    let code = sessions::new_code(app.library.access(), grant(&caller)?);
     // Browsers do not send the part after `#`, so it is in no proxy's log.
     let url = format!("{origin}/#sign-in={code}");
     let lifetime_ms = sessions::CODE_LIFETIME.as_secs() * 1000;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::{bucket, household_tasks};
+use kinfolio_library::{backup, household_tasks};
 
 use crate::App;
 use crate::dto::tasks::{BucketBody, TaskBody, Tasks};
@@ -22,15 +22,15 @@ use crate::problem::Problem;
 pub(crate) async fn claimed(State(app): State<Arc<App>>) -> Result<Json<Tasks>, Problem> {
     let held = household_tasks::list(&app.library).await?;
     let root = app.library.layout().root();
-    let described = |status: bucket::Status| {
+    let described = |status: backup::Status| {
         let failing = status.trouble.as_ref().and(status.bucket.as_ref());
         BucketBody {
-            lacks_credentials: failing.map(|url| bucket::credentials::are_missing(root, url)),
+            lacks_credentials: failing.map(|url| backup::credentials::are_missing(root, url)),
             ..status.into()
         }
     };
     Ok(Json(Tasks {
         tasks: held.iter().map(TaskBody::new).collect(),
-        bucket: bucket::status(&app.library).map(described),
+        bucket: backup::status(app.library.backup()).map(described),
     }))
 }

@@ -26,7 +26,7 @@ use crate::tls;
     responses((status = 200, body = Tokens))
 )]
 pub(crate) async fn list_tokens(State(app): State<Arc<App>>) -> Result<Json<Tokens>, Problem> {
-    let tokens = tokens::list(&app.library)?
+    let tokens = tokens::list(app.library.access())?
         .into_iter()
         .map(Into::into)
         .collect();
@@ -54,8 +54,13 @@ pub(crate) async fn create_token(
     let lifetime = body.expires.as_deref().map(str::parse::<Span>).transpose();
     let lifetime = lifetime
         .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_setting", error.to_string()))?;
-    let (token, listed) =
-        tokens::create(&app.library, &body.name, body.scope.into(), lifetime).await?;
+    let (token, listed) = tokens::create(
+        app.library.access(),
+        &body.name,
+        body.scope.into(),
+        lifetime,
+    )
+    .await?;
     tracing::info!(name = listed.token.name, scope = %body.scope, "a token was created");
     let details = listed.into();
     Ok((StatusCode::CREATED, Json(TokenCreated { token, details })))
@@ -75,7 +80,7 @@ pub(crate) async fn revoke_token(
     State(app): State<Arc<App>>,
     Segment(name): Segment<String>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = tokens::revoke(&app.library, &name).await?.into();
+    let state = tokens::revoke(app.library.access(), &name).await?.into();
     tracing::info!(name, "a token was revoked");
     Ok(Json(Defined { state }))
 }
@@ -96,7 +101,7 @@ pub(crate) async fn renew_admin_token(
 ) -> Result<Json<AdminToken>, Problem> {
     client.expect_secure()?;
     caller.expect_token()?;
-    let token = access::renew_admin_token(&app.library)
+    let token = access::renew_admin_token(app.library.access())
         .await?
         .secret()
         .to_owned();
@@ -122,7 +127,7 @@ pub(crate) async fn set_password(
 ) -> Result<StatusCode, Problem> {
     client.expect_secure()?;
     caller.expect_token()?;
-    password::set(&app.library, Some(&body.password)).await?;
+    password::set(app.library.access(), Some(&body.password)).await?;
     tracing::info!("the household's password was set");
     Ok(StatusCode::NO_CONTENT)
 }
@@ -135,7 +140,7 @@ pub(crate) async fn set_password(
     responses((status = 204, description = "There is none now"))
 )]
 pub(crate) async fn remove_password(State(app): State<Arc<App>>) -> Result<StatusCode, Problem> {
-    password::set(&app.library, None).await?;
+    password::set(app.library.access(), None).await?;
     tracing::info!("the household's password was removed");
     Ok(StatusCode::NO_CONTENT)
 }

@@ -54,7 +54,9 @@ pub(crate) async fn plan_uploads(
     State(app): State<Arc<App>>,
     Json(body): Json<UploadPaths>,
 ) -> Result<axum::Json<UploadPlan>, Problem> {
-    let planned = upload::plan(&app.library, body.paths).await?.into_iter();
+    let planned = upload::plan(app.library.ingest(), body.paths)
+        .await?
+        .into_iter();
     let uploads = planned.map(|one| PlannedUpload {
         file: one.file,
         xmp: one.xmp,

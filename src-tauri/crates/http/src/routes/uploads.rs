@@ -103,7 +103,7 @@ pub(crate) async fn create_upload(
         .transpose()?
         .map(|sender| sender.id);
     let id = resumable::create(
-        &app.library,
+        app.library.ingest(),
         Upload {
             sender,
             ..about(&headers)?
@@ -134,7 +134,7 @@ pub(crate) async fn upload_progress(
     State(app): State<Arc<App>>,
     Segment(id): Segment<UploadId>,
 ) -> Result<Response, Problem> {
-    let progress = resumable::progress(&app.library, id).await?;
+    let progress = resumable::progress(app.library.ingest(), id).await?;
     let headers = progress_headers(&progress);
     let Progress {
         length,
@@ -193,7 +193,8 @@ pub(crate) async fn continue_upload(
         ));
     }
     let bytes = body.into_data_stream().map_err(std::io::Error::other);
-    let progress = resumable::append(&app.library, id, number(&headers, OFFSET)?, bytes).await?;
+    let progress =
+        resumable::append(app.library.ingest(), id, number(&headers, OFFSET)?, bytes).await?;
     Ok((
         StatusCode::NO_CONTENT,
         progress_headers(&progress),
@@ -214,7 +215,7 @@ pub(crate) async fn cancel_upload(
     State(app): State<Arc<App>>,
     Segment(id): Segment<UploadId>,
 ) -> Result<StatusCode, Problem> {
-    resumable::cancel(&app.library, id).await?;
+    resumable::cancel(app.library.ingest(), id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

@@ -189,7 +189,7 @@ async fn version_of(
     let preview = |size| pictures::preview(&app.library, photo.id, size, photo.adjustments);
     let copy = |edge, place| {
         pictures::jpeg(
-            &app.library,
+            app.library.exporter(),
             photo,
             Jpeg {
                 edge,

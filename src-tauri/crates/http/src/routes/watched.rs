@@ -24,7 +24,7 @@ pub(crate) async fn watched_folders(
     State(app): State<Arc<App>>,
 ) -> Result<Json<WatchedFolders>, Problem> {
     Ok(Json(WatchedFolders {
-        folders: watched::list(&app.library)?
+        folders: watched::list(app.library.ingest())?
             .into_iter()
             .map(Into::into)
             .collect(),
@@ -48,7 +48,7 @@ pub(crate) async fn watch(
 ) -> Result<Json<WatchedFolders>, Problem> {
     caller.expect_local(ONLY_HERE)?;
     watched::add(
-        &app.library,
+        app.library.ingest(),
         Folder {
             path: absolute(&path)?,
             tags,
@@ -84,7 +84,7 @@ pub(crate) async fn unwatch(
     State(app): State<Arc<App>>,
     Query(params): Query<FolderParams>,
 ) -> Result<Json<WatchedFolders>, Problem> {
-    watched::remove(&app.library, absolute(&params.path)?).await?;
+    watched::remove(app.library.ingest(), absolute(&params.path)?).await?;
     watched_folders(State(app)).await
 }
 
@@ -96,7 +96,7 @@ pub(crate) async fn cards(
 ) -> Result<Json<Cards>, Problem> {
     caller.expect_local(ONLY_HERE)?;
     let (folders, mut cards) = (
-        watched::list(&app.library)?,
+        watched::list(app.library.ingest())?,
         tokio::task::spawn_blocking(watched::cards)
             .await
             .unwrap_or_default(),

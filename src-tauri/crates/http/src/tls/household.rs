@@ -103,7 +103,7 @@ struct Root {
 
 impl Root {
     fn oldest(library: &Library) -> Option<Self> {
-        let all = secrets::all(library, SECRETS).into_values();
+        let all = secrets::all(library.access(), SECRETS).into_values();
         serde_json::from_str(&all.min_by_key(|secret| secret.written_ms)?.value).ok()
     }
 
@@ -120,7 +120,7 @@ impl Root {
             name,
         };
         secrets::set(
-            library,
+            library.access(),
             &format!("{SECRETS}{id}"),
             serde_json::to_string(&root).ok(),
         )
@@ -202,8 +202,8 @@ pub(crate) async fn root_certificate(library: &Library) -> Result<String, TlsErr
 /// Deletes the household's root certificate. The next client gets a new one.
 pub(crate) async fn forget_root(library: &Library) -> Result<(), LibraryError> {
     let _making = MAKING.lock().await;
-    for id in secrets::all(library, SECRETS).keys() {
-        secrets::set(library, &format!("{SECRETS}{id}"), None).await?;
+    for id in secrets::all(library.access(), SECRETS).keys() {
+        secrets::set(library.access(), &format!("{SECRETS}{id}"), None).await?;
     }
     Ok(())
 }

@@ -132,7 +132,7 @@ async fn search(
         cursor,
         sort: None,
     };
-    Ok(query::search(library, wanted).await?)
+    Ok(query::search(library.searcher(), wanted).await?)
 }
 
 /// Writes a query and its results down, so that another engine can answer it too.

@@ -3,11 +3,11 @@
 //! Other edits pass between the parts.
 
 use bytes::Bytes;
+use kinfolio_core::changing;
+use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_core::submit::{Done, send};
 
-use super::{Done, send};
-use crate::changing;
-use crate::error::LibraryError;
-use crate::library::Library;
+use crate::Library;
 
 /// Most bytes that are submitted as a whole. The ledger takes 4 MiB.
 const WHOLE_BYTES_MAX: usize = 3_900_000;
@@ -28,6 +28,12 @@ pub enum PartsError {
         /// The reason.
         why: String,
     },
+}
+
+impl FeatureError for PartsError {
+    fn code(&self) -> Code {
+        Code::Conflict("partly_changed")
+    }
 }
 
 /// Groups payloads into parts. There is one part if they fit into a block.

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::submit::CommitState;
 use kinfolio_node::{DeviceId, Recovered, SubmitError};
 use tokio::time::timeout;
 
 use super::{member, remove, status};
-use crate::bucket;
-use crate::edit::CommitState;
-use crate::error::LibraryError;
-use crate::library::Library;
+use crate::Library;
+use crate::error::HouseholdError;
 
 /// How long after its start a device may still be looking for the others.
 const FIRST_LOOK: Duration = Duration::from_secs(5);
@@ -27,7 +27,7 @@ const LATER_LOOK: Duration = Duration::from_millis(2500);
 pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered, LibraryError> {
     let household = status(library).household;
     if named.is_some_and(|named| named.trim() != household) {
-        return Err(LibraryError::OtherHousehold { household });
+        return Err(HouseholdError::OtherHousehold { household }.into());
     }
     let mut changes = library.node().watch_household();
     let gathered = async {
@@ -41,7 +41,7 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
     // The new epoch should build on the blocks that only the backup has. It does not depend on that backup.
     let (gathered, _) = tokio::join!(
         timeout(look, gathered),
-        timeout(look, bucket::fetch_new_blocks(library))
+        timeout(look, kinfolio_backup::fetch_new_blocks(library.backup()))
     );
     if gathered.is_ok() {
         return Err(LibraryError::Submit(SubmitError::HasQuorum));
@@ -59,7 +59,7 @@ pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitSt
     let before = status(library);
     if !member(&before, device)?.reachable && !before.quorum {
         // A slow backup gets more time here than the recovery gives it.
-        bucket::take_before_removal(library, device).await;
+        kinfolio_backup::take_before_removal(library.backup(), device).await;
         match recover(library, None).await {
             Ok(_) | Err(LibraryError::Submit(SubmitError::HasQuorum)) => {}
             Err(error) => return Err(error),

@@ -1,24 +1,19 @@
 //! The household's settings. A change applies on all devices once it is in the ledger.
 
 use jiff::tz::TimeZone;
-use kinfolio_bucket::Address;
+use kinfolio_backup::choice::{self, check_kind};
 use kinfolio_catalog::{
-    DeviceId, EditId, FeatureLevel, LibraryEdit, SettingConflict, Settings, SettingsChange,
-    SettingsError,
+    DeviceId, EditId, FeatureLevel, SettingConflict, SettingsChange, SettingsError,
 };
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::features;
+use kinfolio_core::settings::settings;
+use kinfolio_core::submit::CommitState;
 use kinfolio_node::Role;
 
 use super::member;
-use crate::bucket::check_kind;
-use crate::edit::{CommitState, edit_context, send};
-use crate::error::LibraryError;
-use crate::features;
-use crate::library::Library;
-
-/// The household's settings, as far as this device knows them.
-pub fn settings(library: &Library) -> Settings {
-    library.agreed().borrow().clone()
-}
+use crate::Library;
+use crate::error::HouseholdError;
 
 /// Devices and their names in the ledger.
 pub type DeviceNames = Vec<(DeviceId, String)>;
@@ -41,11 +36,11 @@ pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames
 /// Resolves a conflict about a setting: chooses the value that `edit` wrote.
 ///
 /// # Errors
-/// [`LibraryError::ConflictUnknown`], or the same as [`change_settings`].
+/// [`HouseholdError::ConflictUnknown`], or the same as [`change_settings`].
 pub async fn choose(library: &Library, edit: EditId) -> Result<CommitState, LibraryError> {
     let (conflicts, _) = conflicts(library)?;
     let change = conflicts.iter().find_map(|one| one.choose(&edit));
-    change_settings(library, change.ok_or(LibraryError::ConflictUnknown)?).await
+    change_settings(library, change.ok_or(HouseholdError::ConflictUnknown)?).await
 }
 
 /// Checks that a time zone exists, and that all devices know this setting.
@@ -75,8 +70,7 @@ pub async fn change_settings(
     mut change: SettingsChange,
 ) -> Result<CommitState, LibraryError> {
     if let Some(Some(bucket)) = &mut change.bucket {
-        let address: Address = bucket.parse().map_err(LibraryError::BadBucket)?;
-        *bucket = address.to_string();
+        *bucket = choice::normal_address(bucket)?;
     }
     let change = change.checked().map_err(LibraryError::BadSetting)?;
     if let Some(zone) = &change.time_zone {
@@ -94,42 +88,17 @@ pub async fn change_settings(
         .as_ref()
         .filter(|bucket| **bucket != settings(library).bucket);
     if other.is_some() && status.members.iter().any(|one| one.role == Role::Bucket) {
-        return Err(LibraryError::BucketVotes);
+        return Err(HouseholdError::BucketVotes.into());
     }
     if change.bucket.is_some() || change.bucket_encrypted.is_some() {
         let before = settings(library);
         let encrypted = change.bucket_encrypted.unwrap_or(before.bucket_encrypted);
         if let Some(bucket) = change.bucket.clone().unwrap_or(before.bucket) {
-            check_kind(library, &bucket, encrypted).await?;
+            check_kind(library.backup(), &bucket, encrypted).await?;
         }
     }
     for &device in change.placements.keys() {
         member(&status, device)?;
     }
-    if change
-        .bucket
-        .as_ref()
-        .is_some_and(|bucket| *bucket != settings(library).bucket)
-    {
-        // The new folder is meant as it is on this device, so the old one must not stand in for it.
-        library
-            .bucket()
-            .local()
-            .change(|local| local.folder = None)?;
-    }
-    let _alone = library.bucket().choosing().lock().await;
-    let chooses_backup = change.bucket.is_some();
-    let sent = send(
-        library,
-        vec![LibraryEdit::Settings(change).encode_on(edit_context())],
-    )
-    .await?;
-    if chooses_backup {
-        library
-            .bucket()
-            .local()
-            .change(|local| local.restored_from = None)?;
-        library.follow_settings()?;
-    }
-    Ok(sent.settled)
+    choice::record(library.backup(), change).await
 }

@@ -1,12 +1,13 @@
 //! Turns the bucket's vote on and off. The bucket joins and leaves like any other member.
 
+use kinfolio_backup::prepare_to_vote;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::submit::CommitState;
 use kinfolio_node::{Change, InvitationId, MemberStatus, Role, Status};
 
 use super::{change, remove};
-use crate::bucket::prepare_to_vote;
-use crate::edit::CommitState;
-use crate::error::LibraryError;
-use crate::library::Library;
+use crate::Library;
+use crate::error::HouseholdError;
 
 /// Gives the household's bucket a vote, or takes it away. With it, either of two devices can decide
 /// together with the bucket while the other one is offline.
@@ -19,7 +20,7 @@ pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitSt
         (true, Some(_)) | (false, None) => Ok(CommitState::Committed),
         (false, Some(bucket)) => remove(library, bucket).await,
         (true, None) => {
-            let member = prepare_to_vote(library).await?;
+            let member = prepare_to_vote(library.backup()).await?;
             let wanted = |status: &Status| {
                 let mut members = status.members.iter();
                 let none = members.all(|one| one.role != Role::Bucket);
@@ -46,8 +47,9 @@ pub(super) fn require_majority(
         return Ok(());
     }
     let names: Vec<_> = away.iter().map(|one| format!("“{}”", one.name)).collect();
-    Err(LibraryError::VotersAway {
+    Err(HouseholdError::VotersAway {
         leaving: leaving.name.clone(),
         names: names.join(", "),
-    })
+    }
+    .into())
 }

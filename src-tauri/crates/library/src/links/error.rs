@@ -1,8 +1,9 @@
 //! Why a link cannot be created or used.
 
+use kinfolio_access::AccessError;
+use kinfolio_core::error::{Code, LibraryError};
+
 use super::visit::{FILE_BYTES_MAX, LINK_BYTES_MAX};
-use crate::access::AccessError;
-use crate::error::{Code, LibraryError};
 
 /// Why a link cannot be created or used.
 #[derive(Debug, thiserror::Error)]

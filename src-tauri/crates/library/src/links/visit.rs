@@ -6,20 +6,21 @@ use std::time::Duration;
 use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, StreamExt, stream};
 use hmac::{Hmac, Mac};
+use kinfolio_access::password;
 use kinfolio_catalog::{Change, ImportId, Kind, LabelKind, LabelRename, Photo, PhotoId, View};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo;
+use kinfolio_core::query::Found;
+use kinfolio_core::submit::{edit_context, payloads, send};
+use kinfolio_ingest::IngestError;
+use kinfolio_ingest::upload::{self, Upload};
 use kinfolio_photos::sniff::sniff;
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
 use tokio::sync::Semaphore;
 
 use super::{LinkError, Listed, hash, list};
-use crate::access::password;
-use crate::edit::{edit_context, payloads, send};
-use crate::error::LibraryError;
-use crate::library::Library;
-use crate::query::Found;
-use crate::upload::{self, Upload};
-use crate::{albums, browse};
+use crate::{Library, albums};
 
 /// Largest file of a guest, in bytes.
 pub const FILE_BYTES_MAX: u64 = 2_000_000_000;
@@ -74,7 +75,7 @@ impl Visit {
         match (visit.listed.link.password_hash.clone(), given) {
             (None, _) => Ok(visit),
             (Some(hash), Some(given))
-                if password::is_right(library, hash.clone(), given).await? =>
+                if password::is_right(library.access(), hash.clone(), given).await? =>
             {
                 Ok(visit)
             }
@@ -144,7 +145,7 @@ impl Visit {
         {
             return Err(LinkError::NotShared);
         }
-        Some(browse::photo(library, id).await?.value.what)
+        Some(photo::photo(library, id).await?.value.what)
             .filter(is_shown)
             .ok_or(LinkError::NotShared)
     }
@@ -210,13 +211,17 @@ impl Visit {
             ))
         };
         let stored = match upload::store(
-            library,
+            library.ingest(),
             about,
             stream::iter([Ok(head.freeze())]).chain(bytes),
         )
         .await
         {
-            Err(LibraryError::UploadTooLarge { max }) => return Err(refusal(max + 1)),
+            Err(ref error)
+                if let Some(IngestError::UploadTooLarge { max }) = error.of_feature() =>
+            {
+                return Err(refusal(max + 1));
+            }
             stored => stored?,
         };
         if !stored.new && !stored.trashed {

@@ -12,16 +12,17 @@ use std::time::SystemTime;
 
 use kinfolio_catalog::{InboxFile, LibraryEdit, PhotoId, SenderId, UploadNote, View};
 use kinfolio_common::files::ignore_missing;
+use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::safety::Places;
+use kinfolio_core::submit::send;
+use kinfolio_ingest::unfinished;
+use kinfolio_ingest::upload::{self, Upload};
 use kinfolio_photos::arriving::{self, Arrival};
-pub use tempfile::TempPath as Draft;
 use tokio_util::io::ReaderStream;
 
-use crate::edit::send;
-use crate::error::{Code, LibraryError};
-use crate::library::Library;
-use crate::safety::Places;
-use crate::unfinished;
-use crate::upload::{self, Upload};
+use crate::Library;
+
+pub use tempfile::TempPath as Draft;
 
 const PATH_BYTES_MAX: usize = 1000;
 
@@ -221,7 +222,7 @@ impl Inbox {
             Content::Photo(photo) => {
                 let file = InboxFile {
                     photo,
-                    modified_ms: super::unix_ms(entry.modified),
+                    modified_ms: upload::unix_ms(entry.modified),
                 };
                 self.note(vec![(to.to_owned(), Some(file))]).await?;
                 ignore_missing(tokio::fs::remove_file(self.local(to)?).await)
@@ -281,11 +282,11 @@ impl Inbox {
         };
         let bytes = ReaderStream::with_capacity(tokio::fs::File::open(file).await?, 512 << 10);
         let earlier = self.entry(path).await.map(|entry| entry.content);
-        let new = upload::store(&self.library, about, bytes)
+        let new = upload::store(self.library.ingest(), about, bytes)
             .await
             .map_err(file_error)?;
         if let Ok(Content::Photo(earlier)) = earlier {
-            unfinished::trash_if_continued(&self.library, earlier, new.id)
+            unfinished::trash_if_continued(self.library.ingest(), earlier, new.id)
                 .await
                 .map_err(file_error)?;
         }

@@ -3,12 +3,12 @@
 use kinfolio_catalog::{
     Change, LabelKind, LibraryEdit, Photo, PhotoId, SenderId, Sha1, TakenSource, UploadNote, View,
 };
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::safety::Places;
+use kinfolio_core::submit::{edit_context, payloads, send};
+use kinfolio_core::{changes, copy_counts, labels};
 
-use crate::edit::{edit_context, payloads, send};
-use crate::error::LibraryError;
-use crate::labels;
-use crate::library::Library;
-use crate::safety::Places;
+use crate::Library;
 
 /// A photo with the SHA-1 of its original.
 pub type Hashed = (Photo, Sha1);
@@ -123,13 +123,13 @@ pub async fn changes(
     since: u64,
 ) -> Result<Changes, LibraryError> {
     const PAGE: usize = 1000;
-    crate::copy_counts::refresh(library).await?;
+    copy_counts::refresh(library).await?;
     let has_losses = library
         .copy_counts()
         .borrow()
         .as_ref()
         .is_none_or(|counts| counts.lost() > 0);
-    let page = crate::changes::since(library, since, PAGE).await?;
+    let page = changes::since(library, since, PAGE).await?;
     let places = Places::of(library);
     let read = move |view: &View| {
         let mut own = if page.more {

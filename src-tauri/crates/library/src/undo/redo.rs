@@ -4,11 +4,12 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Action, ActionName, EditContext, EditId, LibraryEdit, View};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::submit::{payloads, undoable_context};
 
 use super::Undone;
-use crate::edit::{parts, payloads, undoable_context};
-use crate::error::LibraryError;
-use crate::library::Library;
+use crate::Library;
+use crate::edit::parts;
 
 /// Most undos that can be redone.
 const DEPTH_MAX: usize = 50;
@@ -93,7 +94,8 @@ impl Entry {
 /// # Errors
 /// The ledger cannot write.
 pub async fn redo(library: &Library) -> Result<Option<Undone>, LibraryError> {
-    let mut stack = library.undoing().lock().await;
+    let _alone = library.undoing().lock().await;
+    let mut stack = library.inner.redo.lock().await;
     let Some(entry) = stack.0.last().cloned() else {
         return Ok(None);
     };

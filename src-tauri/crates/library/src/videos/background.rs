@@ -5,14 +5,14 @@ use std::collections::{HashSet, VecDeque};
 use std::time::Duration;
 
 use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo::is_stored;
+use kinfolio_core::query::{self, Wanted};
 use kinfolio_photos::{ffmpeg, playback};
 
 use super::{BYTES_MAX, State, convert};
-use crate::background::{Change, Errors, Next, Worker};
-use crate::browse::is_stored;
-use crate::error::LibraryError;
-use crate::library::Library;
-use crate::query::{self, Wanted};
+use crate::Library;
 
 /// Videos that are looked up at once.
 const PAGE: usize = 200;
@@ -37,8 +37,8 @@ pub(crate) struct Converting {
     queue: VecDeque<PhotoId>,
 }
 
-impl Worker for Converting {
-    const ERRORS: Errors = Errors::Log("videos are not converted for browsers yet");
+impl Worker<Library> for Converting {
+    const ERRORS: Errors<Library> = Errors::Log("videos are not converted for browsers yet");
     const CHANGES: &'static [Change] = &[Change::Catalogue];
     /// An import should not have to share the processor.
     const COLLECT: Duration = Duration::from_secs(30);
@@ -84,7 +84,7 @@ impl Converting {
                 sort: None,
                 of_items: false,
             };
-            let found = query::search(library, wanted).await?;
+            let found = query::search(library.searcher(), wanted).await?;
             if found.total == self.total {
                 return Ok(());
             }

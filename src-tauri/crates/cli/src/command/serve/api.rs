@@ -15,7 +15,7 @@ use kinfolio_http::tls::{LocalName, Tls};
 use kinfolio_http::{Access, TrustedProxy, log, router, serve, webhooks};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::EntryToken;
-use kinfolio_library::{Library, Token, access, bucket, household, import};
+use kinfolio_library::{Library, Token, access, backup, household, import};
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
@@ -127,7 +127,7 @@ pub(super) async fn until_told(
     mut signals: StopSignals,
 ) -> Result<(), Failure> {
     if let Some(path) = &args.web_token_file {
-        access::use_admin_token(library, path)?;
+        access::use_admin_token(library.access(), path)?;
     }
     let tls = match (&args.tls_cert, &args.tls_key) {
         (Some(certificate), Some(key)) => Tls::from_files(certificate.clone(), key.clone())?,
@@ -154,9 +154,9 @@ pub(super) async fn until_told(
         senders.spawn(telemetry.send_all(library.clone()));
     }
     senders.spawn(kinfolio_http::phones::serve(library.clone()));
-    kinfolio_library::watched::start(library);
-    import::resume(library).await?;
-    bucket::start(library);
+    kinfolio_library::watched::start(library.ingest());
+    import::resume(library.ingest()).await?;
+    library.start_backup();
     let mut warnings = Warnings::default();
     warnings.tell(library);
     tracing::info!(%address, device = %library.device(), "serving");
@@ -190,7 +190,7 @@ struct Warnings(BTreeSet<String>);
 
 impl Warnings {
     fn tell(&mut self, library: &Library) {
-        let bucket = bucket::status(library).and_then(|bucket| bucket.trouble);
+        let bucket = backup::status(library.backup()).and_then(|bucket| bucket.trouble);
         // The next check reads the catalogue again.
         let devices = household::devices(library).unwrap_or_default();
         let devices: Vec<_> = devices.iter().map(MemberBody::new).collect();
@@ -212,7 +212,7 @@ impl Warnings {
             let mut events = library.events();
             self.tell(library);
             // The bucket's problems cause no events.
-            if bucket::status(library).is_none() {
+            if backup::status(library.backup()).is_none() {
                 let _ = tokio::time::timeout(IDLE_INTERVAL, events.recv()).await;
             }
             tokio::time::sleep(POLL_INTERVAL).await;

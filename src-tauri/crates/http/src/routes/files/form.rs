@@ -92,7 +92,7 @@ pub(super) async fn store(
         let bytes = field
             .map_err(io::Error::other)
             .inspect_ok(|_| unparsed.store(0, Ordering::Relaxed));
-        let done = upload::store(library, about, bytes).await.map_err(|error| {
+        let done = upload::store(library.ingest(), about, bytes).await.map_err(|error| {
             let mut problem = Problem::from(error);
             let (before, detail) = (stored.len(), &problem.detail);
             problem.detail = format!(

@@ -2,12 +2,15 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Change, PhotoId};
+use kinfolio_core::changing;
+use kinfolio_core::event::Event;
+use kinfolio_core::founding::{self, Founding};
+use kinfolio_core::selection::PHOTOS_MAX;
+use kinfolio_core::submit::{self, payloads, undoable_context};
 
 use super::{PART_BYTES_MAX, split, write};
-use crate::edit::{PHOTOS_MAX, payloads, undoable_context};
-use crate::event::Event;
-use crate::shown::tests::{Alone, add};
-use crate::{Founding, Library, changing, founding, undo};
+use crate::tests::pending::{Alone, add};
+use crate::{Library, undo};
 
 fn five_stars() -> Change {
     Change {
@@ -91,7 +94,7 @@ async fn without_a_quorum_all_parts_are_pending() {
     let library = Library::open(&alone.root).await.unwrap();
     let (photos, parts) = prepare(&library).await;
     let done = write(&library, parts, 3, 3).await.unwrap();
-    assert_eq!(done.settled, crate::edit::CommitState::Pending);
+    assert_eq!(done.settled, submit::CommitState::Pending);
     assert_eq!(ratings(&library, &photos), [5, 5, 5]);
     assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
@@ -107,7 +110,10 @@ async fn a_large_change_has_progress_while_it_runs() {
     let progress = || changing::progress(&library).map(|at| (at.done, at.of));
     let running = changing::begin(&library, 1_000_000);
     assert_eq!(progress(), Some((0, 1_000_000)));
-    while !matches!(events.try_recv().unwrap(), Event::Changing) {}
+    while !matches!(
+        events.try_recv().unwrap(),
+        crate::Event::Core(Event::Changing)
+    ) {}
     write(&library, parts, 3, 3).await.unwrap();
     assert_eq!(progress(), Some((3, 1_000_000)));
     drop(running);

@@ -1,0 +1,72 @@
+//! What only this device records about access: when tokens were used, and which sessions have ended.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use kinfolio_common::{now_ms, random};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::write_durably;
+use parking_lot::{Mutex, MutexGuard};
+use serde::{Deserialize, Serialize};
+
+pub(crate) struct DeviceRecord {
+    path: PathBuf,
+    content: Mutex<Content>,
+    /// Locked while the file is written, so that the last one to write has the latest content.
+    writing: Mutex<()>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Content {
+    /// When each token was last used, in Unix milliseconds, by its hash in hex.
+    pub(crate) used_ms: BTreeMap<String, i64>,
+    /// Part of the key that signs sessions. Replacing it ends all of them.
+    pub(crate) generation: String,
+    /// Sessions that were ended early, with the time at which they would have ended.
+    pub(crate) signed_out: BTreeMap<String, i64>,
+}
+
+impl Content {
+    pub(crate) fn end_all_sessions(&mut self) {
+        self.generation = hex::encode(random::<16>());
+        self.signed_out.clear();
+    }
+}
+
+impl DeviceRecord {
+    pub(crate) fn read(path: PathBuf) -> Self {
+        let content = match std::fs::read(&path) {
+            Err(error) if error.kind() == std::io::ErrorKind::NotFound => Some(Content::default()),
+            read => read
+                .ok()
+                .and_then(|bytes| serde_json::from_slice(&bytes).ok()),
+        };
+        let content = content.unwrap_or_else(|| {
+            tracing::warn!(path = %path.display(), "the file is damaged, so all browsers are signed out");
+            let mut content = Content::default();
+            content.end_all_sessions();
+            content
+        });
+        Self {
+            path,
+            content: Mutex::new(content),
+            writing: Mutex::new(()),
+        }
+    }
+
+    pub(crate) fn content(&self) -> MutexGuard<'_, Content> {
+        self.content.lock()
+    }
+
+    /// Blocks until the content is on disk.
+    pub(crate) fn save(&self) -> Result<(), LibraryError> {
+        let _writing = self.writing.lock();
+        let bytes = {
+            let (mut content, now) = (self.content(), now_ms());
+            content.signed_out.retain(|_, end_ms| *end_ms > now);
+            serde_json::to_vec(&*content).unwrap_or_default()
+        };
+        write_durably(&self.path, &bytes)
+    }
+}

@@ -1,0 +1,79 @@
+//! Why access is refused, or cannot be changed.
+
+use kinfolio_catalog::settings::TOKEN_NAME_CHARS_MAX;
+use kinfolio_core::error::{Code, LibraryError};
+
+/// Why access is refused, or cannot be changed.
+#[derive(Debug, thiserror::Error)]
+pub enum AccessError {
+    /// No device knows this token.
+    #[error(
+        "this token is not valid for this library, or was revoked: use the one in the library's file api-token, or \
+        create one with `kinfolio tokens add`"
+    )]
+    WrongToken,
+    /// The token has expired.
+    #[error("the token {name:?} has expired: create a new one with `kinfolio tokens add`")]
+    Expired {
+        /// Its name.
+        name: String,
+    },
+    /// The password is another one, or there is none.
+    #[error(
+        "this is not the household's password: try again, or set one with `kinfolio password set`"
+    )]
+    WrongPassword,
+    /// The sign-in code is unknown.
+    #[error("this sign-in code was used already or has expired: show a new one")]
+    WrongCode,
+    /// The session has ended.
+    #[error("this browser is no longer signed in: sign in again")]
+    SignedOut,
+    /// A token cannot have this name.
+    #[error(
+        "a token needs a name of 1 to {TOKEN_NAME_CHARS_MAX} characters on one line, not only dots: choose another"
+    )]
+    BadName,
+    /// Another token has this name.
+    #[error(
+        "there is already a token with the name {name:?}: revoke it first, or choose another name"
+    )]
+    NameTaken {
+        /// The name.
+        name: String,
+    },
+    /// No token has this name.
+    #[error("there is no token with the name {name:?}: `kinfolio tokens` lists them")]
+    TokenUnknown {
+        /// The name.
+        name: String,
+    },
+    /// The password is too short or too long.
+    #[error("a password needs {CHARS_MIN} to {CHARS_MAX} characters: choose another one")]
+    BadPassword,
+    /// The library failed.
+    #[error(transparent)]
+    Library(#[from] LibraryError),
+}
+
+impl AccessError {
+    /// The kind of error with its stable name; `None` if access is refused.
+    pub fn code(&self) -> Option<Code> {
+        Some(match self {
+            Self::WrongToken
+            | Self::Expired { .. }
+            | Self::WrongPassword
+            | Self::WrongCode
+            | Self::SignedOut => return None,
+            Self::BadName => Code::BadInput("bad_token_name"),
+            Self::NameTaken { .. } => Code::Conflict("token_name_taken"),
+            Self::TokenUnknown { .. } => Code::NotFound("token_unknown"),
+            Self::BadPassword => Code::BadInput("bad_password"),
+            Self::Library(error) => error.code(),
+        })
+    }
+}
+
+pub(crate) const CHARS_MIN: usize = 8;
+
+pub(crate) const CHARS_MAX: usize = 200;

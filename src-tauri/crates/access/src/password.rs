@@ -1,0 +1,88 @@
+//! The household's password, with which people sign in. Only its Argon2id hash is kept, among the household's secrets.
+
+use argon2::password_hash::{PasswordHash, SaltString};
+use argon2::{Argon2, PasswordHasher, PasswordVerifier};
+use kinfolio_common::random;
+use kinfolio_core::error::LibraryError;
+use tokio::sync::Semaphore;
+use unicode_normalization::UnicodeNormalization;
+
+use crate::error::{AccessError, CHARS_MAX, CHARS_MIN};
+use crate::{Access, Credential, Grant, Scope, secrets};
+
+const SECRET: &str = "password";
+
+/// Each hash takes 19 MiB and a processor, so they are computed one at a time.
+static HASHING: Semaphore = Semaphore::const_new(1);
+
+/// A number that changes with the password; `None` if the household has none.
+pub fn version(access: &Access) -> Option<i64> {
+    secrets::get(access, SECRET).map(|secret| secret.written_ms)
+}
+
+/// Sets or removes the password. Browsers that signed in with the earlier one are signed out.
+///
+/// # Errors
+/// It is too short or too long, or cannot be stored.
+pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessError> {
+    let hash = match password {
+        None => None,
+        Some(password) => Some(hashed(access, password).await?),
+    };
+    Ok(secrets::set(access, SECRET, hash).await?)
+}
+
+/// What this password allows.
+///
+/// # Errors
+/// It is not the household's.
+pub async fn check(access: &Access, given: &str) -> Result<Grant, AccessError> {
+    let secret = secrets::get(access, SECRET).ok_or(AccessError::WrongPassword)?;
+    let grant = Grant {
+        credential: Credential::Password(secret.written_ms),
+        scope: Scope::Edit,
+    };
+    is_right(access, secret.value, given)
+        .await?
+        .then_some(grant)
+        .ok_or(AccessError::WrongPassword)
+}
+
+/// The hash of a new password.
+pub async fn hashed(access: &Access, password: &str) -> Result<String, AccessError> {
+    let password = normalised(password).ok_or(AccessError::BadPassword)?;
+    let _hashing = HASHING.acquire().await;
+    access
+        .blocking(move || Ok(hash(&password)))
+        .await?
+        .ok_or(AccessError::BadPassword)
+}
+
+/// Whether a password has this hash.
+pub async fn is_right(access: &Access, hash: String, given: &str) -> Result<bool, LibraryError> {
+    let Some(given) = normalised(given) else {
+        return Ok(false);
+    };
+    let hashing = HASHING.acquire().await;
+    let is_right = access.blocking(move || {
+        // The caller may be gone before this ends.
+        let _hashing = hashing;
+        let verify = |hash| Argon2::default().verify_password(given.as_bytes(), &hash);
+        Ok(PasswordHash::new(&hash).and_then(verify).is_ok())
+    });
+    is_right.await
+}
+
+/// Keyboards write an umlaut as one character or as two. `None` if no password has this length.
+fn normalised(password: &str) -> Option<String> {
+    let password: String = password.nfkc().take(CHARS_MAX + 1).collect();
+    (CHARS_MIN..=CHARS_MAX)
+        .contains(&password.chars().count())
+        .then_some(password)
+}
+
+fn hash(password: &str) -> Option<String> {
+    let salt = SaltString::encode_b64(&random::<16>()).ok()?;
+    let hash = Argon2::default().hash_password(password.as_bytes(), &salt);
+    Some(hash.ok()?.to_string())
+}

@@ -1,0 +1,269 @@
+//! The household's secrets: the hash of its password, the key of its certificates, and webhooks.
+//!
+//! The ledger is copied to backups and never forgets, so they stay out of it. Each device keeps them in a file, and
+//! fetches the files of the other members over TLS. Of two values with one name, the later one stays. The ledger only
+//! records that something has changed.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::{TryStreamExt, stream};
+use kinfolio_catalog::{FeatureLevel, SettingsChange};
+use kinfolio_common::{now_ms, random};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::features;
+use kinfolio_core::files::write_durably;
+use kinfolio_core::settings::settings;
+use kinfolio_core::submit::record_settings;
+use kinfolio_node::{DeviceId, FileKind, FileRef, OpenedFile, Role};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+
+use crate::Access;
+
+/// Maximum size of another device's secrets.
+const BYTES_MAX: usize = 4 << 20;
+
+/// Time limit for fetching them.
+const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How often they are fetched if nothing is known to have changed.
+const INTERVAL: Duration = Duration::from_secs(600);
+
+/// The same while the ledger cannot say so. A revoked token depends on it.
+const INTERVAL_WITHOUT_QUORUM: Duration = Duration::from_millis(700);
+
+/// A secret. It has no `Debug`, so that it cannot be logged.
+#[derive(Clone)]
+pub struct Secret {
+    /// Its text.
+    pub value: String,
+    /// When it was written, in Unix milliseconds. Later than the value that it replaced, whatever the clock says.
+    pub written_ms: i64,
+}
+
+/// Ordered so that the greater one stays.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct Entry {
+    written_ms: i64,
+    /// `None` if it was removed.
+    value: Option<String>,
+}
+
+type Entries = BTreeMap<String, Entry>;
+
+/// This device's copy.
+pub struct Secrets {
+    path: PathBuf,
+    entries: Mutex<Entries>,
+    /// Locked while the file is written.
+    writing: Mutex<()>,
+    changes: watch::Sender<()>,
+}
+
+impl Secrets {
+    /// A damaged file counts as empty: the other devices have its content.
+    pub fn read(path: PathBuf) -> Result<Self, LibraryError> {
+        let entries = match std::fs::read(&path) {
+            Ok(bytes) => serde_json::from_slice(&bytes).unwrap_or_else(|_| {
+                tracing::warn!(path = %path.display(), "the household's secrets are damaged on this device");
+                Entries::new()
+            }),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Entries::new(),
+            Err(source) => return Err(LibraryError::io("read", &path, source)),
+        };
+        Ok(Self {
+            path,
+            entries: Mutex::new(entries),
+            writing: Mutex::new(()),
+            changes: watch::Sender::new(()),
+        })
+    }
+
+    /// What other members fetch.
+    pub fn serve(&self) -> OpenedFile {
+        let bytes = Bytes::from(encode(&self.entries.lock()));
+        OpenedFile {
+            size: bytes.len() as u64,
+            pieces: Box::pin(stream::iter([Ok(bytes)])),
+        }
+    }
+
+    /// Blocks until the change is on disk.
+    fn change(&self, change: impl FnOnce(&mut Entries)) -> Result<(), LibraryError> {
+        let _writing = self.writing.lock();
+        let mut entries = self.entries.lock().clone();
+        change(&mut entries);
+        if entries != *self.entries.lock() {
+            write_durably(&self.path, &encode(&entries))?;
+            *self.entries.lock() = entries;
+            self.changes.send_replace(());
+        }
+        Ok(())
+    }
+}
+
+fn encode(entries: &Entries) -> Vec<u8> {
+    serde_json::to_vec(entries).unwrap_or_default()
+}
+
+fn merge(entries: &mut Entries, others: Entries) {
+    for (name, other) in others {
+        if entries.get(&name).is_none_or(|own| *own < other) {
+            entries.insert(name, other);
+        }
+    }
+}
+
+/// Tells when the secrets on this device change.
+pub fn watch(access: &Access) -> watch::Receiver<()> {
+    access.secrets.changes.subscribe()
+}
+
+/// The secret with this name.
+pub fn get(access: &Access, name: &str) -> Option<Secret> {
+    let Entry { written_ms, value } = access.secrets.entries.lock().get(name)?.clone();
+    value.map(|value| Secret { value, written_ms })
+}
+
+/// The secrets whose names begin with `prefix`, by the rest of their names.
+pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
+    let entries = access.secrets.entries.lock();
+    let secret = |(name, entry): (&String, &Entry)| {
+        let name = name.strip_prefix(prefix)?.to_owned();
+        let (value, written_ms) = (entry.value.clone()?, entry.written_ms);
+        Some((name, Secret { value, written_ms }))
+    };
+    entries.iter().filter_map(secret).collect()
+}
+
+/// Writes or removes a secret, and tells the other devices to fetch it.
+///
+/// # Errors
+/// It cannot be stored on this device.
+pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<(), LibraryError> {
+    let (here, name) = (access.clone(), name.to_owned());
+    let write = move |entries: &mut Entries| {
+        let after = entries
+            .get(&name)
+            .map_or(0, |one| one.written_ms.saturating_add(1));
+        let written_ms = now_ms().max(after);
+        entries.insert(name, Entry { written_ms, value });
+    };
+    access.blocking(move || here.secrets.change(write)).await?;
+    if let Err(error) = announce(access).await {
+        tracing::info!(%error, "the other devices get a changed secret later");
+    }
+    Ok(())
+}
+
+async fn announce(access: &Access) -> Result<(), LibraryError> {
+    // Devices that join later fetch all secrets anyway.
+    if !access.belongs() || access.node().status().members.len() < 2 {
+        return Ok(());
+    }
+    features::need(access, FeatureLevel::TOKENS).await?;
+    let change = SettingsChange {
+        secrets_version: Some(u64::from_be_bytes(random())),
+        ..SettingsChange::default()
+    };
+    record_settings(access, change).await.map(drop)
+}
+
+/// Fetches the secrets of each member when it connects, and when the ledger says that they have changed.
+#[derive(Default)]
+pub(crate) struct Fetching {
+    /// The version for which each reachable member was asked, and when.
+    asked: BTreeMap<DeviceId, (u64, tokio::time::Instant)>,
+}
+
+impl Worker<Access> for Fetching {
+    const ERRORS: Errors<Access> =
+        Errors::Log("the household's secrets cannot be stored on this device");
+    const CHANGES: &'static [Change] = &[Change::Household];
+
+    async fn round(&mut self, access: &Access) -> Result<Next, LibraryError> {
+        let (version, status) = (settings(access).secrets_version, access.node().status());
+        let members = status.members.iter().filter(|member| {
+            let is_other_device = member.id != status.device.id && member.role != Role::Bucket;
+            is_other_device && member.reachable && !member.first_release
+        });
+        let members: Vec<DeviceId> = members.map(|member| member.id).collect();
+        let interval = if status.quorum || members.is_empty() {
+            INTERVAL
+        } else {
+            INTERVAL_WITHOUT_QUORUM
+        };
+        self.asked.retain(|device, (known, when)| {
+            members.contains(device) && *known == version && when.elapsed() < interval
+        });
+        let mut next = Next::Within(interval);
+        for device in members {
+            if self.asked.contains_key(&device) {
+                continue;
+            }
+            let Ok(Some(others)) = tokio::time::timeout(TIMEOUT, fetch(access, device)).await
+            else {
+                next = Next::Retry;
+                continue;
+            };
+            let here = access.clone();
+            let store = move || here.secrets.change(|entries| merge(entries, others));
+            access.blocking(store).await?;
+            self.asked
+                .insert(device, (version, tokio::time::Instant::now()));
+        }
+        Ok(next)
+    }
+}
+
+async fn fetch(access: &Access, device: DeviceId) -> Option<Entries> {
+    let (kind, id) = (FileKind::Secrets, [0; 32]);
+    let opened = access.node().fetch(device, FileRef { kind, id }, 0).await;
+    let (mut pieces, mut bytes) = (opened.ok()?.pieces, Vec::new());
+    while let Some(piece) = pieces.try_next().await.ok()? {
+        bytes.extend(piece);
+        if bytes.len() > BYTES_MAX {
+            return None;
+        }
+    }
+    serde_json::from_slice(&bytes).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn devices_end_with_the_same_secrets_in_any_order() {
+        let entry = |written_ms, value: Option<&str>| {
+            let value = value.map(str::to_owned);
+            Entries::from([("password".to_owned(), Entry { written_ms, value })])
+        };
+        let written = [
+            entry(1, Some("z")),
+            entry(2, None),
+            entry(2, Some("a")),
+            entry(2, Some("b")),
+        ];
+        for first in 0..written.len() {
+            for is_reversed in [false, true] {
+                let mut order = written.to_vec();
+                order.rotate_left(first);
+                if is_reversed {
+                    order.reverse();
+                }
+                let mut entries = Entries::new();
+                order
+                    .into_iter()
+                    .for_each(|others| merge(&mut entries, others));
+                assert!(entries == written[3], "{first} {is_reversed}");
+            }
+        }
+    }
+}

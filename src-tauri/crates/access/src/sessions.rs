@@ -1,0 +1,189 @@
+//! Sessions of browsers, and the codes with which a signed-in person signs in another browser.
+//!
+//! A session is a text that this device has signed, so it survives a restart. It names the credential that began it,
+//! and ends with that.
+
+use std::collections::VecDeque;
+use std::time::{Duration, Instant};
+
+use hmac::{Hmac, Mac};
+use kinfolio_common::{now_ms, random};
+use kinfolio_core::error::LibraryError;
+use parking_lot::Mutex;
+use sha2::Sha256;
+
+use crate::error::AccessError;
+use crate::{Access, Credential, Grant, Scope, TokenHash, admin_token, password, tokens};
+
+/// How long a session lasts.
+pub const LIFETIME: Duration = Duration::from_secs(30 * 24 * 60 * 60);
+
+/// How long a sign-in code works.
+pub const CODE_LIFETIME: Duration = Duration::from_secs(5 * 60);
+
+/// Unused codes; more replace the oldest.
+const CODES_MAX: usize = 32;
+
+/// Sessions that were ended one by one; with more, all are ended.
+const SIGNED_OUT_MAX: usize = 10_000;
+
+/// A session has the position of its scope here, so new scopes go to the end.
+const SCOPES: [Scope; 6] = [
+    Scope::Metrics,
+    Scope::Read,
+    Scope::Add,
+    Scope::Edit,
+    Scope::Admin,
+    Scope::Phone,
+];
+
+/// Unused sign-in codes by their hash, the oldest first.
+#[derive(Default)]
+pub(crate) struct Codes(Mutex<VecDeque<(TokenHash, Instant, Grant)>>);
+
+struct Session {
+    id: String,
+    end_ms: i64,
+    grant: Grant,
+}
+
+/// Begins a session and returns its text.
+///
+/// # Errors
+/// The admin token cannot be read.
+pub fn begin(access: &Access, grant: Grant) -> Result<String, LibraryError> {
+    let end_ms = now_ms().saturating_add_unsigned(LIFETIME.as_secs() * 1000);
+    let scope = SCOPES
+        .iter()
+        .position(|scope| *scope == grant.scope)
+        .unwrap_or(0);
+    let credential = match grant.credential {
+        Credential::AdminToken => "a".to_owned(),
+        Credential::Token(hash) => format!("t{}", hex::encode(hash)),
+        Credential::Password(version) => format!("p{version}"),
+    };
+    let text = format!(
+        "{}.{end_ms}.{scope}.{credential}",
+        hex::encode(random::<12>())
+    );
+    let signature = mac(access, &text)?.finalize().into_bytes();
+    Ok(format!("{text}.{}", hex::encode(signature)))
+}
+
+/// What a session allows now.
+///
+/// # Errors
+/// It has ended, or this device never began it.
+pub fn check(access: &Access, text: &str) -> Result<Grant, AccessError> {
+    still_valid(access, read(access, text)?.grant)
+}
+
+/// Ends a session. Does nothing if it has ended already.
+///
+/// # Errors
+/// That cannot be recorded.
+pub async fn end(access: &Access, text: &str) -> Result<(), LibraryError> {
+    let Ok(session) = read(access, text) else {
+        return Ok(());
+    };
+    {
+        let mut record = access.state.record.content();
+        record.signed_out.insert(session.id, session.end_ms);
+        if record.signed_out.len() > SIGNED_OUT_MAX {
+            record.end_all_sessions();
+        }
+    }
+    save(access).await
+}
+
+/// Ends all sessions with this device.
+///
+/// # Errors
+/// That cannot be recorded.
+pub async fn end_all(access: &Access) -> Result<(), LibraryError> {
+    access.state.record.content().end_all_sessions();
+    access.state.codes.0.lock().clear();
+    save(access).await
+}
+
+/// A code that signs in one browser. That may do what `grant` allows, but is never an admin.
+pub fn new_code(access: &Access, grant: Grant) -> String {
+    let code = hex::encode(random::<16>());
+    let scope = grant.scope.min(Scope::Edit);
+    let mut codes = access.state.codes.0.lock();
+    if codes.len() >= CODES_MAX {
+        codes.pop_front();
+    }
+    codes.push_back((
+        tokens::hash(&code),
+        Instant::now(),
+        Grant { scope, ..grant },
+    ));
+    code
+}
+
+/// What a code allows. It works only once.
+///
+/// # Errors
+/// It is unknown, used or expired.
+pub fn take_code(access: &Access, code: &str) -> Result<Grant, AccessError> {
+    let hash = tokens::hash(code);
+    let taken = {
+        let mut codes = access.state.codes.0.lock();
+        codes.retain(|(_, made, _)| made.elapsed() < CODE_LIFETIME);
+        let at = codes.iter().position(|(known, ..)| *known == hash);
+        at.and_then(|at| codes.remove(at))
+    };
+    still_valid(access, taken.ok_or(AccessError::WrongCode)?.2)
+}
+
+fn still_valid(access: &Access, grant: Grant) -> Result<Grant, AccessError> {
+    match grant.credential {
+        // The admin token is part of the signature.
+        Credential::AdminToken => Ok(grant),
+        Credential::Token(hash) => tokens::scope(access, &hash).map(|_| grant),
+        Credential::Password(version) if password::version(access) == Some(version) => Ok(grant),
+        Credential::Password(_) => Err(AccessError::SignedOut),
+    }
+}
+
+fn read(access: &Access, text: &str) -> Result<Session, AccessError> {
+    let (text, signature) = text.rsplit_once('.').ok_or(AccessError::SignedOut)?;
+    let signature = hex::decode(signature).map_err(|_| AccessError::SignedOut)?;
+    let is_signed = mac(access, text)?.verify_slice(&signature).is_ok();
+    let is_running = |session: &Session| {
+        let record = access.state.record.content();
+        now_ms() < session.end_ms && !record.signed_out.contains_key(&session.id)
+    };
+    let session = parse(text).filter(|session| is_signed && is_running(session));
+    session.ok_or(AccessError::SignedOut)
+}
+
+fn parse(text: &str) -> Option<Session> {
+    let mut parts = text.split('.');
+    let (id, end_ms) = (parts.next()?.to_owned(), parts.next()?.parse().ok()?);
+    let scope = *SCOPES.get(parts.next()?.parse::<usize>().ok()?)?;
+    let credential = match parts.next()?.split_at_checked(1)? {
+        ("a", "") => Credential::AdminToken,
+        ("t", hash) => Credential::Token(hex::decode(hash).ok()?.try_into().ok()?),
+        ("p", version) => Credential::Password(version.parse().ok()?),
+        _ => return None,
+    };
+    let grant = Grant { credential, scope };
+    Some(Session { id, end_ms, grant })
+}
+
+fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>, LibraryError> {
+    let key = admin_token::get(access)?;
+    Ok(Hmac::<Sha256>::new_from_slice(key.secret().as_bytes())
+        .expect("HMAC takes keys of any length")
+        .chain_update("kinfolio session v3\0")
+        .chain_update(&access.state.record.content().generation)
+        .chain_update("\0")
+        .chain_update(text))
+}
+
+async fn save(access: &Access) -> Result<(), LibraryError> {
+    let here = access.clone();
+    access.blocking(move || here.state.record.save()).await
+}

@@ -1,0 +1,198 @@
+//! Named tokens. They belong to the household: the ledger records them, so every device accepts them.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kinfolio_catalog::settings::{NamedToken, TOKENS_MAX, TokenChanges, is_token_name};
+use kinfolio_catalog::{FeatureLevel, Revision, SettingsChange, Span};
+use kinfolio_common::{now_ms, random};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::features;
+use kinfolio_core::submit::CommitState;
+use kinfolio_core::submit::record_settings;
+use parking_lot::Mutex;
+use sha2::{Digest, Sha256};
+
+use crate::error::AccessError;
+use crate::{Access, Scope, TokenHash, secrets};
+
+/// Scanners for leaked secrets can find tokens by this.
+const PREFIX: &str = "kf_";
+
+/// The last use of a token is recorded at most this often, in milliseconds.
+const USE_STEP_MS: i64 = 60_000;
+
+/// The tokens, each with whether it is still pending.
+type Tokens = BTreeMap<TokenHash, (NamedToken, bool)>;
+
+/// The tokens of one revision of the catalogue, because every request needs them.
+#[derive(Default)]
+pub(crate) struct Cache {
+    read: Mutex<Option<(Revision, Arc<Tokens>)>>,
+    /// Locked while a token is created, so that this device gives a name only once.
+    creating: tokio::sync::Mutex<()>,
+}
+
+/// A token in the household's list.
+#[derive(Clone, Debug)]
+pub struct Listed {
+    /// The hash of its secret.
+    pub hash: TokenHash,
+    /// What the ledger records.
+    pub token: NamedToken,
+    /// While it is pending, only this device accepts it.
+    pub state: CommitState,
+    /// When it was last used on this device, in Unix milliseconds.
+    pub used_ms: Option<i64>,
+}
+
+/// Whether a text has the form of a named token.
+pub fn is_named(given: &str) -> bool {
+    given.starts_with(PREFIX)
+}
+
+pub(crate) fn hash(token: &str) -> TokenHash {
+    Sha256::digest(token).into()
+}
+
+fn all(access: &Access) -> Result<Arc<Tokens>, LibraryError> {
+    let view = access.shown().view();
+    let mut cache = access.state.tokens.read.lock();
+    match &*cache {
+        Some((revision, tokens)) if *revision == view.revision() => Ok(Arc::clone(tokens)),
+        _ => {
+            let read = (view.revision(), Arc::new(view.tokens()?));
+            Ok(Arc::clone(&cache.insert(read).1))
+        }
+    }
+}
+
+/// What a token allows now. Records that it was used.
+pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessError> {
+    let (tokens, now) = (all(access)?, now_ms());
+    let known = tokens
+        .get(hash)
+        .filter(|_| secrets::get(access, &revocation(hash)).is_none());
+    let (token, _) = known.ok_or(AccessError::WrongToken)?;
+    if token.expires_ms.is_some_and(|expires| expires <= now) {
+        let name = token.name.clone();
+        return Err(AccessError::Expired { name });
+    }
+    let mut record = access.state.record.content();
+    let used = record.used_ms.entry(hex::encode(hash)).or_default();
+    if used.abs_diff(now) >= USE_STEP_MS.unsigned_abs() {
+        *used = now;
+        let here = access.clone();
+        access.tasks().spawn_blocking(move || {
+            if let Err(error) = here.state.record.save() {
+                tracing::warn!(%error, "the last use of a token was not saved");
+            }
+        });
+    }
+    Ok(token.scope)
+}
+
+/// The household's tokens by name, including expired ones.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn list(access: &Access) -> Result<Vec<Listed>, LibraryError> {
+    let tokens = all(access)?;
+    let record = access.state.record.content();
+    let listed = tokens.iter().map(|(hash, (token, is_pending))| Listed {
+        hash: *hash,
+        token: token.clone(),
+        state: match is_pending {
+            true => CommitState::Pending,
+            false => CommitState::Committed,
+        },
+        used_ms: record.used_ms.get(&hex::encode(hash)).copied(),
+    });
+    let mut listed: Vec<_> = listed.collect();
+    listed.sort_by(|one, other| one.token.name.cmp(&other.token.name));
+    Ok(listed)
+}
+
+/// Creates a token of 256 random bits. This is the only time that it is known.
+///
+/// # Errors
+/// The name is invalid or taken, there are too many, a device needs an update, or the ledger cannot write.
+pub async fn create(
+    access: &Access,
+    name: &str,
+    scope: Scope,
+    lifetime: Option<Span>,
+) -> Result<(String, Listed), AccessError> {
+    let name = name.trim().to_owned();
+    if !is_token_name(&name) {
+        return Err(AccessError::BadName);
+    }
+    let _creating = access.state.tokens.creating.lock().await;
+    let known = all(access)?;
+    if known.values().any(|(token, _)| token.name == name) {
+        return Err(AccessError::NameTaken { name });
+    }
+    if known.len() >= TOKENS_MAX {
+        let (what, max) = ("tokens", TOKENS_MAX);
+        return Err(LibraryError::TooMany { what, max }.into());
+    }
+    features::need(access, FeatureLevel::TOKENS).await?;
+    let (secret, created_ms) = (format!("{PREFIX}{}", hex::encode(random::<32>())), now_ms());
+    let token = NamedToken {
+        name,
+        scope,
+        created_ms,
+        expires_ms: lifetime
+            .map(|span| created_ms.saturating_add_unsigned(span.as_seconds() * 1000)),
+    };
+    let state = write(access, [(hash(&secret), Some(token.clone()))].into()).await?;
+    let used_ms = None;
+    let hash = hash(&secret);
+    Ok((
+        secret,
+        Listed {
+            hash,
+            token,
+            state,
+            used_ms,
+        },
+    ))
+}
+
+/// Revokes the token with this name: here at once, on other devices when they meet one that knows.
+///
+/// # Errors
+/// There is none, or the ledger cannot write.
+pub async fn revoke(access: &Access, name: &str) -> Result<CommitState, AccessError> {
+    let known = all(access)?;
+    let named = known.iter().filter(|(_, (token, _))| token.name == name);
+    let changes: TokenChanges = named.map(|(hash, _)| (*hash, None)).collect();
+    if changes.is_empty() {
+        let name = name.to_owned();
+        return Err(AccessError::TokenUnknown { name });
+    }
+    for hash in changes.keys() {
+        let mut record = access.state.record.content();
+        record.used_ms.remove(&hex::encode(hash));
+    }
+    let state = write(access, changes.clone()).await?;
+    if state == CommitState::Pending {
+        for hash in changes.keys() {
+            secrets::set(access, &revocation(hash), Some(String::new())).await?;
+        }
+    }
+    Ok(state)
+}
+
+/// The name of a secret that revokes a token. Devices pass secrets on without a majority.
+fn revocation(hash: &TokenHash) -> String {
+    format!("revoked-token/{}", hex::encode(hash))
+}
+
+async fn write(access: &Access, tokens: TokenChanges) -> Result<CommitState, LibraryError> {
+    let change = SettingsChange {
+        tokens,
+        ..SettingsChange::default()
+    };
+    record_settings(access, change).await
+}

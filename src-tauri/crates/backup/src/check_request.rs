@@ -1,0 +1,30 @@
+//! Remembers across restarts that a backup must be checked for missing originals.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use kinfolio_core::backup_name::disk_of;
+use kinfolio_core::layout::Layout;
+
+use crate::Backup;
+
+/// Notes that the backup with this name must be checked from the first original on.
+pub(crate) fn request_check(backup: &Backup, name: &str) {
+    let path = path(backup.layout(), name);
+    if let Err(error) = fs::write(&path, "") {
+        tracing::warn!(%error, path = %path.display(), "cannot save that a backup must be checked");
+    }
+    backup.link().notify_disk_change();
+}
+
+pub(crate) fn path(layout: &Layout, name: &str) -> PathBuf {
+    of_disk(&layout.bucket_check(), name)
+}
+
+/// The file with this progress for the backup with this name, if several disks alternate.
+pub(crate) fn of_disk(file: &Path, name: &str) -> PathBuf {
+    match disk_of(name) {
+        None => file.to_path_buf(),
+        Some(disk) => file.with_extension(disk),
+    }
+}

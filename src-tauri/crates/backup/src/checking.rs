@@ -1,0 +1,209 @@
+//! Checks all originals that a backup should hold. Missing and damaged ones are removed from the records in the ledger,
+//! so that they are stored again.
+//!
+//! Whenever the backup is opened, one listing gives the length of every original: the same address may lead to an older
+//! copy, another disk or another provider by now. A scrub, or a reason for doubt such as a missing marker, also hashes
+//! a random sample. Its progress is saved for each backup, so it continues after a restart or a swap of disks.
+
+use std::fs;
+use std::time::Duration;
+
+use futures_util::{StreamExt, stream};
+use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId};
+use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
+use kinfolio_common::random;
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::backup_name::address_of;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::services::BackupPlace;
+use kinfolio_core::shown;
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+
+use crate::error::bucket_error;
+use crate::original_check::original_id;
+use crate::work::Work;
+use crate::{Backup, check_request, new_blocks};
+
+/// Photos looked up in one step.
+const LOOK_MAX: usize = 1024;
+
+/// Originals checked in parallel.
+const AT_ONCE: usize = 8;
+
+/// About this many bytes are hashed in one check of a folder, and of a cloud, which charges for downloads.
+const FOLDER_SAMPLE_BYTES: u64 = 8 << 30;
+const CLOUD_SAMPLE_BYTES: u64 = 256 << 20;
+
+/// Pause while the backup cannot be checked yet.
+const LATER: Duration = Duration::from_secs(10);
+
+/// Checks the connected backup if it is marked.
+pub(crate) struct Checking;
+
+impl Worker<Backup> for Checking {
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Check, error));
+    const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+        let Some(bucket) = backup.link().open().await else {
+            return Ok(Next::Change);
+        };
+        let bucket = bucket?;
+        let name = bucket.to_string();
+        let occasion = Some(*backup.link().disk_changes().borrow());
+        if backup
+            .link()
+            .status()
+            .is_some_and(|status| status.checked == occasion)
+        {
+            return Ok(Next::Change);
+        }
+        if !bucket.is_marked() || !backup.may_record() {
+            return Ok(Next::Within(LATER));
+        }
+        record_disk(backup, &name).await?;
+        let lost = check(backup, &bucket).await?;
+        backup.link().note(|status| status.checked = occasion);
+        match lost {
+            0 => tracing::info!(bucket = name, "checked the backup: nothing is missing"),
+            lost => {
+                tracing::warn!(
+                    bucket = name,
+                    lost,
+                    "checked the backup: originals were missing and will be stored again"
+                );
+            }
+        }
+        Ok(Next::Change)
+    }
+}
+
+/// Returns the number of originals that were missing or damaged.
+async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize, LibraryError> {
+    // Originals that were purged while this device was off must not be stored again. Other work reports any error.
+    if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
+        shown::update(backup).await?;
+    }
+    let name = bucket.to_string();
+    let path = check_request::path(backup.layout(), &name);
+    let sampled_to = fs::read_to_string(&path)
+        .ok()
+        .map(|noted| noted.trim().parse().ok());
+    let inventory = bucket.inventory().await.map_err(bucket_error)?;
+    let (mut seen, mut lost) = (Cursor::default(), 0);
+    loop {
+        let (stored, upto) = stored(backup, &name, seen).await?;
+        let budget = match sampled_to.is_some_and(|height| upto.height >= height) {
+            true if bucket.is_folder() => FOLDER_SAMPLE_BYTES,
+            true => CLOUD_SAMPLE_BYTES,
+            false => 0,
+        };
+        let missing = missing(bucket, &inventory, stored, budget).await?;
+        if !bucket.is_in_place() {
+            return Err(bucket_error(BucketError::Replaced { bucket: name }));
+        }
+        lost += missing.len();
+        take_back(backup, &name, &missing).await?;
+        if std::mem::replace(&mut seen, upto) == upto {
+            break;
+        }
+        if let Some(height) = seen.height.filter(|_| budget > 0) {
+            fs::write(&path, height.to_string())
+                .map_err(|source| LibraryError::io("write", &path, source))?;
+        }
+    }
+    if sampled_to.is_some() {
+        fs::remove_file(&path).map_err(|source| LibraryError::io("remove", &path, source))?;
+    }
+    Ok(lost)
+}
+
+/// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
+async fn record_disk(backup: &Backup, name: &str) -> Result<(), LibraryError> {
+    let address = address_of(name).to_owned();
+    let Some(is_on_own_disk) = backup.link().is_on_own_disk(&address) else {
+        return Ok(());
+    };
+    let (view, found) = (
+        backup.shown().view(),
+        BackupFolder {
+            address,
+            is_on_own_disk,
+        },
+    );
+    let is_news = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
+        && view.backup_folders()?.get(&backup.device().0) != Some(&found);
+    drop(view);
+    if is_news {
+        send(backup, vec![LibraryEdit::BackupFound(found).encode()]).await?;
+    }
+    Ok(())
+}
+
+/// An original, its name in the bucket, and its length in bytes.
+type Stored = (PhotoId, OriginalId, u64);
+
+/// A batch of originals that the ledger lists in this bucket, from photos that changed after a
+/// cursor, and the cursor that the batch reaches.
+async fn stored(
+    backup: &Backup,
+    name: &str,
+    seen: Cursor,
+) -> Result<(Vec<Stored>, Cursor), LibraryError> {
+    let name = name.to_owned();
+    let look = backup.read(move |catalog| {
+        let (ids, upto) = catalog.changes(seen, LOOK_MAX)?;
+        let mut stored = Vec::new();
+        for id in ids {
+            let is_stored = catalog.stored(&id)?.iter().any(|(one, _)| *one == name);
+            if is_stored && let Some(photo) = catalog.photo(&id)? {
+                stored.push((id, original_id(id, catalog.generation(&id)?), photo.size));
+            }
+        }
+        Ok((stored, upto))
+    });
+    Ok(look.await?.value)
+}
+
+/// The originals that are missing, have the wrong length, or are damaged and in a sample of about `budget` bytes.
+async fn missing(
+    bucket: &Bucket,
+    inventory: &Inventory,
+    stored: Vec<Stored>,
+    budget: u64,
+) -> Result<Vec<PhotoId>, LibraryError> {
+    let looks = stored.into_iter().map(|(id, object, size)| async move {
+        let is_sampled =
+            size <= budget && u64::from_le_bytes(random()) % inventory.bytes.max(1) < budget;
+        let found = match inventory.has(object, size) {
+            true if is_sampled => bucket.verify_original(object, size).await,
+            true => Ok(()),
+            // It may have been stored after the listing.
+            false => bucket.measure_original(object, size).await,
+        };
+        (id, found)
+    });
+    let mut looks = stream::iter(looks).buffer_unordered(AT_ONCE);
+    let mut missing = Vec::new();
+    while let Some((id, found)) = looks.next().await {
+        match found {
+            Ok(()) | Err(BucketError::Archived { .. }) => {}
+            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => missing.push(id),
+            Err(error) => return Err(bucket_error(error)),
+        }
+    }
+    Ok(missing)
+}
+
+/// Records in the ledger that the bucket does not hold these originals.
+async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<(), LibraryError> {
+    for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
+        let edit = LibraryEdit::Lost {
+            originals: part.to_vec(),
+            bucket: Some(name.to_owned()),
+        };
+        send(backup, vec![edit.encode()]).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,85 @@
+//! This device's credentials for clouds: those that somebody has entered for an address, or else the environment's.
+//! Entered ones are in a private file of the library, which goes to no other device and into no backup.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{env, fs, io};
+
+use kinfolio_bucket::{Address, Bucket, BucketError};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::write_durably;
+use kinfolio_core::layout::Layout;
+use parking_lot::Mutex;
+
+use crate::error::{as_bucket_error, bucket_error};
+
+pub use kinfolio_bucket::Credentials;
+
+/// The bucket at this address, with the credentials of the library in `root`. Sends no request.
+pub(crate) fn connect(root: &Path, url: &str) -> Result<Bucket, LibraryError> {
+    let address = url.parse().map_err(bucket_error)?;
+    connect_with(&address, saved(root, &address)?.as_ref())
+}
+
+/// The same with these credentials, or else the environment's.
+pub(crate) fn connect_with(
+    address: &Address,
+    credentials: Option<&Credentials>,
+) -> Result<Bucket, LibraryError> {
+    let environment = env::vars_os()
+        .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
+    let variables = match credentials {
+        Some(credentials) => credentials.variables(address, environment),
+        None => Ok(environment.collect()),
+    };
+    let opened = variables.and_then(|variables| Bucket::open(address, variables));
+    opened.map_err(bucket_error)
+}
+
+/// Whether the library in `root` has no credentials at all for the cloud at this address. Sends no request.
+pub fn are_missing(root: &Path, url: &str) -> bool {
+    let is_cloud = url
+        .parse()
+        .is_ok_and(|address: Address| address.folder().is_none());
+    is_cloud
+        && connect(root, url).is_err_and(|error| {
+            matches!(
+                as_bucket_error(&error),
+                Some(BucketError::NoCredentials { .. })
+            )
+        })
+}
+
+/// The credentials that were entered for this address.
+pub(crate) fn saved(root: &Path, address: &Address) -> Result<Option<Credentials>, LibraryError> {
+    match address.folder() {
+        Some(_) => Ok(None),
+        None => Ok(read(root)?.remove(&address.to_string())),
+    }
+}
+
+/// Saves credentials. Those for other addresses stay, because an earlier backup may still hold originals.
+pub(crate) fn save(
+    root: &Path,
+    address: &Address,
+    credentials: Credentials,
+) -> Result<(), LibraryError> {
+    static WRITING: Mutex<()> = Mutex::new(());
+    let _turn = WRITING.lock();
+    let mut all = read(root)?;
+    all.insert(address.to_string(), credentials);
+    let path = Layout::new(root).backup_credentials();
+    let json =
+        serde_json::to_vec(&all).map_err(|error| LibraryError::io("write", &path, error.into()))?;
+    write_durably(&path, &json)
+}
+
+/// A damaged file counts as empty, so that the device asks for the credentials again.
+fn read(root: &Path) -> Result<BTreeMap<String, Credentials>, LibraryError> {
+    let path = Layout::new(root).backup_credentials();
+    match fs::read(&path) {
+        Ok(bytes) => Ok(serde_json::from_slice(&bytes).unwrap_or_default()),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(BTreeMap::new()),
+        Err(error) => Err(LibraryError::io("read", &path, error)),
+    }
+}

@@ -1,0 +1,420 @@
+//! This device's connection to the household's bucket, and its status. The bucket is opened when it
+//! is first needed, and opening is retried until it succeeds: a disk may be mounted after the
+//! library is opened, and the household may choose another bucket at any time.
+
+mod finding;
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use kinfolio_bucket::{Address, Bucket, BucketError, Contents};
+use kinfolio_catalog::Settings;
+use kinfolio_core::backup_name::address_of;
+use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::layout::Layout;
+use kinfolio_core::opening::Parts;
+use kinfolio_core::services::BackupPlace;
+use kinfolio_node::{DeviceId, recovery_key};
+use parking_lot::{Mutex, MutexGuard};
+use tokio::sync::watch;
+
+use crate::branches::Part;
+use crate::credentials::connect;
+use crate::error::{BackupError, bucket_error};
+use crate::local::LocalFile;
+use crate::marker::{DiskError, KnownHousehold, Refused};
+use crate::origin::SourceBucket;
+use crate::work::Work;
+
+/// The environment variable with the bucket's address. It overrides the household's setting.
+const URL: &str = "KINFOLIO_BUCKET_URL";
+
+/// The environment variable that, set to 1, turns on encryption for a new bucket.
+const ENCRYPTED: &str = "KINFOLIO_BUCKET_ENCRYPTED";
+
+/// The status of the bucket on this device.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Status {
+    /// The bucket's address. `None` if the configured address is not valid.
+    pub bucket: Option<String>,
+    /// Whether its contents are encrypted. Before the first contact: whether they should be.
+    pub encrypted: bool,
+    /// Whether it votes in the household.
+    pub votes: bool,
+    /// What is wrong and what to do about it. `None` if no problem is known.
+    pub trouble: Option<String>,
+    /// Originals that the household's records place there. `None` until they are counted.
+    pub originals: Option<u64>,
+    /// Originals of the household that it is not known to hold, whether or not it can be reached.
+    /// `None` until they are counted.
+    pub waiting: Option<u64>,
+    /// Originals that are missing there although the household's records say otherwise.
+    pub lost: u64,
+    /// Originals that this device has stored there since it started.
+    pub stored: u64,
+    /// Originals that could not be stored there since the start because of a fault in the original.
+    pub failed: u64,
+    /// Number of ledger blocks it holds, counted from the founding block. `None` until known.
+    pub blocks: Option<u64>,
+    /// Number of ledger blocks it does not hold yet. Pending changes that it lacks count as one more.
+    /// `None` until known.
+    pub blocks_behind: Option<u64>,
+    /// What is in its folder instead of the backup. `None` if the backup is there, or if nothing
+    /// is.
+    pub refused: Option<Refused>,
+    /// The backup disks that alternate in its folder.
+    pub disks: Vec<Disk>,
+    /// Number of pending changes on this device that it does not hold yet.
+    pub changes_behind: u64,
+    /// The height, and the number of pending batches, when it last had all of those.
+    pub(crate) backed_up: Option<(u64, usize)>,
+    /// The number of disk changes when its originals were last compared with the records.
+    pub(crate) checked: Option<u64>,
+    /// Whether it is a folder on the file system of the library, so that one broken disk ends both.
+    pub is_on_own_disk: bool,
+    /// Originals that have arrived on this device without a new photo, such as lost ones that were imported again.
+    pub(crate) arrived: u64,
+    /// Changes of removed devices that wait for a person.
+    pub late: Vec<LateChanges>,
+}
+
+/// The configured bucket, if there is one.
+pub struct Link {
+    /// The address from this device's environment. It may contain secrets that must not be shown.
+    environment: Option<String>,
+    /// The library's folder.
+    root: PathBuf,
+    agreed: watch::Receiver<Settings>,
+    state: Mutex<State>,
+
+    local: LocalFile,
+    /// Changes when some work succeeds again after a failure.
+    recovered: watch::Sender<u64>,
+    /// Changes when another disk is in place, or when something on the current one must be checked.
+    disk_changes: watch::Sender<u64>,
+    /// What is needed to recognise the household's disks.
+    household: KnownHousehold,
+    /// The bucket that this device was restored from.
+    pub(crate) origin: SourceBucket,
+}
+
+#[derive(Default)]
+struct State {
+    /// The address that the other fields belong to.
+    url: Option<String>,
+    /// Whether the household wants it encrypted.
+    encrypted: bool,
+    opened: Option<Arc<Bucket>>,
+    /// The folder at the address, if it was missing and another one was opened instead.
+    awaited: Option<PathBuf>,
+    /// The household's name for the bucket that was opened last.
+    name: Option<String>,
+    status: Status,
+    /// The current problem of each kind of work.
+    troubles: BTreeMap<Work, String>,
+}
+
+impl Link {
+    /// Uses the address from this process's environment, or else the household's setting.
+    ///
+    /// # Errors
+    /// It cannot be read which backup this device was restored from.
+    pub fn new(layout: &Layout, parts: &Parts) -> Result<Self, LibraryError> {
+        let root = layout.root();
+        let url = std::env::var_os(URL).map(|url| url.to_string_lossy().into_owned());
+        Ok(Self {
+            environment: url.filter(|url| !url.trim().is_empty()),
+            root: root.to_path_buf(),
+            agreed: parts.agreed.subscribe(),
+            state: Mutex::default(),
+            local: LocalFile::read(root),
+            recovered: watch::Sender::new(0),
+            disk_changes: watch::Sender::new(0),
+            household: KnownHousehold {
+                layout: layout.clone(),
+                catalog: parts.catalog.clone(),
+                node: parts.node.clone(),
+            },
+            origin: SourceBucket::of(root)?,
+        })
+    }
+
+    /// Whether it is a folder that has not been assigned to a backup yet.
+    pub(crate) fn is_unmarked(&self) -> bool {
+        let opened = self.lock().opened.clone();
+        opened.is_some_and(|bucket| !bucket.is_marked())
+    }
+
+    /// Opens the bucket. `None` if none is set. The first time, this checks whether the bucket is
+    /// encrypted. A folder is checked again whenever its disk may have changed.
+    pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>, LibraryError>> {
+        let awaited = self.lock().awaited.clone();
+        if awaited.is_some_and(|folder| folder.is_dir()) {
+            self.reconnect();
+        }
+        let (url, opened) = {
+            let state = self.lock();
+            (state.url.clone()?, state.opened.clone())
+        };
+        if let Some(bucket) = opened.filter(|bucket| bucket.is_in_place()) {
+            return Some(Ok(bucket));
+        }
+        let opened = self.reopen(&url).await;
+        if let Err(error) = &opened {
+            let refused = error.of_feature().and_then(DiskError::refused);
+            self.note(|status| status.refused = refused);
+        }
+        Some(opened)
+    }
+
+    async fn reopen(&self, url: &str) -> Result<Arc<Bucket>, LibraryError> {
+        let awaited = finding::folder_of(url).filter(|folder| !folder.is_dir());
+        let (bucket, wrong) = self.find(url).await?;
+        let bucket = Arc::new(bucket);
+        let mut state = self.lock();
+        // The household may have chosen another bucket in the meantime.
+        if state.url.as_deref() != Some(url) {
+            return Ok(bucket);
+        }
+        let before = state.opened.as_ref();
+        if let Some(faster) = before.filter(|one| one.is_in_place()) {
+            return Ok(Arc::clone(faster));
+        }
+        let name = Some(bucket.to_string());
+        if state.name != name {
+            let status = &mut state.status;
+            (status.blocks, status.waiting, status.lost) = (None, None, 0);
+            status.backed_up = None;
+            state.name = name;
+        }
+        state.status.bucket = Some(address_of(&bucket.to_string()).to_owned());
+        self.remember_folder(url, &bucket);
+        state.status.refused = None;
+        state.status.encrypted = bucket.is_encrypted();
+        // The bucket is used as it is. The environment variable applies only to new buckets.
+        if let Some(wrong) = wrong.filter(|_| self.environment.is_none()) {
+            state.troubles.insert(Work::Setting, wrong.to_string());
+        }
+        state.opened = Some(Arc::clone(&bucket));
+        state.awaited = awaited;
+        drop(state);
+        self.notify_disk_change();
+        Ok(bucket)
+    }
+
+    /// The bucket at its address, without a check whether it is the household's.
+    pub(crate) async fn open_unchecked(&self) -> Result<Bucket, LibraryError> {
+        let url = self.address().ok_or(BackupError::NoBucket)?;
+        Ok(self.unlocked(&url).await?.0)
+    }
+
+    /// The bucket with its key, if it needs one, and what is wrong with its encryption.
+    async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>), LibraryError> {
+        let bucket = connect(&self.root, url)?;
+        let should_encrypt = self.should_encrypt();
+        let contents = bucket.contents().await.map_err(bucket_error)?;
+        let wrong = bucket.unfit(contents, should_encrypt);
+        let bucket = match (contents, should_encrypt) {
+            // Nothing is stored unencrypted if it should be encrypted.
+            (Contents::Plain, true) => {
+                return Err(bucket_error(BucketError::NotEncrypted {
+                    bucket: bucket.to_string(),
+                }));
+            }
+            (Contents::Plain | Contents::Nothing, false) => bucket,
+            (Contents::Encrypted, _) | (Contents::Nothing, true) => {
+                let key = recovery_key(&self.root);
+                let key = key.map_err(|error| node_error(&self.root, error))?;
+                bucket.encrypted(&key.bucket_key())
+            }
+        };
+        Ok((bucket, wrong))
+    }
+
+    /// Opens the bucket again when it is next needed, and ends the pauses after errors.
+    pub(crate) fn reconnect(&self) {
+        let mut state = self.lock();
+        (state.opened, state.awaited) = (None, None);
+        drop(state);
+        self.recovered.send_modify(|times| *times += 1);
+    }
+
+    pub(crate) fn local(&self) -> &LocalFile {
+        &self.local
+    }
+
+    pub(crate) fn status(&self) -> Option<Status> {
+        let state = self.lock();
+        state.url.is_some().then(|| Status {
+            trouble: state.troubles.values().next().cloned(),
+            ..state.status.clone()
+        })
+    }
+
+    /// Updates the status.
+    pub(crate) fn note(&self, change: impl FnOnce(&mut Status)) {
+        change(&mut self.lock().status);
+    }
+
+    /// Notes how a round of this work has ended.
+    pub(crate) fn report(&self, work: Work, error: Option<&LibraryError>) {
+        match error {
+            Some(error) => self.report_problem(work, &error.to_string()),
+            None => self.clear_problem(work),
+        }
+    }
+
+    /// Notes a problem, and logs it once.
+    pub(crate) fn report_problem(&self, work: Work, trouble: &str) {
+        let mut now = self.lock();
+        let is_told = now.troubles.values().any(|told| told == trouble);
+        now.troubles.insert(work, trouble.to_owned());
+        if !is_told {
+            tracing::warn!("{trouble}");
+        }
+    }
+
+    /// Whether this kind of work has a problem.
+    pub(crate) fn has_trouble(&self, work: Work) -> bool {
+        self.lock().troubles.contains_key(&work)
+    }
+
+    /// Notes that this kind of work has no problem any more.
+    pub(crate) fn clear_problem(&self, work: Work) {
+        let mut now = self.lock();
+        if now.troubles.remove(&work).is_none() {
+            return;
+        }
+        if now.troubles.is_empty() {
+            tracing::info!(bucket = now.status.bucket, "the bucket works again");
+        }
+        drop(now);
+        // Other work may succeed again, too.
+        self.recovered.send_modify(|times| *times += 1);
+    }
+
+    /// Notes that the open bucket holds this segment. If the segment is missing later, it is
+    /// another or an older bucket.
+    pub(crate) fn expect_segment(&self, part: &Part, number: u64) {
+        if let Some(bucket) = &self.lock().opened {
+            bucket.expect_segment(part.folder().as_deref(), number);
+        }
+    }
+
+    /// Wakes the tasks that wait for that.
+    pub(crate) fn notify_disk_change(&self) {
+        self.disk_changes.send_modify(|times| *times += 1);
+    }
+
+    /// Whether a new bucket should be encrypted.
+    fn should_encrypt(&self) -> bool {
+        std::env::var_os(ENCRYPTED).is_some_and(|value| value == "1")
+            || self.agreed.borrow().bucket_encrypted
+    }
+
+    /// The state of the bucket that is set now.
+    fn lock(&self) -> MutexGuard<'_, State> {
+        let mut state = self.state.lock();
+        let url = match &self.environment {
+            Some(url) => Some(url.clone()),
+            None => self.agreed.borrow().bucket.clone(),
+        };
+        let encrypted = self.agreed.borrow().bucket_encrypted;
+        if (state.url.as_ref(), state.encrypted) != (url.as_ref(), encrypted) {
+            let address = url.as_deref().map(str::parse::<Address>).transpose();
+            let trouble = address.as_ref().err().map(ToString::to_string);
+            let found = self
+                .local
+                .get()
+                .folder
+                .filter(|found| Some(&found.setting) == url.as_ref());
+            *state = State {
+                url,
+                encrypted,
+                opened: None,
+                awaited: None,
+                name: None,
+                status: Status {
+                    bucket: found
+                        .map(|found| found.address)
+                        .or(address.ok().flatten().map(|address| address.to_string())),
+                    encrypted: self.should_encrypt(),
+                    ..Status::default()
+                },
+                troubles: trouble
+                    .map(|told| (Work::Originals, told))
+                    .into_iter()
+                    .collect(),
+            };
+        }
+        state
+    }
+}
+
+impl BackupPlace for Link {
+    fn name(&self) -> Option<String> {
+        let state = self.lock();
+        state.name.clone().or_else(|| state.status.bucket.clone())
+    }
+
+    fn address(&self) -> Option<String> {
+        self.lock().status.bucket.clone()
+    }
+
+    fn connected_name(&self) -> Option<String> {
+        let opened = self.lock().opened.clone();
+        let opened = opened.filter(|bucket| bucket.is_marked() && bucket.is_in_place());
+        opened.map(|bucket| bucket.to_string())
+    }
+
+    fn disk_changes(&self) -> watch::Receiver<u64> {
+        self.disk_changes.subscribe()
+    }
+
+    fn is_on_own_disk(&self, address: &str) -> Option<bool> {
+        self.local
+            .get()
+            .folder
+            .filter(|found| found.address == address)
+            .map(|found| found.is_on_own_disk)
+    }
+
+    fn origin_address(&self) -> Option<&str> {
+        self.origin.address()
+    }
+
+    fn origin_name(&self) -> Option<&str> {
+        self.origin.name()
+    }
+
+    fn restored_from(&self) -> Option<(String, bool)> {
+        self.local.get().restored_from
+    }
+
+    fn recoveries(&self) -> watch::Receiver<u64> {
+        self.recovered.subscribe()
+    }
+}
+
+/// Changes of a removed device that were found in the backup after its removal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LateChanges {
+    /// The device.
+    pub device: DeviceId,
+    /// Its last name.
+    pub name: String,
+}
+
+/// One of the disks that alternate at the bucket's address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Disk {
+    /// Its id. `None` for the first disk.
+    pub id: Option<String>,
+    /// Whether it is connected.
+    pub here: bool,
+    /// Number of originals that it is known to hold.
+    pub originals: u64,
+    /// When this device last stored a part of the ledger there, in Unix milliseconds.
+    pub seen_ms: Option<i64>,
+}

@@ -1,0 +1,127 @@
+//! What only this device knows about the backup, in `backup.json`. Above all that is where its folder is: a disk that
+//! is carried over, or a share, has another path or drive letter on each PC.
+
+use std::collections::BTreeSet;
+use std::path::{Component, Path, PathBuf};
+use std::time::Duration;
+
+use kinfolio_common::platform::mounted_disks;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::write_durably;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+
+/// How long a search of the connected disks is waited for. A share whose server is off does not answer.
+const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
+
+/// The file and its contents.
+pub(crate) struct LocalFile {
+    path: PathBuf,
+    local: Mutex<Local>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Local {
+    pub(crate) folder: Option<FoundFolder>,
+    /// The late bundles about which nobody wants to be asked again.
+    pub(crate) dismissed: BTreeSet<String>,
+    /// The address and encryption of the backup that this device was restored from, while the settings lack them.
+    pub(crate) restored_from: Option<(String, bool)>,
+}
+
+/// The folder in which this device has last found the backup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FoundFolder {
+    /// The address that was set then.
+    pub(crate) setting: String,
+    /// Its address on this device.
+    pub(crate) address: String,
+    /// Whether it is on the file system of the originals.
+    pub(crate) is_on_own_disk: bool,
+}
+
+impl LocalFile {
+    /// A file that cannot be read counts as empty: all of it can be found out or asked again.
+    pub(crate) fn read(root: &Path) -> Self {
+        let path = root.join("backup.json");
+        let local = std::fs::read(&path)
+            .ok()
+            .and_then(|bytes| serde_json::from_slice(&bytes).ok());
+        Self {
+            path,
+            local: Mutex::new(local.unwrap_or_default()),
+        }
+    }
+
+    pub(crate) fn get(&self) -> Local {
+        self.local.lock().clone()
+    }
+
+    pub(crate) fn change(&self, change: impl FnOnce(&mut Local)) -> Result<(), LibraryError> {
+        let mut local = self.local.lock();
+        let before = local.clone();
+        change(&mut local);
+        if *local == before {
+            return Ok(());
+        }
+        let json = serde_json::to_vec_pretty(&*local);
+        write_durably(
+            &self.path,
+            &json.map_err(|error| LibraryError::io("write", &self.path, error.into()))?,
+        )
+    }
+}
+
+/// The existing folders that may be `folder` on a disk which is connected at another place.
+pub(crate) async fn same_folder_elsewhere(folder: PathBuf) -> Vec<PathBuf> {
+    static SEARCHING: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+    let search = async {
+        // A search that hangs keeps the lock, so that it stays the only one.
+        let alone = SEARCHING.lock().await;
+        let look = move || {
+            let _alone = alone;
+            candidates(&folder, &mounted_disks())
+                .filter(|path| path.is_dir())
+                .collect()
+        };
+        tokio::task::spawn_blocking(look).await.unwrap_or_default()
+    };
+    tokio::time::timeout(SEARCH_TIME_MAX, search)
+        .await
+        .unwrap_or_default()
+}
+
+/// Each end of the path on each disk, the longest first.
+fn candidates(folder: &Path, disks: &[PathBuf]) -> impl Iterator<Item = PathBuf> {
+    let names: Vec<_> = folder
+        .components()
+        .filter(|name| matches!(name, Component::Normal(_)))
+        .collect();
+    let ends = (1..=names.len()).map(move |skipped| PathBuf::from_iter(&names[skipped..]));
+    ends.flat_map(move |end| {
+        disks
+            .iter()
+            .map(move |disk| disk.join(&end).components().collect())
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::PathBuf;
+
+    #[test]
+    fn a_folder_of_another_drive_letter_is_looked_for_on_each_disk() {
+        let disks = ["/media/usb".into()];
+        let found: Vec<_> = super::candidates("/E:/Backups/Kinfolio".as_ref(), &disks).collect();
+        assert_eq!(
+            found,
+            [
+                "/media/usb/Backups/Kinfolio",
+                "/media/usb/Kinfolio",
+                "/media/usb"
+            ]
+            .map(PathBuf::from)
+        );
+    }
+}

@@ -1,0 +1,223 @@
+//! Recognises the household's backup in a folder by its marker.
+
+use std::fs;
+use std::time::Duration;
+
+use kinfolio_bucket::{Bucket, BucketError};
+use kinfolio_catalog::Catalog;
+use kinfolio_common::{now_ms, random};
+use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_core::layout::Layout;
+use kinfolio_node::{HouseholdId, Node};
+use serde::{Deserialize, Serialize};
+
+use crate::branches::Part;
+use crate::error::{AWAY_PAUSE_MAX, bucket_error};
+use crate::segment_position;
+use crate::segments::{SegmentError, check, read};
+
+/// Explains the marker file to someone who opens it. Only in backups that are not encrypted.
+const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";
+
+/// Entries that a new file system has by itself.
+const NOBODYS: [&str; 3] = ["lost+found", "System Volume Information", ".Trash-1000"];
+
+/// Length of a disk's id in bytes.
+const ID_BYTES: usize = 4;
+
+/// Why nothing is stored in the folder at the bucket's address.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum DiskError {
+    /// The folder is empty, but the backup was not.
+    #[error(
+        "the backup folder {bucket} is empty, so nothing is stored there: its disk may not be connected. Connect the disk, or start a new backup in this folder with `kinfolio household --add-disk`"
+    )]
+    Empty {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// The folder holds other files.
+    #[error(
+        "the folder {bucket} does not hold this household's backup, so nothing is stored there. Connect the backup disk, or start a new backup in this folder with `kinfolio household --add-disk`"
+    )]
+    Foreign {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// The folder holds another household's backup.
+    #[error(
+        "the folder {bucket} holds another household's backup, so nothing is stored there: connect this household's disk, or use another folder"
+    )]
+    OtherHousehold {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// Disks can only alternate in a folder.
+    #[error(
+        "the backup {bucket} is not in a folder, so it cannot have several disks: use the folder where the disks are mounted"
+    )]
+    NoFolder {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// The disk that this device was restored from is not connected.
+    #[error(
+        "the disk at {bucket} is not the one that this device was restored from: connect that one"
+    )]
+    OtherOrigin {
+        /// The bucket's address.
+        bucket: String,
+    },
+}
+
+impl FeatureError for DiskError {
+    fn code(&self) -> Code {
+        Code::Unreachable("backup_disk")
+    }
+
+    fn longest_pause(&self) -> Duration {
+        AWAY_PAUSE_MAX
+    }
+}
+
+impl DiskError {
+    /// What the refused folder holds, if this error is about a folder's contents.
+    pub(crate) fn refused(&self) -> Option<Refused> {
+        match self {
+            Self::Empty { .. } => Some(Refused::Empty),
+            Self::Foreign { .. } => Some(Refused::Foreign),
+            Self::OtherHousehold { .. } => Some(Refused::OtherHousehold),
+            Self::NoFolder { .. } | Self::OtherOrigin { .. } => None,
+        }
+    }
+}
+
+/// What is at the bucket's address instead of a usable backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refused {
+    /// Nothing, perhaps an empty mount point.
+    Empty,
+    /// Other files.
+    Foreign,
+    /// Another household's backup.
+    OtherHousehold,
+}
+
+/// A backup's marker file, as JSON.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Mark {
+    #[serde(default)]
+    about: String,
+    household: String,
+    /// The backup's id.
+    disk: String,
+    /// In Unix milliseconds.
+    made_ms: i64,
+    /// Whether its name is the address alone.
+    first: bool,
+}
+
+impl Mark {
+    pub(crate) fn new(household: HouseholdId, first: bool) -> Self {
+        Self {
+            about: ABOUT.to_owned(),
+            household: household.to_string(),
+            disk: hex::encode(random::<ID_BYTES>()),
+            made_ms: now_ms(),
+            first,
+        }
+    }
+
+    /// The household's name for the backup at this address.
+    pub(crate) fn name(&self, address: &str) -> String {
+        match self.first {
+            true => address.to_owned(),
+            false => format!("{address}#{}", self.disk),
+        }
+    }
+}
+
+/// The bucket's marker. `None` if it has none that can be read.
+pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>, LibraryError> {
+    match bucket.mark().await {
+        Ok(mark) => Ok(mark.and_then(|mark| serde_json::from_slice(&mark).ok())),
+        Err(BucketError::Damaged { .. }) => Ok(None),
+        Err(error) => Err(bucket_error(error)),
+    }
+}
+
+/// What a device knows about its household without a request to the bucket.
+pub(crate) struct KnownHousehold {
+    pub(crate) layout: Layout,
+    pub(crate) catalog: Catalog,
+    pub(crate) node: Node,
+}
+
+impl KnownHousehold {
+    /// The bucket in this folder, with the household's name for it, and bound to the disk that is
+    /// connected now.
+    ///
+    /// # Errors
+    /// [`DiskError`] if the folder holds something else.
+    pub(crate) async fn recognise(&self, bucket: Bucket) -> Result<Bucket, LibraryError> {
+        let address = bucket.to_string();
+        let household = self.node.status().household_id;
+        // Before the marker is read, so that one that is written from now on counts as new.
+        let unmarked = bucket.clone().guarded(&address, false);
+        if let Some(mark) = mark_of(&bucket).await? {
+            return match mark.household == household.to_string() {
+                true => Ok(bucket.guarded(&mark.name(&address), true)),
+                false => Err(DiskError::OtherHousehold { bucket: address }.into()),
+            };
+        }
+        if holds_ledger(&bucket, household).await? || !self.is_used(&address).await? {
+            return Ok(unmarked);
+        }
+        Err(match is_empty(&bucket) {
+            true => DiskError::Empty { bucket: address }.into(),
+            false => DiskError::Foreign { bucket: address }.into(),
+        })
+    }
+
+    /// Whether the household already has a backup at this address.
+    async fn is_used(&self, address: &str) -> Result<bool, LibraryError> {
+        if segment_position::is_noted(&self.layout, address) {
+            return Ok(true);
+        }
+        let (catalog, address) = (self.catalog.clone(), address.to_owned());
+        let look = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
+        let looked = tokio::task::spawn_blocking(look).await;
+        looked.map_err(|_| LibraryError::Closing)?
+    }
+}
+
+/// Whether the bucket holds this household's ledger.
+pub(crate) async fn holds_ledger(
+    bucket: &Bucket,
+    household: HouseholdId,
+) -> Result<bool, LibraryError> {
+    let first = Part {
+        line: None,
+        from: 0,
+        to: None,
+    };
+    match read(bucket, &first, 0).await {
+        Ok(Some(segment)) => match check(bucket, 0, &segment, household, 0) {
+            Err(SegmentError::OtherHousehold { bucket, .. }) => {
+                Err(DiskError::OtherHousehold { bucket }.into())
+            }
+            Ok(()) | Err(_) => Ok(true),
+        },
+        Ok(None) => Ok(false),
+        // The task that stores the ledger reports this error.
+        Err(error) if error.of_feature::<SegmentError>().is_some() => Ok(true),
+        Err(error) => Err(error),
+    }
+}
+
+/// Whether its folder is empty, apart from entries of the file system.
+pub(crate) fn is_empty(bucket: &Bucket) -> bool {
+    let entries = bucket.folder().and_then(|folder| fs::read_dir(folder).ok());
+    let mut names = entries.into_iter().flatten().flatten();
+    names.all(|entry| NOBODYS.iter().any(|name| entry.file_name() == *name))
+}

@@ -1,0 +1,138 @@
+//! The bucket that this device was restored from. Originals are also downloaded from there,
+//! whichever bucket the household uses: it may be a second copy, or this device may not have the
+//! credentials for the household's bucket.
+
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use kinfolio_bucket::{Bucket, BucketError, Contents};
+use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::files::write_durably;
+use kinfolio_core::layout::Layout;
+use kinfolio_node::{Height, recovery_key};
+use tokio::sync::OnceCell;
+
+use crate::credentials::connect;
+use crate::error::bucket_error;
+use crate::marker::mark_of;
+
+/// The saved data about that bucket.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Noted {
+    /// Its address.
+    pub(crate) bucket: String,
+    /// How many epochs it listed.
+    pub(crate) told: u64,
+    /// The last block that it held.
+    pub(crate) height: Height,
+    /// The household's name for it, if that differs from the address because disks alternate there.
+    pub(crate) name: Option<String>,
+}
+
+impl Noted {
+    pub(crate) fn write(&self, layout: &Layout) -> Result<(), LibraryError> {
+        let name = self.name.as_deref().unwrap_or_default();
+        let text = format!("{}\n{}\n{}\n{name}\n", self.bucket, self.told, self.height);
+        write_durably(&layout.restored_from(), text.as_bytes())
+    }
+
+    /// The data saved in the library at `layout`. `None` if it was not restored.
+    pub(crate) fn read(layout: &Layout) -> Result<Option<Self>, LibraryError> {
+        let path = layout.restored_from();
+        let text = match fs::read_to_string(&path) {
+            Ok(text) => text,
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
+            Err(source) => return Err(LibraryError::io("read", &path, source)),
+        };
+        let mut lines = text.lines();
+        let mut noted = || {
+            Some(Self {
+                bucket: lines.next()?.to_owned(),
+                told: lines.next()?.parse().ok()?,
+                height: lines.next()?.parse().ok()?,
+                name: lines
+                    .next()
+                    .filter(|name| !name.is_empty())
+                    .map(str::to_owned),
+            })
+        };
+        let noted = noted();
+        let bad = || LibraryError::io("use", &path, io::ErrorKind::InvalidData.into());
+        noted.map(Some).ok_or_else(bad)
+    }
+
+    /// Opens that bucket for the library in `root`.
+    pub(crate) async fn open(&self, root: &Path) -> Result<Bucket, LibraryError> {
+        open_existing(root, &self.bucket).await
+    }
+}
+
+/// Opens a backup of the library in `root` that is only read.
+pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket, LibraryError> {
+    let bucket = connect(root, address)?;
+    let contents = bucket.contents().await.map_err(bucket_error)?;
+    match contents {
+        Contents::Encrypted => {
+            let key = recovery_key(root).map_err(|error| node_error(root, error))?;
+            Ok(bucket.encrypted(&key.bucket_key()))
+        }
+        Contents::Plain => Ok(bucket),
+        // For example a folder with another disk mounted. Nothing would be found there.
+        Contents::Nothing => Err(bucket_error(BucketError::Missing {
+            bucket: bucket.to_string(),
+            object: "the household's ledger".to_owned(),
+        })),
+    }
+}
+
+/// The household's name for a bucket, if it has a marker.
+pub(crate) async fn name(bucket: &Bucket) -> Result<Option<String>, LibraryError> {
+    match bucket.is_folder() {
+        true => {
+            let mark = mark_of(bucket).await?;
+            Ok(mark.map(|mark| mark.name(&bucket.to_string())))
+        }
+        false => Ok(None),
+    }
+}
+
+/// The bucket that a library was restored from, opened when it is first needed.
+pub(crate) struct SourceBucket {
+    root: PathBuf,
+    noted: Option<Noted>,
+    opened: OnceCell<Bucket>,
+}
+
+impl SourceBucket {
+    /// The origin of the library in `root`.
+    ///
+    /// # Errors
+    /// The saved data cannot be read.
+    pub(crate) fn of(root: &Path) -> Result<Self, LibraryError> {
+        Ok(Self {
+            root: root.to_path_buf(),
+            noted: Noted::read(&Layout::new(root))?,
+            opened: OnceCell::new(),
+        })
+    }
+
+    /// Its address. `None` if the library was not restored.
+    pub(crate) fn address(&self) -> Option<&str> {
+        self.noted.as_ref().map(|noted| noted.bucket.as_str())
+    }
+
+    /// The household's name for it.
+    pub(crate) fn name(&self) -> Option<&str> {
+        let noted = self.noted.as_ref()?;
+        Some(noted.name.as_deref().unwrap_or(&noted.bucket))
+    }
+
+    /// The bucket itself.
+    ///
+    /// # Errors
+    /// It cannot be used.
+    pub(crate) async fn open(&self) -> Option<Result<&Bucket, LibraryError>> {
+        let noted = self.noted.as_ref()?;
+        Some(self.opened.get_or_try_init(|| noted.open(&self.root)).await)
+    }
+}

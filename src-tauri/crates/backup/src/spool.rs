@@ -1,0 +1,117 @@
+//! A checkpoint that is being uploaded to the bucket, saved in a file beside the library. So its
+//! hash is known before the upload, the catalogue is not locked during the upload, and after a
+//! crash exactly the same bytes are sent again.
+
+use std::fs::{self, File};
+use std::io::{self, BufWriter, Write};
+use std::path::Path;
+
+use bytes::Bytes;
+use futures_util::Stream;
+use kinfolio_catalog::{CHECKPOINT_FORMAT, Snapshot};
+use kinfolio_common::files::ignore_missing;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::write_durably;
+use kinfolio_core::layout::Layout;
+use kinfolio_node::Tip;
+use sha2::{Digest, Sha256};
+use tokio_util::io::ReaderStream;
+
+use crate::Backup;
+use crate::checkpoint_manifest::CheckpointManifest;
+
+/// Bytes read at a time.
+const PIECE_BYTES: usize = 256 << 10;
+
+/// A complete checkpoint from an earlier run, if it belongs to this device's chain.
+pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>, LibraryError> {
+    let layout = backup.layout();
+    let manifest = fs::read(layout.spooled_manifest()).ok();
+    let Some(manifest) = manifest.and_then(|bytes| CheckpointManifest::decode(&bytes)) else {
+        return Ok(None);
+    };
+    let size = fs::metadata(layout.spooled()).map(|file| file.len());
+    let block = backup.node().block(manifest.tip.height);
+    let block = block.map_err(LibraryError::Node)?;
+    let is_ours = block.is_some_and(|block| block.hash() == manifest.tip.hash);
+    Ok(Some(manifest).filter(|manifest| is_ours && size.is_ok_and(|size| size == manifest.size)))
+}
+
+/// Writes the current catalogue to the file. `None` if it does not match the chain at the moment.
+pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>, LibraryError> {
+    let status = backup.node().status();
+    let snapshot = backup.catalog().snapshot()?;
+    let Some(height) = snapshot.height() else {
+        return Ok(None);
+    };
+    let block = backup.node().block(height).map_err(LibraryError::Node)?;
+    let Some(hash) = block.map(|block| block.hash()) else {
+        return Ok(None);
+    };
+    if backup.node().has_new_history() || !snapshot.is_at(hash)? {
+        return Ok(None);
+    }
+    let layout = backup.layout();
+    let path = layout.spooled();
+    let Some((sha256, size)) = write(backup, &snapshot, &path)? else {
+        return Ok(None);
+    };
+    let manifest = CheckpointManifest {
+        format: CHECKPOINT_FORMAT,
+        household: status.household_id,
+        tip: Tip { height, hash },
+        edits: status.edits,
+        sha256,
+        size,
+    };
+    write_durably(&layout.spooled_manifest(), &manifest.encode())?;
+    Ok(Some(manifest))
+}
+
+/// Writes the rows, and returns the hash and the length. `None` if the library closes.
+fn write(
+    backup: &Backup,
+    snapshot: &Snapshot,
+    path: &Path,
+) -> Result<Option<([u8; 32], u64)>, LibraryError> {
+    let failed = |source| LibraryError::io("write", path, source);
+    let closing = backup.closing();
+    let mut file = BufWriter::new(File::create(path).map_err(failed)?);
+    let (mut hash, mut size, mut written) = (Sha256::new(), 0, Ok(()));
+    snapshot.checkpoint(&mut |piece: Bytes| {
+        hash.update(&piece);
+        size += piece.len() as u64;
+        written = file.write_all(&piece);
+        written.is_ok() && !closing.is_cancelled()
+    })?;
+    written.map_err(failed)?;
+    let file = file
+        .into_inner()
+        .map_err(|error| failed(error.into_error()))?;
+    file.sync_all().map_err(failed)?;
+    Ok((!closing.is_cancelled()).then(|| (hash.finalize().into(), size)))
+}
+
+/// Streams the file.
+pub(crate) async fn read(
+    layout: &Layout,
+) -> Result<impl Stream<Item = io::Result<Bytes>> + Send + use<>, LibraryError> {
+    let path = layout.spooled();
+    let file = tokio::fs::File::open(&path).await;
+    let file = file.map_err(|source| LibraryError::io("read", &path, source))?;
+    Ok(ReaderStream::with_capacity(file, PIECE_BYTES))
+}
+
+/// Whether there is a file.
+pub(crate) fn is_there(layout: &Layout) -> bool {
+    layout.spooled().exists() || layout.spooled_manifest().exists()
+}
+
+/// Deletes the files, starting with the manifest: without it, the content is ignored.
+pub(crate) fn clear(layout: &Layout) -> Result<(), LibraryError> {
+    for path in [layout.spooled_manifest(), layout.spooled()] {
+        ignore_missing(fs::remove_file(&path))
+            .map_err(|source| LibraryError::io("remove", &path, source))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,52 @@
+//! The status of the backup, as people see it.
+
+use kinfolio_core::peers;
+use kinfolio_core::services::BackupPlace;
+
+use crate::link::Status;
+use crate::{Backup, disks};
+
+/// The status of the bucket on this device. `None` if none is set.
+pub fn status(backup: &Backup) -> Option<Status> {
+    let status = backup.link().status()?;
+    let blocks = backup.node().tip().height + 1;
+    let counts = backup.copy_counts().borrow();
+    let name = backup.link().name();
+    let counted = name.and_then(|name| counts.as_ref()?.bucket(&name));
+    let backed_up = status
+        .backed_up
+        .filter(|(height, _)| height + 1 == blocks)
+        .map_or(0, |(_, batches)| batches);
+    let changes_behind = backup
+        .node()
+        .watch_pending()
+        .borrow()
+        .saturating_sub(backed_up) as u64;
+    let address = status.bucket.as_deref().unwrap_or_default();
+    let is_checked =
+        status.checked == Some(*backup.link().disk_changes().borrow()) || !backup.may_record();
+    // The backup has gone on without a removed device, which is no fault of the backup.
+    let trouble = status
+        .trouble
+        .map(|trouble| match peers::is_removed(backup) {
+            true => {
+                "this device was removed, so it no longer uses the household's backup".to_owned()
+            }
+            false => trouble,
+        });
+    Some(Status {
+        changes_behind,
+        trouble,
+        is_on_own_disk: backup.link().is_on_own_disk(address) == Some(true),
+        votes: backup.node().bucket_voter().is_some(),
+        originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
+        // The count may be a moment old. Originals that arrived since must be stored, too.
+        waiting: counted.map(|counted| counted.waiting.max(status.waiting.unwrap_or(0))),
+        blocks_behind: status
+            .blocks
+            .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))
+            .filter(|behind| *behind > 0 || is_checked),
+        disks: disks::disks(backup, counts.as_ref()),
+        ..status
+    })
+}

@@ -1,0 +1,419 @@
+//! Stores originals in the bucket, each once per household.
+//!
+//! A device claims an original through the ledger, uploads it, reads it back, and records it
+//! together with others. Then the task is done. If the process dies in between, its claim expires,
+//! or the device finds the claim again as its own. A repeated upload finds the original already
+//! there. So a crash costs at most one upload, and storing an original twice does no harm. Without a
+//! majority nothing can be claimed, and each device stores what it has.
+
+use std::fmt::Write;
+use std::io;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use futures_util::future::join_all;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use kinfolio_bucket::{Bucket, BucketError, Put};
+use kinfolio_catalog::{LibraryEdit, PhotoId};
+use kinfolio_common::now_ms;
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::services::{BackupPlace, PhotoFiles};
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_node::{Height, TaskName};
+use sha2::{Digest, Sha256};
+
+use crate::claim::{self, RENEW_EVERY, Turn, may_claim};
+use crate::disks::{Marked, marked};
+use crate::error::{BackupError, bucket_error};
+use crate::original_check::original_id;
+use crate::upload_queue::UploadQueue;
+use crate::work::Work;
+use crate::{Backup, bundles, previews};
+
+/// Originals claimed together. While the bucket has a problem it is only one, so that a failing
+/// bucket adds very little to the ledger.
+const CLAIMED_AT_ONCE: usize = 64;
+
+/// Parallel uploads. Each uses at most 24 MiB of memory.
+const UPLOADS_AT_ONCE: usize = 3;
+
+/// How long a stored original may wait to be recorded together with others.
+const RECORD_EVERY: Duration = Duration::from_secs(2);
+
+/// Pause when another device has a task. It may have been switched off, and then its claim lapses.
+const TAKEN_PAUSE: Duration = Duration::from_secs(20);
+
+/// Pause before postponed originals are looked at again.
+const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
+
+/// Stores missing originals in the bucket.
+pub(crate) struct Storing {
+    files: Arc<dyn PhotoFiles>,
+    /// The bucket that they wait for.
+    address: Option<String>,
+    waiting: UploadQueue,
+    /// How many originals had been downloaded or had come back at the last look.
+    downloaded: u64,
+}
+
+impl Storing {
+    pub(crate) fn new(files: Arc<dyn PhotoFiles>) -> Self {
+        Self {
+            files,
+            address: None,
+            waiting: UploadQueue::default(),
+            downloaded: 0,
+        }
+    }
+}
+
+impl Worker<Backup> for Storing {
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk, Change::Household];
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+        let link = backup.link();
+        let address = link.name();
+        let is_new = self.address != address;
+        if is_new {
+            (self.address, self.waiting) = (address, UploadQueue::default());
+        }
+        let downloaded = link.status().map_or(0, |status| status.arrived)
+            + backup.download_progress().borrow().here;
+        if self.waiting.len() == 0
+            && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
+        {
+            self.waiting.look_again();
+        }
+        // At first it is unknown whether the bucket is there.
+        let after_trouble = is_new || link.has_trouble(Work::Originals);
+        let is_more = round(backup, &*self.files, &mut self.waiting, after_trouble).await?;
+        Ok(match is_more {
+            true => Next::Now,
+            // Postponed originals are tried again.
+            false
+                if self.waiting.len() > 0
+                    || self.downloaded != downloaded
+                    || link.is_unmarked() =>
+            {
+                Next::Within(POSTPONED_PAUSE)
+            }
+            false => Next::Change,
+        })
+    }
+}
+
+/// Claims, uploads and records some originals, or only one after an error. Returns false if there
+/// is nothing to do.
+async fn round(
+    backup: &Backup,
+    files: &dyn PhotoFiles,
+    waiting: &mut UploadQueue,
+    after_trouble: bool,
+) -> Result<bool, LibraryError> {
+    let link = backup.link();
+    let Some(bucket) = link.open().await else {
+        return Ok(false);
+    };
+    let bucket = bucket?;
+    let address = bucket.to_string();
+    look(backup, waiting, &address).await?;
+    match marked(backup, &bucket).await? {
+        Marked::Before => {}
+        Marked::Now => return Ok(true),
+        Marked::NotYet => return Ok(false),
+    }
+    let limit = if after_trouble { 1 } else { CLAIMED_AT_ONCE };
+    let ready = waiting.ready(limit, Instant::now());
+    if ready.is_empty() && !after_trouble {
+        return Ok(false);
+    }
+    // Do not claim work that cannot be done.
+    bucket.reach().await.map_err(bucket_error)?;
+    if !backup.may_record() {
+        return Ok(false);
+    }
+    let mut claimed = claim(backup, waiting, &address, ready).await?;
+    if let Some(token) = claimed.iter().filter_map(|one| one.token).max() {
+        // Originals that were purged before the claim are not uploaded: see `purging`.
+        backup.wait_until_shown(token).await?;
+        look(backup, waiting, &address).await?;
+        claimed.retain(|one| waiting.holds(one.id, one.generation));
+    }
+    if claimed.is_empty() {
+        return Ok(false);
+    }
+    let stored = store(backup, files, waiting, &bucket, claimed).await;
+    link.note(|status| status.waiting = Some(waiting.len()));
+    stored.map(|()| true)
+}
+
+async fn look(
+    backup: &Backup,
+    waiting: &mut UploadQueue,
+    address: &str,
+) -> Result<(), LibraryError> {
+    let (originals, address) = (backup.originals().clone(), address.to_owned());
+    let mut looking = std::mem::take(waiting);
+    let looked = backup.read(move |catalog| {
+        looking.look(catalog, &originals, &address)?;
+        Ok(looking)
+    });
+    *waiting = looked.await?.value;
+    let found = waiting.len();
+    backup.link().note(|status| status.waiting = Some(found));
+    Ok(())
+}
+
+/// An original that this device has to store.
+#[derive(Clone, Debug)]
+struct Claimed {
+    id: PhotoId,
+    /// Length in bytes.
+    size: u64,
+    /// Its generation, see `Snapshot::generation`.
+    generation: Height,
+    task: TaskName,
+    /// `None` if there was no majority to ask.
+    token: Option<Height>,
+}
+
+/// Claims originals, all at once. Postpones those that cannot be claimed now.
+async fn claim(
+    backup: &Backup,
+    waiting: &mut UploadQueue,
+    address: &str,
+    ready: Vec<(PhotoId, u64, Height)>,
+) -> Result<Vec<Claimed>, LibraryError> {
+    let at = address.to_owned();
+    let lost = backup.read(move |catalog| {
+        let snapshot = catalog.snapshot();
+        let times =
+            |(id, size, generation)| Ok((id, size, generation, snapshot.times_lost(&at, &id)?));
+        ready
+            .into_iter()
+            .map(times)
+            .collect::<Result<Vec<_>, LibraryError>>()
+    });
+    let has_majority = may_claim(backup);
+    let claims = lost.await?.value.into_iter();
+    let claims = claims.map(async |(id, size, generation, lost)| {
+        let task = task(id, generation, address, lost)?;
+        let turn = match has_majority {
+            true => claim::claim(backup, &task).await?,
+            false => Turn::Undecided,
+        };
+        Ok::<_, LibraryError>((id, size, generation, task, turn))
+    });
+    let mut claimed = Vec::new();
+    for claim in join_all(claims).await {
+        let (id, size, generation, task, turn) = claim?;
+        let token = match turn {
+            Turn::Ours(token) => Some(token),
+            Turn::Undecided => None,
+            Turn::Theirs | Turn::Done => {
+                waiting.put_off(id, Instant::now() + TAKEN_PAUSE);
+                continue;
+            }
+        };
+        claimed.push(Claimed {
+            id,
+            size,
+            generation,
+            task,
+            token,
+        });
+    }
+    Ok(claimed)
+}
+
+/// Uploads the claimed originals, several at a time, and records each as soon as it is stored.
+async fn store(
+    backup: &Backup,
+    files: &dyn PhotoFiles,
+    waiting: &mut UploadQueue,
+    bucket: &Bucket,
+    claimed: Vec<Claimed>,
+) -> Result<(), LibraryError> {
+    let mut held = claimed.clone();
+    let mut stored = Vec::new();
+    let mut recorded = Instant::now();
+    let mut renewal = tokio::time::interval_at((recorded + RENEW_EVERY).into(), RENEW_EVERY);
+    let mut uploads = stream::iter(claimed)
+        .map(|one| upload(backup, files, bucket, one))
+        .buffer_unordered(UPLOADS_AT_ONCE);
+    let ended = loop {
+        let (one, put) = tokio::select! {
+            _ = renewal.tick() => {
+                renew(backup, &held).await?;
+                continue;
+            }
+            uploaded = uploads.next() => match uploaded {
+                Some(uploaded) => uploaded,
+                None => break Ok(()),
+            },
+        };
+        match put {
+            Ok(()) => stored.push(one),
+            Err(error) if error.is_about_all() => break Err(bucket_error(error)),
+            Err(error) => {
+                tracing::error!(%error, "an original was not stored in the bucket; the next start tries again");
+                backup.link().note(|status| status.failed += 1);
+                waiting.forget(one.id);
+                held.retain(|other| other.id != one.id);
+            }
+        }
+        if recorded.elapsed() >= RECORD_EVERY {
+            record(backup, waiting, bucket, &mut held, &mut stored).await?;
+            recorded = Instant::now();
+        }
+    };
+    record(backup, waiting, bucket, &mut held, &mut stored).await?;
+    ended
+}
+
+/// Uploads an original. If the local file is damaged, it is downloaded again first.
+async fn upload(
+    backup: &Backup,
+    files: &dyn PhotoFiles,
+    bucket: &Bucket,
+    one: Claimed,
+) -> (Claimed, Result<(), BucketError>) {
+    let put = put(backup, bucket, &one).await;
+    match put {
+        Err(error) if !error.is_about_all() => {
+            match files.repair_if_damaged(one.id).await {
+                Ok(true) => {
+                    let again = self::put(backup, bucket, &one).await;
+                    (one, again)
+                }
+                // The function that found the error has reported it.
+                Ok(false) | Err(_) => (one, Err(error)),
+            }
+        }
+        put => (one, put),
+    }
+}
+
+async fn put(backup: &Backup, bucket: &Bucket, one: &Claimed) -> Result<(), BucketError> {
+    let id = original_id(one.id, one.generation);
+    let opened = backup.originals().open_range(&one.id, None).await;
+    let put = match opened {
+        Ok(original) => {
+            let bytes = original.stream.map_err(io::Error::other);
+            bucket.put_original(id, one.size, bytes).await
+        }
+        Err(error) => {
+            let bytes = stream::iter([Err(io::Error::other(error))]);
+            bucket.put_original(id, one.size, bytes).await
+        }
+    };
+    if put? == Put::New
+        && let Err(error) = previews::store(backup, bucket, one.id, id).await
+    {
+        // They can be made from the original.
+        tracing::debug!(%error, "previews were not stored in the bucket");
+    }
+    Ok(())
+}
+
+/// Records stored originals together in the ledger, and marks their tasks as done.
+async fn record(
+    backup: &Backup,
+    waiting: &mut UploadQueue,
+    bucket: &Bucket,
+    held: &mut Vec<Claimed>,
+    stored: &mut Vec<Claimed>,
+) -> Result<(), LibraryError> {
+    if stored.is_empty() {
+        return Ok(());
+    }
+    record_stored(
+        backup,
+        bucket,
+        stored.iter().map(|one| (one.generation, one.id)).collect(),
+    )
+    .await?;
+    let done = std::mem::take(stored);
+    held.retain(|one| !done.iter().any(|other| other.id == one.id));
+    let count = done.len() as u64;
+    backup.link().note(|status| status.stored += count);
+    let finished = done.into_iter().map(async |one| {
+        if let Some(token) = one.token {
+            claim::finish(backup, one.task, token).await?;
+        }
+        Ok::<_, LibraryError>(one.id)
+    });
+    for id in join_all(finished).await {
+        waiting.forget(id?);
+    }
+    Ok(())
+}
+
+/// Records that originals of these generations were verified in the bucket.
+pub(crate) async fn record_stored(
+    backup: &Backup,
+    bucket: &Bucket,
+    mut stored: Vec<(Height, PhotoId)>,
+) -> Result<(), LibraryError> {
+    if stored.is_empty() {
+        return Ok(());
+    }
+    // A restore brings back only the originals whose records it finds.
+    bundles::flush(backup, bucket).await?;
+    stored.sort_unstable();
+    for lot in stored
+        .chunk_by(|one, other| one.0 == other.0)
+        .flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD))
+    {
+        let edit = LibraryEdit::Stored {
+            bucket: bucket.to_string(),
+            originals: lot.iter().map(|(_, id)| *id).collect(),
+            generation: lot[0].0,
+            verified_ms: now_ms(),
+        };
+        send(backup, vec![edit.encode()]).await?;
+    }
+    Ok(())
+}
+
+/// Renews the claims on originals that are still being stored.
+async fn renew(backup: &Backup, held: &[Claimed]) -> Result<(), LibraryError> {
+    let renewals = held
+        .iter()
+        .filter_map(|one| Some(claim::renew(backup, &one.task, one.token?)));
+    for renewed in join_all(renewals).await {
+        renewed?;
+    }
+    Ok(())
+}
+
+/// The name of the task that stores an original. It changes with each generation, and each time the
+/// bucket has lost the original.
+pub(crate) fn task(
+    id: PhotoId,
+    generation: Height,
+    address: &str,
+    lost: u64,
+) -> Result<TaskName, LibraryError> {
+    let mut name = match generation {
+        0 => format!("store original {id} in {address}"),
+        generation => {
+            format!("store original {id}, purged at block {generation} before, in {address}")
+        }
+    };
+    if lost > 0 {
+        // Writing to a `String` cannot fail.
+        let _ = write!(name, ", lost there {lost} times");
+    }
+    let short = || {
+        format!(
+            "store original {id}: {}",
+            hex::encode(Sha256::digest(&name))
+        )
+    };
+    let task = TaskName::new(name.as_bytes()).or_else(|_| TaskName::new(short().as_bytes()));
+    Ok(task.map_err(BackupError::Task)?)
+}

@@ -1,0 +1,26 @@
+//! What the tests of this crate share.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kinfolio_core::founding::{Founding, found};
+use kinfolio_core::layout::Layout;
+use kinfolio_core::opening::Stores;
+use kinfolio_core::rebuilding::Reporter;
+
+use crate::{Backup, Link};
+
+/// The backup of a new library, whose workers do not run, and an empty folder beside it.
+pub(crate) async fn new_backup(folder: &Path) -> (Backup, PathBuf) {
+    let (layout, nas) = (Layout::new(&folder.join("here")), folder.join("nas"));
+    std::fs::create_dir(&nas).unwrap();
+    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    found(layout.root(), &Founding { household, device }).unwrap();
+    let parts = Stores::open(layout.clone())
+        .unwrap()
+        .with_ledger(None, None, &Reporter::default())
+        .unwrap();
+    let link = Arc::new(Link::new(&layout, &parts).unwrap());
+    let core = parts.start(link.clone(), Arc::new(drop)).await.unwrap();
+    (Backup::new(core, link), nas)
+}

@@ -1,0 +1,112 @@
+//! The originals that this device can store in the bucket. It finds them by following the
+//! catalogue.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Instant;
+
+use kinfolio_catalog::{Cursor, Height, PhotoId, View};
+use kinfolio_core::error::LibraryError;
+use kinfolio_photos::OriginalStore;
+
+/// Most originals kept in memory. The others are looked up after these are stored.
+const WAITING_MAX: usize = 4096;
+
+/// Photos checked in one step.
+const LOOK_MAX: usize = 1024;
+
+/// Originals that are here but not known to be in the bucket.
+#[derive(Debug, Default)]
+pub(crate) struct UploadQueue {
+    /// How far the catalogue was checked.
+    seen: Cursor,
+    /// From where on originals were left out because they were not here.
+    skipped: Option<Cursor>,
+    originals: BTreeMap<PhotoId, Original>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Original {
+    /// Length in bytes.
+    size: u64,
+    /// The original's generation, see `Snapshot::generation`.
+    generation: Height,
+    /// Do not try before this time: another device has the task, or it is not decided which one has
+    /// it.
+    not_before: Option<Instant>,
+}
+
+impl UploadQueue {
+    /// Searches for more originals, and removes those that were stored in the meantime.
+    pub(crate) fn look(
+        &mut self,
+        catalog: &View,
+        originals: &OriginalStore,
+        bucket: &str,
+    ) -> Result<(), LibraryError> {
+        let known: Vec<_> = self.originals.keys().copied().collect();
+        let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
+        let is_missing = |id: &PhotoId, one: &Original| missing.contains(&(*id, one.generation));
+        self.originals.retain(|id, one| is_missing(id, one));
+        while self.originals.len() < WAITING_MAX && self.seen != catalog.cursor() {
+            let (ids, seen) = catalog.changes(self.seen, LOOK_MAX)?;
+            for (id, generation) in catalog.not_stored(bucket, &ids)? {
+                let here = originals.len(&id).map_err(LibraryError::Blob)?;
+                // An original that is not here may be on the device that added it.
+                if let Some(size) = here {
+                    let original = Original {
+                        size,
+                        generation,
+                        not_before: None,
+                    };
+                    self.originals.entry(id).or_insert(original);
+                } else {
+                    self.skipped.get_or_insert(self.seen);
+                }
+            }
+            self.seen = seen;
+        }
+        Ok(())
+    }
+
+    /// Looks again at the originals that were not here. This may be the only device with the backup disk.
+    pub(crate) fn look_again(&mut self) {
+        self.seen = self.skipped.take().unwrap_or(self.seen);
+    }
+
+    /// Whether this generation of an original must still be stored.
+    pub(crate) fn holds(&self, id: PhotoId, generation: Height) -> bool {
+        self.originals
+            .get(&id)
+            .is_some_and(|one| one.generation == generation)
+    }
+
+    /// The number of waiting originals.
+    pub(crate) fn len(&self) -> u64 {
+        self.originals.len() as u64
+    }
+
+    /// At most `limit` originals that can be tried now, with their lengths in bytes and their
+    /// generations.
+    pub(crate) fn ready(&self, limit: usize, now: Instant) -> Vec<(PhotoId, u64, Height)> {
+        let ready = self
+            .originals
+            .iter()
+            .filter(|(_, original)| original.not_before.is_none_or(|then| then <= now));
+        ready
+            .map(|(id, one)| (*id, one.size, one.generation))
+            .take(limit)
+            .collect()
+    }
+
+    /// Postpones an original until `then`.
+    pub(crate) fn put_off(&mut self, id: PhotoId, then: Instant) {
+        if let Some(original) = self.originals.get_mut(&id) {
+            original.not_before = Some(then);
+        }
+    }
+
+    /// Removes an original: it is stored, or cannot be stored.
+    pub(crate) fn forget(&mut self, id: PhotoId) {
+        self.originals.remove(&id);
+    }
+}

@@ -1,0 +1,30 @@
+//! The kinds of work with the bucket, in the order in which their problems are reported.
+
+/// The kinds of work with the bucket. Each has its own problems.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Work {
+    /// Not a kind of work: the household has a diverged ledger. Reported before everything else.
+    Diverged,
+    /// Whether the bucket can be reached.
+    Reach,
+    Originals,
+    /// Originals that the household has stored there are missing.
+    Lost,
+    /// Whether everything is still there.
+    Check,
+    Purge,
+    Ledger,
+    Loss,
+    Vote,
+    NewBlocks,
+    Bundles,
+    /// It has pending edits that cannot be taken.
+    UnusedBundles,
+    /// Originals are only in an earlier backup.
+    Moving,
+    Checkpoints,
+    /// Whether its encryption matches the household's setting. Stays until the setting changes.
+    Setting,
+    /// Whether this device may delete there. Everything is stored even if it may not.
+    Delete,
+}

@@ -1,0 +1,210 @@
+//! Runs the background work of an open library. Each worker does one round at a time and says what
+//! the next one waits for. After an error, the pauses get longer.
+
+use std::ops::Deref;
+use std::time::{Duration, Instant};
+
+use futures_util::future::ready;
+use futures_util::stream::{BoxStream, select_all};
+use futures_util::{FutureExt, StreamExt};
+use tokio::sync::watch;
+use tokio::time::sleep;
+use tokio_stream::wrappers::WatchStream;
+
+use crate::Core;
+use crate::error::{Code, LibraryError};
+use crate::log_limit::Repeated;
+
+/// Pause while the disk is full.
+const FULL_PAUSE: Duration = Duration::from_secs(30);
+
+/// What a worker works with: the core, or a feature, which gives access to the core.
+pub trait Host: Clone + Send + Sync + 'static {
+    /// The core of its library.
+    fn core(&self) -> &Core;
+}
+
+impl Host for Core {
+    fn core(&self) -> &Core {
+        self
+    }
+}
+
+impl<T: Deref<Target = Core> + Clone + Send + Sync + 'static> Host for T {
+    fn core(&self) -> &Core {
+        self
+    }
+}
+
+/// A kind of background work.
+pub trait Worker<H: Host = Core>: Send + 'static {
+    /// Where errors are reported.
+    const ERRORS: Errors<H> = Errors::Log("background work failed and will be tried again");
+    /// The changes that it waits for. A change of the household's settings always wakes it.
+    const CHANGES: &'static [Change] = &[];
+    /// How long further changes are collected after the first.
+    const COLLECT: Duration = Duration::ZERO;
+    /// The first and the longest pause after errors and retries.
+    const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
+    /// Delay before the first round.
+    const DELAY: Duration = Duration::ZERO;
+    /// Whether it relies on the shown catalogue, and so waits until that is verified.
+    const NEEDS_PROOF: bool = true;
+
+    /// Changes in the state of its own feature that it also waits for.
+    fn own_changes(_host: &H) -> Option<watch::Receiver<()>> {
+        None
+    }
+
+    /// Does one round of the work. A test can call this without the loop.
+    fn round(&mut self, host: &H) -> impl Future<Output = Result<Next, LibraryError>> + Send;
+}
+
+/// When the next round begins.
+pub enum Next {
+    /// At once.
+    Now,
+    /// After a change.
+    Change,
+    /// After a change, but at the latest after this time.
+    Within(Duration),
+    /// After this time, whatever changes.
+    After(Duration),
+    /// After a change, but at the latest after a pause that gets longer each time.
+    Retry,
+    /// Never.
+    Done,
+}
+
+/// Where the errors of a worker are reported, each only once while it lasts.
+pub enum Errors<H = Core> {
+    /// Where people see them. This is called after each round, with its error if it had one.
+    Shown(fn(&H, Option<&LibraryError>)),
+    /// In the log, after this text.
+    Log(&'static str),
+}
+
+/// What a worker can wait for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Change {
+    /// The household's settings.
+    Settings,
+    /// The ledger has new blocks.
+    Ledger,
+    /// The ledger has other pending edits.
+    Pending,
+    /// The library shows something new.
+    Catalogue,
+    /// A device came, went or changed.
+    Household,
+    /// Another backup disk is connected, or something on it must be checked.
+    BackupDisk,
+    /// A copy may be missing or damaged.
+    SuspectCopy,
+}
+
+impl Change {
+    fn watch(self, core: &Core) -> BoxStream<'static, Option<Self>> {
+        match self {
+            Self::Settings => watched(core.agreed(), Some(self)),
+            Self::Ledger => watched(core.node().watch(), Some(self)),
+            Self::Pending => watched(core.node().watch_pending(), Some(self)),
+            Self::Catalogue => watched(core.watch_shown(), Some(self)),
+            Self::Household => watched(core.node().watch_household(), Some(self)),
+            Self::BackupDisk => watched(core.backup_place().disk_changes(), Some(self)),
+            Self::SuspectCopy => watched(core.suspect_copies().watch(), Some(self)),
+        }
+    }
+}
+
+/// The changes of a value, each as `kind`.
+fn watched<T: Clone + Send + Sync + 'static>(
+    value: watch::Receiver<T>,
+    kind: Option<Change>,
+) -> BoxStream<'static, Option<Change>> {
+    WatchStream::from_changes(value).map(move |_| kind).boxed()
+}
+
+/// Starts a worker that runs until the library closes.
+pub fn start<H: Host>(host: &H, worker: impl Worker<H>) {
+    let (here, closing) = (host.clone(), host.core().closing());
+    let work = async move { closing.run_until_cancelled(run(&here, worker)).await };
+    host.core().tasks().spawn(work);
+}
+
+/// Runs a worker until it is done.
+pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
+    let core = host.core();
+    let kinds = W::CHANGES.iter().chain(&[Change::Settings]);
+    let mut changes = select_all(kinds.map(|change| change.watch(core)));
+    changes.extend(W::own_changes(host).map(|own| watched(own, None)));
+    if W::NEEDS_PROOF {
+        // If the library is gone, it is closing.
+        let _ = core.proving().subscribe().wait_for(Option::is_none).await;
+    }
+    sleep(W::DELAY).await;
+    let (first, longest) = W::PAUSES;
+    let mut pause = Duration::ZERO;
+    let mut trouble = Repeated::default();
+    loop {
+        // The next round sees everything that has changed so far.
+        while changes.next().now_or_never().flatten().is_some() {}
+        let began = Instant::now();
+        let next = worker.round(host).await;
+        if began.elapsed() > longest {
+            pause = Duration::ZERO;
+        }
+        pause = match next {
+            Ok(Next::Retry) | Err(_) => (pause * 2).clamp(first, longest),
+            Ok(_) => Duration::ZERO,
+        };
+        report(&W::ERRORS, host, &mut trouble, next.as_ref().err());
+        let (wait, is_woken) = match next {
+            Ok(Next::Now) => continue,
+            Ok(Next::Done) => return,
+            Ok(Next::Change) => (Duration::MAX, true),
+            Ok(Next::Within(time)) => (time, true),
+            Ok(Next::After(time)) => (time, false),
+            Ok(Next::Retry) => (pause, true),
+            Err(error) => (pause_after::<H, W>(&error, pause), false),
+        };
+        let mut changes =
+            (&mut changes).filter(|change| ready(is_woken || *change == Some(Change::Settings)));
+        let mut recoveries = core.backup_place().recoveries();
+        tokio::select! {
+            Some(change) = changes.next() => {
+                if change != Some(Change::Catalogue) {
+                    // What failed before may work now.
+                    pause = Duration::ZERO;
+                }
+                if !W::COLLECT.is_zero() {
+                    sleep(W::COLLECT).await;
+                }
+            }
+            Ok(()) = recoveries.changed() => {}
+            () = sleep(wait) => {}
+        }
+    }
+}
+
+fn report<H>(to: &Errors<H>, host: &H, trouble: &mut Repeated, error: Option<&LibraryError>) {
+    match (to, error) {
+        (Errors::Shown(show), error) => show(host, error),
+        (Errors::Log(_), None) => trouble.is_over(),
+        (Errors::Log(text), Some(error)) if trouble.is_due(Instant::now()) => {
+            tracing::warn!(%error, "{text}");
+        }
+        (Errors::Log(_), Some(_)) => {}
+    }
+}
+
+fn pause_after<H: Host, W: Worker<H>>(error: &LibraryError, usual: Duration) -> Duration {
+    match (W::ERRORS, error) {
+        (Errors::Shown(_), LibraryError::Feature(error)) => usual.min(error.longest_pause()),
+        (Errors::Log(_), _) if error.code() == Code::DiskFull => FULL_PAUSE.min(W::PAUSES.1),
+        _ => usual,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,262 @@
+//! Counts how many originals each device and the bucket hold, and measures the free disk space
+//! here. This runs in the background, so that requests for the household's status do not wait for
+//! it.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use kinfolio_catalog::{Placement, Revision};
+use kinfolio_node::DeviceId;
+use tokio::time::sleep;
+
+use crate::background::{Change, Errors, Next, Worker};
+use crate::backup_name::address_of;
+use crate::error::LibraryError;
+use crate::safety::{Copies, Places, SafetyCounts};
+use crate::{Core, settings};
+
+/// Time between measurements of the free disk space.
+const MEASURE_EVERY: Duration = Duration::from_secs(10);
+
+/// With less free space than this, in bytes, nothing works: the ledger, the catalogue and the index
+/// need it for the smallest step.
+const ROOM_MIN: u64 = 1 << 20;
+
+/// Minimum pause between two counts.
+const REST_MIN: Duration = Duration::from_secs(1);
+
+/// The pause after a count is this many times as long as the count took. So while photos arrive,
+/// counting uses at most a twentieth of one core.
+const REST_PER_COUNT: u32 = 20;
+
+/// How long a request waits for the first count.
+const FIRST_WAIT_MAX: Duration = Duration::from_millis(300);
+
+/// A request waits for a new count if the last one took less than this.
+const QUICK: Duration = Duration::from_millis(50);
+
+/// How many originals each place is known to hold.
+#[derive(Clone, Debug, Default)]
+pub struct CopyCounts {
+    /// On each device.
+    devices: BTreeMap<DeviceId, Held>,
+    /// In the bucket with this address.
+    bucket: Option<(String, InBucket)>,
+    /// On each of the disks that alternate at the bucket's address, by name.
+    pub disks: BTreeMap<String, u64>,
+    /// Neither on a device nor in the bucket.
+    lost: u64,
+    pub(crate) safety: SafetyCounts,
+    /// What was counted, and how long that took.
+    of: Subject,
+    took: Duration,
+}
+
+/// The revision, the bucket's name, whether that is on this disk, and on a restored device the number of downloads.
+type Subject = (Revision, Option<String>, Option<bool>, u64);
+
+/// Number of originals on one device.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Held {
+    /// All of them.
+    pub originals: u64,
+    /// Those that are neither on another device nor in the bucket.
+    pub sole: u64,
+    /// Those with exactly one other copy.
+    pub paired: u64,
+}
+
+/// How many of the originals a bucket is known to hold, and how many not.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct InBucket {
+    /// Those recorded as stored there.
+    pub stored: u64,
+    /// Those not recorded as stored there, wherever they are.
+    pub waiting: u64,
+}
+
+impl CopyCounts {
+    fn add(&mut self, copies: Copies) {
+        self.lost += u64::from(copies.count() == 0);
+        for (device, _) in &copies.devices {
+            let held = self.devices.entry(*device).or_default();
+            held.originals += 1;
+            held.sole += u64::from(copies.count() == 1);
+            held.paired += u64::from(copies.count() == 2);
+        }
+        match &mut self.bucket {
+            Some((name, bucket)) if copies.in_backup(name).is_some() => bucket.stored += 1,
+            Some((_, bucket)) => bucket.waiting += 1,
+            None => {}
+        }
+        for (name, _) in copies.backups {
+            *self.disks.entry(name).or_default() += 1;
+        }
+    }
+
+    /// The number of originals on a device. `None` if it was not a member when they were counted.
+    pub fn on(&self, device: DeviceId) -> Option<Held> {
+        self.devices.get(&device).copied()
+    }
+
+    /// The number of originals that no place in the household is known to hold any more.
+    pub fn lost(&self) -> u64 {
+        self.lost
+    }
+
+    /// The counts for the bucket with this address. `None` if another bucket was counted.
+    pub fn bucket(&self, address: &str) -> Option<InBucket> {
+        let counted = self.bucket.as_ref();
+        counted.and_then(|(bucket, count)| (bucket == address).then_some(*count))
+    }
+}
+
+/// Waits a short time for the first count of the originals and the first search for missing ones.
+pub async fn wait_for_first(core: &Core) {
+    core.start_background_work();
+    let mut counts = core.copy_counts().subscribe();
+    let mut coming = core.download_progress().subscribe();
+    let is_looked_for =
+        settings::placement(core) == Placement::All && core.proving().borrow().is_none();
+    let begun = async {
+        let _ = counts.wait_for(Option::is_some).await;
+        if is_looked_for {
+            let _ = coming.wait_for(|coming| coming.missing.is_some()).await;
+        }
+    };
+    // After a timeout, the status says that the counts are not known yet.
+    let _ = tokio::time::timeout(FIRST_WAIT_MAX, begun).await;
+}
+
+/// Makes sure that the counts do not reassure anyone about photos that came after them. A small library is counted
+/// again. In a large one, these photos have one copy until the next count.
+pub async fn refresh(core: &Core) -> Result<(), LibraryError> {
+    let took = core
+        .copy_counts()
+        .borrow()
+        .as_ref()
+        .map(|counts| counts.took);
+    if took.is_some_and(|took| took < QUICK) {
+        return count(core).await.map(drop);
+    }
+    let (photos, trashed) = core
+        .read(|view| Ok((view.count()?, view.count_trashed()?)))
+        .await?
+        .value;
+    core.copy_counts().send_modify(|counts| {
+        let Some(CopyCounts { safety, bucket, .. }) = counts else {
+            return;
+        };
+        safety.one_copy += photos.saturating_sub(safety.photos());
+        if let Some((_, bucket)) = bucket {
+            bucket.waiting = bucket
+                .waiting
+                .max((photos + trashed).saturating_sub(bucket.stored));
+        }
+    });
+    Ok(())
+}
+
+/// Measures the free disk space.
+pub(crate) struct Measuring;
+
+impl Worker for Measuring {
+    const ERRORS: Errors = Errors::Log("cannot measure the free disk space");
+    const NEEDS_PROOF: bool = false;
+
+    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+        let root = core.layout().root().to_path_buf();
+        // A disconnected disk may not answer for a long time.
+        let measured = tokio::task::spawn_blocking(move || {
+            let free_bytes = fs4::available_space(&root);
+            free_bytes.map_err(|source| LibraryError::io("measure", &root, source))
+        });
+        let free_bytes = measured.await.map_err(|_| LibraryError::Closing)??;
+        let full = free_bytes < ROOM_MIN || core.is_out_of_room();
+        core.node().set_disk_space(free_bytes, full).await;
+        Ok(Next::After(MEASURE_EVERY))
+    }
+}
+
+/// Counts the originals.
+pub(crate) struct Counting;
+
+impl Worker for Counting {
+    const ERRORS: Errors = Errors::Log("cannot count the originals");
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
+    const NEEDS_PROOF: bool = false;
+
+    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+        core.after_first_photos().await;
+        if let Some(took) = count(core).await? {
+            sleep(REST_MIN.max(took * REST_PER_COUNT)).await;
+        }
+        // The downloads of a restored device change nothing in the catalogue.
+        Ok(if core.node().is_restored() {
+            Next::Within(MEASURE_EVERY)
+        } else {
+            Next::Change
+        })
+    }
+}
+
+/// Counts the originals if anything has changed. Returns how long that took.
+async fn count(core: &Core) -> Result<Option<Duration>, LibraryError> {
+    let (name, address) = (
+        core.backup_place().name(),
+        core.backup_place().address().unwrap_or_default(),
+    );
+    let downloaded = if core.node().is_restored() {
+        core.download_progress().borrow().here
+    } else {
+        0
+    };
+    let of = (
+        core.shown().view().revision(),
+        name.clone(),
+        core.backup_place().is_on_own_disk(&address),
+        downloaded,
+    );
+    if core
+        .copy_counts()
+        .borrow()
+        .as_ref()
+        .is_some_and(|counts| counts.of == of)
+    {
+        return Ok(None);
+    }
+    let (places, status) = (Places::of(core), core.node().status());
+    let counted = core.read(move |view| {
+        let began = Instant::now();
+        let mut counts = CopyCounts {
+            of,
+            devices: status
+                .members
+                .iter()
+                .map(|member| (member.id, Held::default()))
+                .collect(),
+            bucket: name.map(|name| (name, InBucket::default())),
+            ..CopyCounts::default()
+        };
+        places.visit(view, |_, is_trashed, copies| {
+            if !is_trashed {
+                counts.safety.add(&copies, status.device.id);
+            }
+            counts.add(copies);
+        })?;
+        counts
+            .disks
+            .retain(|name, _| address.starts_with("file:") && address_of(name) == address);
+        counts.took = began.elapsed();
+        Ok(counts)
+    });
+    let counts = counted.await?.value;
+    let took = counts.took;
+    core.copy_counts().send_modify(|known| {
+        // A count that began later may have ended first.
+        if known.as_ref().is_none_or(|known| known.of.0 <= counts.of.0) {
+            *known = Some(counts);
+        }
+    });
+    Ok(Some(took))
+}

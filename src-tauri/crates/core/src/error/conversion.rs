@@ -1,0 +1,52 @@
+//! Converts errors from the crates below to library errors: a full disk with the library's folder,
+//! and a photo with its name.
+
+use std::path::Path;
+
+use kinfolio_node::NodeError;
+use kinfolio_photos::OriginalError;
+use kinfolio_photos::preview_store::PreviewError;
+
+use super::LibraryError;
+
+/// An error of the ledger of the library in `root`.
+pub fn node_error(root: &Path, error: NodeError) -> LibraryError {
+    if error.is_disk_full() {
+        return LibraryError::DiskFull {
+            path: root.to_path_buf(),
+        };
+    }
+    LibraryError::Node(error)
+}
+
+/// An error of the originals of the library in `root`.
+pub fn original_error(root: &Path, error: OriginalError) -> LibraryError {
+    match error {
+        OriginalError::DiskFull { .. } => LibraryError::DiskFull {
+            path: root.to_path_buf(),
+        },
+        OriginalError::Upload { reason } => LibraryError::UploadBroken { detail: reason },
+        other => LibraryError::Blob(other),
+    }
+}
+
+/// An error of the previews of the library in `root`.
+pub fn preview_error(root: &Path, error: PreviewError) -> LibraryError {
+    match error {
+        PreviewError::DiskFull { .. } => LibraryError::DiskFull {
+            path: root.to_path_buf(),
+        },
+        PreviewError::Original(OriginalError::NotFound { id } | OriginalError::Damaged { id }) => {
+            LibraryError::OriginalMissing {
+                id,
+                added_by: None,
+                away: Vec::new(),
+                bucket: None,
+                disk: None,
+            }
+        }
+        PreviewError::NoPreview { id, reason } => LibraryError::NoPreview { id, reason },
+        PreviewError::Original(error) => original_error(root, error),
+        other @ PreviewError::Io { .. } => LibraryError::Thumb(other),
+    }
+}

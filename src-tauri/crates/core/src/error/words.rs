@@ -1,0 +1,74 @@
+//! Parts of error messages that depend on what is known.
+
+use super::LibraryError;
+use crate::backup_name::disk_of;
+
+/// Why an original is not available, and what to do.
+pub fn copy_locations(
+    added_by: Option<&str>,
+    away: &[String],
+    bucket: Option<&str>,
+    disk: Option<&str>,
+) -> String {
+    if let Some(disk) = disk {
+        return match disk_of(disk) {
+            Some(id) => format!(
+                "is on the backup disk {id}: connect that disk, and the original is downloaded automatically"
+            ),
+            None => format!(
+                "is on the first backup disk at {disk}: connect that disk, and the original is downloaded automatically"
+            ),
+        };
+    }
+    if away.is_empty() {
+        return match bucket {
+            Some(bucket) => format!(
+                "is neither in the backup {bucket} nor on a device of the household: if you have another copy of the file, import it"
+            ),
+            None => {
+                "is not on any of the household's devices: run `kinfolio verify --deep` for details"
+                    .to_owned()
+            }
+        };
+    }
+    let bucket = bucket.map(|bucket| format!(", nor in the backup {bucket}"));
+    let bucket = bucket.unwrap_or_default();
+    let names: Vec<_> = away.iter().map(|name| format!("“{name}”")).collect();
+    let names = names.join(" or ");
+    match added_by {
+        Some(name) => {
+            format!(
+                "is not on a device that can be reached (“{name}” added it){bucket}: start {names} and try again"
+            )
+        }
+        None => {
+            format!("is not on a device that can be reached{bucket}: start {names} and try again")
+        }
+    }
+}
+
+impl LibraryError {
+    /// Adds whether the requested change was recorded before the error.
+    pub(crate) fn of_change(mut self, was_recorded: bool) -> Self {
+        if let Self::BehindFull { recorded, .. } | Self::Behind { recorded, .. } = &mut self {
+            *recorded = Some(was_recorded);
+        }
+        self
+    }
+}
+
+/// Whether the requested change was saved, if there was one.
+pub(super) fn beginning(recorded: Option<bool>) -> &'static str {
+    match recorded {
+        Some(true) => "the change was saved but is not shown yet: ",
+        Some(false) => "nothing was changed: ",
+        None => "",
+    }
+}
+
+pub fn end(recorded: Option<bool>) -> &'static str {
+    match recorded {
+        Some(true) => "; do not repeat the change",
+        Some(false) | None => "; try again",
+    }
+}

@@ -1,0 +1,43 @@
+//! The events of the core, and how a crate passes on its events.
+
+use std::sync::Arc;
+
+use kinfolio_catalog::PhotoId;
+use kinfolio_node::BlockHash;
+
+/// Receives events. It must not block.
+pub type Listener<T> = Arc<dyn Fn(T) + Send + Sync>;
+
+/// An event.
+#[derive(Clone, Debug)]
+pub enum Event {
+    /// The catalogue has applied a new block.
+    Block {
+        /// Its height.
+        height: u64,
+        /// The chain's tip at that time.
+        tip: BlockHash,
+    },
+    /// Photos were added or changed in the blocks up to `height`.
+    Photos {
+        /// The height that shows the change.
+        height: u64,
+        /// The photos. `None` if there are more than [`PHOTOS_NAMED_MAX`].
+        ids: Option<Vec<PhotoId>>,
+    },
+    /// A device came online or went offline, or the household's members changed.
+    Devices {
+        /// Number of members.
+        members: usize,
+        /// Number of reachable members, including this one.
+        reachable: usize,
+        /// Whether the reachable members are a quorum.
+        quorum: bool,
+    },
+
+    /// A change of very many photos has begun. The ledger's status has its progress.
+    Changing,
+}
+
+/// Largest number of photos listed in an event.
+pub const PHOTOS_NAMED_MAX: usize = 500;

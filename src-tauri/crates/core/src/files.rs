@@ -1,0 +1,41 @@
+//! Writes the small files of a library.
+
+use std::fs::{File, TryLockError};
+use std::path::Path;
+
+use kinfolio_common::{files, platform};
+
+use crate::error::LibraryError;
+use crate::folder_access;
+use crate::layout::Layout;
+
+/// Replaces a file durably.
+pub fn write_durably(path: &Path, bytes: &[u8]) -> Result<(), LibraryError> {
+    files::replace_durably(path, bytes).map_err(|source| LibraryError::io("write", path, source))
+}
+
+/// Takes the library's lock, or reports who may hold it. From then on no other account can open the
+/// folder. If the access of other accounts cannot be removed, a new library is not created there.
+pub fn lock(layout: &Layout) -> Result<File, LibraryError> {
+    let root = layout.root();
+    if let Err(source) = folder_access::restrict_access(root) {
+        if !layout.settings().exists() {
+            let path = root.to_path_buf();
+            return Err(folder_access::FolderError::OpenToOthers { path, source }.into());
+        }
+        tracing::warn!(%source, path = %root.display(), "other accounts on this computer can open this library");
+    }
+    let path = layout.lock();
+    let file = platform::private_file()
+        .create(true)
+        .truncate(false)
+        .open(&path)
+        .map_err(|source| LibraryError::io("open", &path, source))?;
+    match file.try_lock() {
+        Ok(()) => Ok(file),
+        Err(TryLockError::WouldBlock) => Err(LibraryError::InUse {
+            path: layout.root().to_path_buf(),
+        }),
+        Err(TryLockError::Error(source)) => Err(LibraryError::io("lock", &path, source)),
+    }
+}

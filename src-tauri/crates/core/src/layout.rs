@@ -1,0 +1,272 @@
+//! The location of a library and the paths inside it. Writes nothing.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use crate::error::LibraryError;
+use crate::folder_access::FolderError;
+
+/// The root folder of a library and the names inside it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Layout {
+    root: PathBuf,
+}
+
+impl Layout {
+    /// The paths inside `root`, whether or not that folder exists.
+    #[must_use]
+    pub fn new(root: &Path) -> Self {
+        Self {
+            root: root.to_path_buf(),
+        }
+    }
+
+    /// The library folder itself.
+    pub fn root(&self) -> &Path {
+        &self.root
+    }
+
+    /// Checks that there is a library.
+    ///
+    /// # Errors
+    /// [`LibraryError::NotALibrary`]; [`LibraryError::RestoreUnfinished`] if a restore into this
+    /// folder was interrupted; the error of [`Layout::expect_access`].
+    pub fn expect_library(&self) -> Result<(), LibraryError> {
+        self.expect_access()?;
+        let path = self.root.clone();
+        match self.settings().exists() {
+            true => Ok(()),
+            false if self.is_half_restored() => Err(LibraryError::RestoreUnfinished { path }),
+            false => Err(LibraryError::NotALibrary { path }),
+        }
+    }
+
+    /// Checks that this account may look into the folder, if it exists.
+    ///
+    /// # Errors
+    /// [`FolderError::Forbidden`].
+    pub fn expect_access(&self) -> Result<(), LibraryError> {
+        match self.settings().try_exists() {
+            Err(error) if error.kind() == ErrorKind::PermissionDenied => {
+                let path = self.root.clone();
+                Err(FolderError::Forbidden { path }.into())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Whether a restore into this folder began and did not finish.
+    pub fn is_half_restored(&self) -> bool {
+        self.restoring().exists() && !self.settings().exists()
+    }
+
+    /// This device's settings, which can be edited by hand.
+    pub fn settings(&self) -> PathBuf {
+        self.root.join("library.toml")
+    }
+
+    /// The token for HTTP clients, mode 0600.
+    pub fn token(&self) -> PathBuf {
+        self.root.join("api-token")
+    }
+
+    /// When tokens were last used on this device, and which sessions have ended.
+    pub fn access(&self) -> PathBuf {
+        self.root.join("access.json")
+    }
+
+    /// The household's secrets.
+    pub fn secrets(&self) -> PathBuf {
+        self.root.join("secrets.json")
+    }
+
+    /// This device's credentials for clouds, mode 0600.
+    pub fn backup_credentials(&self) -> PathBuf {
+        self.root.join("backup-credentials.json")
+    }
+
+    /// How far this device has delivered each webhook.
+    pub fn webhooks(&self) -> PathBuf {
+        self.root.join("webhooks.json")
+    }
+
+    /// Uploads that can be continued.
+    pub fn uploads(&self) -> PathBuf {
+        self.root.join("uploads")
+    }
+
+    /// The socket on which a running node serves the API to the current user of this machine, mode
+    /// 0600.
+    pub fn socket(&self) -> PathBuf {
+        self.root.join("api.sock")
+    }
+
+    /// The file whose advisory lock marks the library as in use.
+    pub fn lock(&self) -> PathBuf {
+        self.root.join("lock")
+    }
+
+    /// The chain.
+    pub fn ledger(&self) -> PathBuf {
+        self.root.join("ledger")
+    }
+
+    /// The catalogue's database. Can be rebuilt.
+    pub fn catalog(&self) -> PathBuf {
+        self.root.join("catalog")
+    }
+
+    /// Exists while the catalogue comes from another device or the bucket and is not verified yet.
+    pub(crate) fn unproven(&self) -> PathBuf {
+        self.catalog().join("unproven")
+    }
+
+    /// Exists if a catalogue was found to contradict the chain.
+    pub(crate) fn rejected_checkpoint(&self) -> PathBuf {
+        self.root.join("catalog.false")
+    }
+
+    /// The catalogue built from the chain, to compare with the downloaded one.
+    pub(crate) fn rebuilt_catalog(&self) -> PathBuf {
+        self.catalog().join("proof")
+    }
+
+    /// The search index. Can be rebuilt.
+    pub fn index(&self) -> PathBuf {
+        self.root.join("index")
+    }
+
+    /// The journals of unfinished imports.
+    pub fn imports(&self) -> PathBuf {
+        self.root.join("imports")
+    }
+
+    /// Up to which block all `previews` or `originals` from other devices were downloaded.
+    pub fn downloaded(&self, what: &str) -> PathBuf {
+        self.root.join("thumbs").join(format!("gathered-{what}"))
+    }
+
+    /// Exists while this folder is being set up for a device that joins a household.
+    pub(crate) fn joining(&self) -> PathBuf {
+        self.root.join("joining")
+    }
+
+    /// Exists while this folder is being restored from the household's bucket.
+    pub fn restoring(&self) -> PathBuf {
+        self.root.join("restoring")
+    }
+
+    /// The bucket that this device was restored from, and how many epochs it listed then.
+    pub fn restored_from(&self) -> PathBuf {
+        self.root.join("restored-from")
+    }
+
+    /// How much of the ledger each bucket is known to hold.
+    pub fn bucket_ledger(&self) -> PathBuf {
+        self.root.join("bucket-ledger")
+    }
+
+    /// Exists while a backup must be checked for missing originals.
+    pub fn bucket_check(&self) -> PathBuf {
+        self.root.join("bucket-check")
+    }
+
+    /// A checkpoint that is being uploaded to the bucket.
+    pub fn spooled(&self) -> PathBuf {
+        self.root.join("bucket-checkpoint")
+    }
+
+    /// The manifest of that checkpoint. Exists once the checkpoint is complete.
+    pub fn spooled_manifest(&self) -> PathBuf {
+        self.root.join("bucket-checkpoint.card")
+    }
+
+    /// What was read again from the files of photos, and is not in the ledger yet.
+    pub fn reread(&self) -> PathBuf {
+        self.root.join("reread")
+    }
+
+    /// The progress of the latest scrub.
+    pub fn scrub(&self) -> PathBuf {
+        self.root.join("scrub.json")
+    }
+
+    /// A node's log files, as JSON lines.
+    pub fn logs(&self) -> PathBuf {
+        self.root.join("logs")
+    }
+
+    /// Renames the folder of a closed library, so that another one can take its place. Returns the new path.
+    ///
+    /// # Errors
+    /// The folder cannot be renamed.
+    pub fn set_aside(&self) -> Result<PathBuf, LibraryError> {
+        let failed = |source| LibraryError::io("rename", &self.root, source);
+        let root = std::fs::canonicalize(&self.root).map_err(failed)?;
+        let mut aside = root.clone().into_os_string();
+        aside.push(
+            jiff::Zoned::now()
+                .strftime("-until-%Y-%m-%d-%H%M%S")
+                .to_string(),
+        );
+        std::fs::rename(&root, &aside)
+            .and_then(|()| std::fs::create_dir(&root))
+            .map_err(failed)?;
+        Ok(aside.into())
+    }
+
+    /// Copies of the photos that were last dragged out of the window.
+    pub fn dragged(&self) -> PathBuf {
+        self.root.join("dragged")
+    }
+
+    /// Temporary files. They are deleted when the library is opened.
+    pub fn scratch(&self) -> PathBuf {
+        self.root.join("scratch")
+    }
+
+    /// The files in the inboxes of phones that are no photos.
+    pub fn inboxes(&self) -> PathBuf {
+        self.root.join("inbox")
+    }
+
+    /// The folders that this device watches, and the files that it has seen in them.
+    pub fn watched(&self) -> PathBuf {
+        self.root.join("watched")
+    }
+
+    /// The street maps that people have added on this device.
+    pub fn streets(&self) -> PathBuf {
+        self.root.join("streets")
+    }
+
+    /// What was recognised in photos.
+    pub fn recognised(&self) -> PathBuf {
+        self.root.join("recognised")
+    }
+
+    /// The models that people add.
+    pub fn models(&self) -> PathBuf {
+        self.root.join("models")
+    }
+}
+
+/// The default name of this device: the machine's name.
+pub fn device_name() -> String {
+    kinfolio_common::platform::host_name()
+        .filter(|name| !name.is_empty())
+        .unwrap_or_else(|| "this PC".to_owned())
+}
+
+/// The default location of a library: in the user's data folder.
+pub fn default_folder() -> Option<PathBuf> {
+    dirs::data_dir().map(|data| data.join("kinfolio"))
+}
+
+/// The file, outside any library, that records which folder a device ran in last. `None` if the
+/// user's folders are unknown.
+pub fn folder_marks() -> Option<PathBuf> {
+    let state = dirs::state_dir().map(|state| state.join("kinfolio/devices"));
+    // macOS and Windows have no folder for state. On macOS, `kinfolio` in this one is the library.
+    state.or_else(|| dirs::data_local_dir().map(|data| data.join("kinfolio-state/devices")))
+}

@@ -1,0 +1,64 @@
+//! The household's other devices, and the files that they send.
+
+use std::time::Duration;
+
+use bytes::{Bytes, BytesMut};
+use futures_util::StreamExt;
+use kinfolio_catalog::PhotoId;
+use kinfolio_node::engine::VotingStatus;
+use kinfolio_node::{DeviceId, FileKind, FileRef, MemberStatus, OpenedFile, Role};
+
+use crate::Core;
+
+/// Timeout for the next piece of a file.
+pub const PIECE_TIME_MAX: Duration = Duration::from_secs(30);
+
+/// How another device is asked for a file of a photo.
+pub fn file(kind: FileKind, id: PhotoId) -> FileRef {
+    FileRef { kind, id: id.0 }
+}
+
+/// The household's other devices.
+pub fn others(core: &Core) -> impl Iterator<Item = MemberStatus> {
+    let status = core.node().status();
+    let here = status.device.id;
+    let members = status.members.into_iter();
+    members.filter(move |one| one.id != here && one.role != Role::Bucket)
+}
+
+/// The reachable other devices. `first` comes before all others.
+pub fn within_reach(core: &Core, first: Option<DeviceId>) -> Vec<DeviceId> {
+    let reachable = others(core).filter(|one| one.reachable);
+    let mut devices: Vec<_> = reachable.map(|one| one.id).collect();
+    devices.sort_by_key(|&device| Some(device) != first);
+    devices
+}
+
+/// The names of the other devices that cannot be reached.
+pub fn out_of_reach(core: &Core) -> Vec<String> {
+    if core.node().is_restored() {
+        // After a restore, the earlier members are lost.
+        return Vec::new();
+    }
+    let away = others(core).filter(|one| !one.reachable);
+    away.map(|one| one.name).collect()
+}
+
+/// All bytes of a small file. `None` if the download fails or is too large.
+pub async fn read_whole(mut opened: OpenedFile, bytes_max: u64) -> Option<Bytes> {
+    if opened.size > bytes_max {
+        return None;
+    }
+    let size = usize::try_from(opened.size).ok()?;
+    let mut bytes = BytesMut::with_capacity(size);
+    while bytes.len() < size {
+        let next = tokio::time::timeout(PIECE_TIME_MAX, opened.pieces.next());
+        bytes.extend_from_slice(&next.await.ok()??.ok()?);
+    }
+    (bytes.len() == size).then(|| bytes.freeze())
+}
+
+/// Whether the household has removed this device.
+pub fn is_removed(core: &Core) -> bool {
+    matches!(core.node().status().standing, VotingStatus::Removed)
+}

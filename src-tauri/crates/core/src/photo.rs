@@ -1,0 +1,50 @@
+//! What the library knows about one photo.
+
+use kinfolio_catalog::{DeviceId, Photo, PhotoId};
+use kinfolio_photos::PreviewSize;
+
+use crate::Core;
+use crate::error::LibraryError;
+use crate::shown::At;
+
+/// A value that refers to devices, together with their names.
+#[derive(Clone, Debug)]
+pub struct WithDeviceNames<T> {
+    /// The requested value.
+    pub what: T,
+    /// The names of all devices that were ever in the ledger, by id.
+    pub devices: Vec<(DeviceId, String)>,
+}
+
+/// A photo's record.
+///
+/// # Errors
+/// [`LibraryError::PhotoUnknown`], or the catalogue cannot be read.
+pub async fn photo(core: &Core, id: PhotoId) -> Result<At<WithDeviceNames<Photo>>, LibraryError> {
+    let preview = core.previews().path(&id, PreviewSize::Small);
+    core.read(move |catalog| {
+        let what = catalog.photo(&id)?;
+        let mut what = what.ok_or(LibraryError::PhotoUnknown { id })?;
+        // The importing device made no preview, for example without ffmpeg. This one has made it since.
+        if what.metadata.thumbhash.is_empty() && preview.is_file() {
+            let warnings = &mut what.metadata.warnings;
+            warnings.retain(|warning| !warning.sentence().starts_with("no preview:"));
+        }
+        let devices = catalog.devices()?;
+        Ok(WithDeviceNames { what, devices })
+    })
+    .await
+}
+
+/// The town or village where a photo was taken, with its region and country. `None` if there is
+/// none nearby or the position is unknown.
+pub fn place(photo: &Photo) -> Option<String> {
+    let at = photo.position?;
+    let place = kinfolio_places::name(at.lat, at.lon)?;
+    Some(place.to_string())
+}
+
+/// Whether this device holds the original.
+pub fn is_stored(core: &Core, id: PhotoId) -> bool {
+    core.originals().path(&id).is_file()
+}

@@ -1,0 +1,263 @@
+//! Searches for photos, and the data for the map.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use kinfolio_catalog::{Adjustments, FieldType, Part, Photo, PhotoId};
+use kinfolio_search::{Named, Query, QueryError, folded};
+
+use crate::error::LibraryError;
+use crate::services::Findings;
+use crate::settings::{self, settings};
+use crate::{Core, messages, safety};
+
+pub use kinfolio_search::map::ZOOM_MAX;
+pub use kinfolio_search::{Cluster, Facets, Meaning, Phrase, Sort};
+
+/// Most photos on one page.
+pub const SEARCH_LIMIT_MAX: u32 = 20_000;
+
+/// Searches in the index and in what was recognised; clones share both.
+#[derive(Clone)]
+pub struct Searcher {
+    core: Core,
+    findings: Arc<dyn Findings>,
+}
+
+impl Searcher {
+    /// Searches in this library.
+    pub fn new(core: Core, findings: Arc<dyn Findings>) -> Self {
+        Self { core, findings }
+    }
+}
+
+impl Deref for Searcher {
+    type Target = Core;
+
+    fn deref(&self) -> &Core {
+        &self.core
+    }
+}
+
+/// A search request.
+#[derive(Clone, Debug)]
+pub struct Wanted {
+    /// The query as the user wrote it.
+    pub query: String,
+    /// Number of photos on this page.
+    pub limit: usize,
+    /// The cursor from the previous page.
+    pub cursor: Option<String>,
+    /// The order. `None` means the usual order for such a query.
+    pub sort: Option<Sort>,
+    /// Whether files that belong together count as one.
+    pub of_items: bool,
+}
+
+/// One page of results.
+#[derive(Clone, Debug)]
+pub struct Found {
+    /// The ledger height that the records show.
+    pub height: u64,
+    /// Number of all matching photos.
+    pub total: u64,
+    /// The photos on this page.
+    pub photos: Vec<Photo>,
+    /// For each of them, the files that belong to it. Empty unless the search was for items.
+    pub parts: Vec<Vec<Part>>,
+    /// The cursor for the next page, if there is one.
+    pub next: Option<String>,
+    /// Facets of all matching photos. Only with the first page.
+    pub facets: Option<Facets>,
+    /// The everyday words in the query, such as `june 2011`.
+    pub phrases: Vec<Phrase>,
+}
+
+/// Searches for photos.
+///
+/// # Errors
+/// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
+pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found, LibraryError> {
+    let mut query = parse(searcher, &wanted.query)?;
+    if wanted.of_items {
+        query = query.of_items();
+    }
+    let query = safety::resolve(searcher, query).await?;
+    let query = searcher.findings.add_to(query, &wanted.query).await?;
+    searcher.wait_for_initial_index().await?;
+    let here = searcher.clone();
+    searcher
+        .blocking(move || {
+            let cursor = wanted.cursor.as_deref();
+            let sort = wanted.sort.unwrap_or_else(|| query.default_sort());
+            let view = here.shown().view();
+            let index = here.index();
+            let page = index.search(&view, &query, sort, cursor, wanted.limit)?;
+            let photos = view.photos(&page.ids)?;
+            let parts = match wanted.of_items {
+                true => photos.iter().map(|photo| view.parts(&photo.id)).collect(),
+                false => Ok(Vec::new()),
+            };
+            Ok(Found {
+                height: view.height().unwrap_or(0),
+                total: page.total,
+                photos,
+                parts: parts?,
+                next: page.next,
+                facets: page.facets,
+                phrases: query.phrases().to_vec(),
+            })
+        })
+        .await
+}
+
+/// The query for exactly this value of a field.
+pub fn term(field: &str, value: &str) -> String {
+    format!(
+        "{field}:\"{}\"",
+        value.replace('\\', "\\\\").replace('"', "\\\"")
+    )
+}
+
+/// Parses a query. Custom fields in it must be defined and have a matching type.
+pub fn parse(core: &Core, text: &str) -> Result<Query, LibraryError> {
+    let today = Timestamp::now().to_zoned(settings::zone(core, None)).date();
+    let query = Query::typed(text, today).map_err(LibraryError::BadQuery)?;
+    let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
+    let fields = settings(core).fields;
+    for (at, key, asked) in query.own_fields() {
+        let mut known = fields.iter();
+        let Some((name, of)) = known.find(|(name, _)| folded(name) == key) else {
+            let names = fields.into_keys().collect::<Vec<_>>().join(", ");
+            let said = match names.as_str() {
+                "" => messages::NO_FIELDS.with("field", key),
+                names => messages::NO_FIELD.with("field", key).with("fields", names),
+            };
+            return wrong(at, said);
+        };
+        let holds = match of {
+            FieldType::Number if !asked.number => messages::NUMBERS,
+            FieldType::Date if !asked.day => messages::DAYS,
+            _ => continue,
+        };
+        return wrong(asked.at, holds.with("field", name));
+    }
+    Ok(query)
+}
+
+/// Groups of nearby photos, for the map.
+#[derive(Clone, Debug)]
+pub struct Clusters {
+    /// The ledger height that they show.
+    pub height: u64,
+    /// The clusters, largest first, each with the adjustments of its newest photo.
+    pub clusters: Vec<(Cluster, Adjustments)>,
+}
+
+/// The photos inside a map area, given as `south,west,north,east`, grouped for a zoom level. With `of_items`, files
+/// that belong together count as one.
+///
+/// # Errors
+/// The area is not valid ([`LibraryError::BadQuery`] says where and why), or the index fails.
+pub async fn clusters(
+    core: &Core,
+    area: &str,
+    zoom: u8,
+    of_items: bool,
+) -> Result<Clusters, LibraryError> {
+    let query = Query::parse(&format!("in:\"{}\"", area.replace(['"', '\\'], " ")));
+    let mut query = query.map_err(LibraryError::BadQuery)?;
+    if of_items {
+        query = query.of_items();
+    }
+    core.wait_for_initial_index().await?;
+    let here = core.clone();
+    core.blocking(move || {
+        let view = here.shown().view();
+        let clusters = here.index().clusters(&view, &query, zoom)?.into_iter();
+        let clusters = clusters.map(|one| {
+            view.adjustments(&one.newest)
+                .map(|adjustments| (one, adjustments))
+        });
+        Ok(Clusters {
+            height: view.height().unwrap_or(0),
+            clusters: clusters.collect::<Result<_, _>>()?,
+        })
+    })
+    .await
+}
+
+/// All places where photos were taken with their number of photos, most frequent first.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn places(core: &Core) -> Result<Vec<(String, u64)>, LibraryError> {
+    names(core, Named::Places).await
+}
+
+/// All cameras with their number of photos, most frequent first.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn cameras(core: &Core) -> Result<Vec<(String, u64)>, LibraryError> {
+    names(core, Named::Cameras).await
+}
+
+async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>, LibraryError> {
+    let all = parse(core, "")?;
+    core.wait_for_initial_index().await?;
+    let here = core.clone();
+    let read = move || Ok(here.index().names(&here.shown().view(), &all, of)?);
+    core.blocking(read).await
+}
+
+/// The number of photos that match a query.
+pub async fn count(searcher: &Searcher, query: &str) -> Result<u64, LibraryError> {
+    let wanted = Wanted {
+        query: query.to_owned(),
+        limit: 1,
+        cursor: None,
+        sort: Some(Sort::Newest),
+        of_items: false,
+    };
+    Ok(search(searcher, wanted).await?.total)
+}
+
+/// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that
+/// belong together count as one.
+pub async fn all(
+    searcher: &Searcher,
+    text: &str,
+    of_items: bool,
+) -> Result<Vec<PhotoId>, LibraryError> {
+    let mut query = searcher
+        .findings
+        .add_to(
+            safety::resolve(searcher, parse(searcher, text)?).await?,
+            text,
+        )
+        .await?;
+    if of_items {
+        query = query.of_items();
+    }
+    searcher.wait_until_indexed().await?;
+    let here = searcher.clone();
+    searcher
+        .blocking(move || {
+            let (view, index) = (here.shown().view(), here.index());
+            let mut found = Vec::new();
+            let mut cursor: Option<String> = None;
+            loop {
+                let limit = SEARCH_LIMIT_MAX as usize;
+                let after = cursor.as_deref();
+                let page = index.search(&view, &query, Sort::Newest, after, limit)?;
+                found.extend(page.ids);
+                cursor = page.next;
+                if cursor.is_none() {
+                    return Ok(found);
+                }
+            }
+        })
+        .await
+}

@@ -1,0 +1,245 @@
+//! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
+//! [`Places::copies`] for one original, or [`Places::visit`] for all.
+
+use std::collections::BTreeMap;
+
+use kinfolio_catalog::{BackupFolder, PhotoId, RecordedCopies, View};
+use kinfolio_node::DeviceId;
+use kinfolio_photos::original_check;
+use kinfolio_search::Query;
+
+use crate::Core;
+use crate::backup_name::address_of;
+use crate::error::LibraryError;
+use crate::settings::settings;
+
+pub use kinfolio_catalog::Safety;
+
+/// The places in which a copy counts at this moment.
+pub struct Places {
+    core: Core,
+    here: DeviceId,
+    /// A restored device assumes that the other members are lost, and has not recorded its own copies yet.
+    is_restored: bool,
+    devices: Vec<DeviceId>,
+    /// The addresses of the backup, each with whether it is on this device's disk, if that is known.
+    backups: Vec<(String, Option<bool>)>,
+    /// What the devices have recorded about the backup's folder.
+    folders: BTreeMap<[u8; 16], BackupFolder>,
+}
+
+/// The verified copies of an original, each with the time of its last check in Unix milliseconds.
+#[derive(Clone, Debug)]
+pub struct Copies {
+    /// By device.
+    pub devices: Vec<(DeviceId, i64)>,
+    /// By the name of the backup or its disk.
+    pub backups: Vec<(String, i64)>,
+    pub(crate) safety: Safety,
+}
+
+/// How many of the photos outside the trash are safe. Each file counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct SafetyCounts {
+    /// See [`Safety::Safe`].
+    pub safe: u64,
+    /// See [`Safety::OneCopy`].
+    pub one_copy: u64,
+    /// Those of `one_copy` that are on this device.
+    pub only_here: u64,
+    /// See [`Safety::Lost`].
+    pub lost: u64,
+}
+
+impl Places {
+    /// The current members and backups.
+    pub fn of(core: &Core) -> Self {
+        let (status, is_restored) = (core.node().status(), core.node().is_restored());
+        let members = status.members.iter().map(|member| member.id);
+        let addresses = [core.backup_place().address(), settings(core).bucket]
+            .into_iter()
+            .flatten();
+        let backups = addresses.map(|address| {
+            let is_on_own_disk = match address.starts_with("file:") {
+                true => core.backup_place().is_on_own_disk(&address),
+                false => Some(false),
+            };
+            (address, is_on_own_disk)
+        });
+        Self {
+            core: core.clone(),
+            here: status.device.id,
+            is_restored,
+            devices: members.filter(|_| !is_restored).collect(),
+            backups: backups.collect(),
+            // A catalogue that cannot be read fails each question about copies, too.
+            folders: core.shown().view().backup_folders().unwrap_or_default(),
+        }
+    }
+
+    /// Also counts the earlier devices of a restored household, which are members until its first change.
+    pub fn with_all_members(self) -> Self {
+        let members = self.core.node().status().members;
+        Self {
+            devices: members.iter().map(|member| member.id).collect(),
+            ..self
+        }
+    }
+
+    /// The copies of one original. What the records say about this device is compared with its disk.
+    pub fn copies(&self, view: &View, id: &PhotoId) -> Result<Copies, LibraryError> {
+        let mut recorded = view.recorded_copies(id, &self.devices)?;
+        let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
+            return Ok(self.judge(id, recorded));
+        };
+        let originals = self.core.originals();
+        let is_here = originals.len(id).ok().flatten() == Some(photo.size);
+        if !is_here
+            && recorded
+                .devices
+                .extract_if(.., |(device, _)| *device == self.here)
+                .count()
+                > 0
+        {
+            self.core.suspect_copies().here(*id);
+        }
+        let copies = self.judge(id, recorded.clone());
+        // The file has just come back, or it is the damaged one that was recorded as lost.
+        if is_here
+            && copies.safety == Safety::Lost
+            && original_check::inspect(originals, *id, photo.size).is_none()
+        {
+            recorded
+                .devices
+                .push((self.here, kinfolio_common::now_ms()));
+            return Ok(self.judge(id, recorded));
+        }
+        Ok(copies)
+    }
+
+    /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
+    pub fn is_lost(&self, view: &View, id: &PhotoId) -> Result<bool, LibraryError> {
+        Ok(view.contains_unpurged(id)? && self.copies(view, id)?.safety == Safety::Lost)
+    }
+
+    /// Visits the copies of every original by the records alone, with whether its photo is in the trash.
+    pub fn visit(
+        &self,
+        view: &View,
+        mut visit: impl FnMut(PhotoId, bool, Copies),
+    ) -> Result<(), LibraryError> {
+        Ok(
+            view.visit_copies(&self.devices, |id, is_trashed, recorded| {
+                visit(id, is_trashed, self.judge(&id, recorded));
+            })?,
+        )
+    }
+
+    /// Whether a backup is known not to be on a device's disk. `is_here` says whether it is on this device's.
+    fn is_apart(&self, device: DeviceId, address: &str, is_here: Option<bool>) -> bool {
+        if device == self.here || !address.starts_with("file:") {
+            return is_here == Some(false);
+        }
+        match (is_here, self.folders.get(&device.0)) {
+            (Some(true), _) | (Some(false), None) => true,
+            // The folder may have another path there.
+            (Some(false), Some(theirs)) => !theirs.is_on_own_disk,
+            (None, theirs) => {
+                theirs.is_some_and(|theirs| theirs.address == address && !theirs.is_on_own_disk)
+            }
+        }
+    }
+
+    fn judge(
+        &self,
+        id: &PhotoId,
+        RecordedCopies {
+            mut devices,
+            buckets: mut backups,
+        }: RecordedCopies,
+    ) -> Copies {
+        // It was hashed when it arrived.
+        if self.is_restored && self.core.originals().path(id).is_file() {
+            devices.push((self.here, 0));
+        }
+        let backup = |name: &str| {
+            self.backups
+                .iter()
+                .find(|(address, _)| address == address_of(name))
+        };
+        backups.retain(|(name, _)| backup(name).is_some());
+        let is_apart = |device, name: &str| {
+            backup(name).is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
+        };
+        let safety = match devices[..] {
+            [] if backups.is_empty() => Safety::Lost,
+            [_, _, ..] => Safety::Safe,
+            [(device, _)] if backups.iter().any(|(name, _)| is_apart(device, name)) => Safety::Safe,
+            _ => Safety::OneCopy,
+        };
+        Copies {
+            devices,
+            backups,
+            safety,
+        }
+    }
+}
+
+impl Copies {
+    /// Their number. The backup counts once.
+    pub fn count(&self) -> usize {
+        self.devices.len() + usize::from(!self.backups.is_empty())
+    }
+
+    /// Whether this device has one.
+    pub fn is_on(&self, device: DeviceId) -> bool {
+        self.devices.iter().any(|(one, _)| *one == device)
+    }
+
+    /// When the copy in the backup with this name was checked, if it has one.
+    pub fn in_backup(&self, name: &str) -> Option<i64> {
+        self.backups
+            .iter()
+            .find(|(one, _)| one == name)
+            .map(|(_, verified_ms)| *verified_ms)
+    }
+}
+
+impl SafetyCounts {
+    /// The number of all photos.
+    pub fn photos(&self) -> u64 {
+        self.safe + self.one_copy + self.lost
+    }
+
+    pub(crate) fn add(&mut self, copies: &Copies, here: DeviceId) {
+        match copies.safety {
+            Safety::Safe => self.safe += 1,
+            Safety::OneCopy => self.one_copy += 1,
+            Safety::Lost => self.lost += 1,
+        }
+        self.only_here += u64::from(copies.safety == Safety::OneCopy && copies.is_on(here));
+    }
+}
+
+/// How many photos are safe. `None` until they are counted.
+pub fn counts(core: &Core) -> Option<SafetyCounts> {
+    core.copy_counts()
+        .borrow()
+        .as_ref()
+        .map(|counts| counts.safety)
+}
+
+/// Answers `is:safe`, `is:only-copy` and `is:lost` in a query.
+pub async fn resolve(core: &Core, mut query: Query) -> Result<Query, LibraryError> {
+    if !query.asks_for_safety() {
+        return Ok(query);
+    }
+    let places = Places::of(core);
+    let resolved = core.read(move |view| {
+        let mut photos = Vec::new();
+        places.visit(view, |id, _, copies| photos.push((id, copies.safety)))?;
+        query.set_safety(&photos);
+        Ok(query)
+    });
+    Ok(resolved.await?.value)
+}

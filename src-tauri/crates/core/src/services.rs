@@ -1,0 +1,155 @@
+//! What features offer each other. One feature implements each trait, and the crate `library` hands it to those that
+//! need it, so no feature depends on another one.
+
+use std::collections::BTreeSet;
+use std::io;
+use std::ops::Range;
+
+use async_trait::async_trait;
+use bytes::Bytes;
+use futures_util::stream::BoxStream;
+use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_photos::PreviewSize;
+use kinfolio_search::Query;
+use tokio::sync::watch;
+
+use crate::error::LibraryError;
+
+/// The bytes of a file, piece by piece.
+pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
+
+/// Where the backup is, as far as that is known without a request to it.
+pub trait BackupPlace: Send + Sync {
+    /// Its name in the ledger: its address, and if disks alternate there, also the id of the last one seen.
+    fn name(&self) -> Option<String> {
+        None
+    }
+
+    /// The address alone, whichever disk is connected.
+    fn address(&self) -> Option<String> {
+        None
+    }
+
+    /// The name of the backup that is there now.
+    fn connected_name(&self) -> Option<String> {
+        None
+    }
+
+    /// Whether the folder at this address is on the file system of the originals. `None` if it was never seen here.
+    fn is_on_own_disk(&self, _address: &str) -> Option<bool> {
+        None
+    }
+
+    /// The address of the backup that this device was restored from.
+    fn origin_address(&self) -> Option<&str> {
+        None
+    }
+
+    /// The household's name for that backup.
+    fn origin_name(&self) -> Option<&str> {
+        None
+    }
+
+    /// The address and encryption of that backup, while the household's settings lack them.
+    fn restored_from(&self) -> Option<(String, bool)> {
+        None
+    }
+
+    /// Changes when another disk is in place, or when something on the current one must be checked.
+    fn disk_changes(&self) -> watch::Receiver<u64> {
+        watch::channel(0).1
+    }
+
+    /// Changes when some work with the backup succeeds again after a failure.
+    fn recoveries(&self) -> watch::Receiver<u64> {
+        watch::channel(0).1
+    }
+}
+
+/// The place of a library that is opened without the backup feature.
+pub(crate) struct NoBackup;
+
+impl BackupPlace for NoBackup {}
+
+/// The copies in the backup.
+#[async_trait]
+pub trait BackupCopies: Send + Sync {
+    /// The verified bytes of an original from `offset` on. `None` if the backup lacks it, or if none is set.
+    async fn fetch(
+        &self,
+        id: PhotoId,
+        size: u64,
+        offset: u64,
+    ) -> Result<Option<ByteStream>, LibraryError>;
+
+    /// The same from the backup that this device was restored from. The household may use another one.
+    async fn fetch_from_origin(
+        &self,
+        id: PhotoId,
+        size: u64,
+        offset: u64,
+    ) -> Result<Option<ByteStream>, LibraryError>;
+
+    /// Gets the previews of a pending photo. Returns whether they are here now.
+    async fn fetch_previews(&self, id: PhotoId) -> Result<bool, LibraryError>;
+
+    /// The name of the backup, if it has a good copy right now. That copy was last verified at `verified_ms`.
+    async fn holds_now(
+        &self,
+        id: PhotoId,
+        size: u64,
+        verified_ms: i64,
+    ) -> Result<Option<String>, LibraryError>;
+
+    /// Whether the backup answers and has no good copy.
+    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool, LibraryError>;
+
+    /// Notes the originals that are missing there, while the ledger does not record this yet.
+    fn found_missing(&self, lost: &BTreeSet<PhotoId>);
+
+    /// Notes that originals have arrived on this device without a new photo. The backup may need them.
+    fn note_arrived(&self, count: u64);
+
+    /// An original is missing there. Has the backup checked for further ones.
+    fn request_check(&self);
+
+    /// Has each disk of the backup checked when it is next connected.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    fn request_scrub(&self) -> Result<(), LibraryError>;
+}
+
+/// The files of photos, from this device or from wherever they are.
+#[async_trait]
+pub trait PhotoFiles: Send + Sync {
+    /// Streams an original, or the part in `range`.
+    async fn original(
+        &self,
+        photo: &Photo,
+        range: Option<Range<u64>>,
+    ) -> Result<ByteStream, LibraryError>;
+
+    /// Makes sure that an intact original is on this device.
+    async fn fetch_original(&self, photo: &Photo) -> Result<(), LibraryError>;
+
+    /// Downloads an original again if it turns out to be damaged. Returns whether that helped.
+    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool, LibraryError>;
+
+    /// A preview as an upright JPEG. If nobody has one, the original is downloaded for it.
+    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes, LibraryError>;
+
+    /// The same, but no original is downloaded.
+    async fn available_preview(
+        &self,
+        id: PhotoId,
+        size: PreviewSize,
+    ) -> Result<Bytes, LibraryError>;
+}
+
+/// What was recognised in photos, for searches.
+#[async_trait]
+pub trait Findings: Send + Sync {
+    /// The query with the photos that findings add to it. `text` is the query as it was typed.
+    async fn add_to(&self, query: Query, text: &str) -> Result<Query, LibraryError>;
+}

@@ -1,0 +1,108 @@
+//! What the library currently shows, and how to wait for changes to appear. Does not know what
+//! causes the changes.
+
+use kinfolio_catalog::{Revision, View};
+use tokio::sync::watch;
+
+use crate::Core;
+use crate::error::LibraryError;
+use crate::follow_progress::{self, Followed};
+use crate::shown::{At, Shown};
+
+impl Core {
+    /// What readers get.
+    pub fn shown(&self) -> &Shown {
+        &self.inner.shown
+    }
+
+    /// Changes whenever the library shows something new.
+    pub fn watch_shown(&self) -> watch::Receiver<Followed> {
+        self.inner.showing.subscribe()
+    }
+
+    /// Notifies waiting tasks of what is shown now, and returns its height.
+    pub(crate) fn notify_shown(&self) -> u64 {
+        let now = Followed::at(&self.inner.shown.view());
+        let height = now.height.unwrap_or(0);
+        // Another task that looked later may have notified them first.
+        self.inner.showing.send_if_modified(|told| {
+            let later = told.revision <= now.revision;
+            if later {
+                *told = now;
+            }
+            later
+        });
+        height
+    }
+
+    /// Notifies waiting tasks why the catalogue is not updated.
+    pub(crate) fn notify_blocked(&self, error: &LibraryError) {
+        let root = self.layout().root();
+        self.inner
+            .showing
+            .send_modify(|now| *now = now.held_up(error, root));
+    }
+
+    /// Whether a full disk prevents updates of the catalogue or the index.
+    pub(crate) fn is_out_of_room(&self) -> bool {
+        self.inner.showing.borrow().is_out_of_room() || self.inner.indexed.borrow().is_out_of_room()
+    }
+
+    /// Reads from a single revision of what is shown, off the async threads.
+    pub async fn read<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&View) -> Result<T, LibraryError> + Send + 'static,
+    ) -> Result<At<T>, LibraryError> {
+        let here = self.clone();
+        self.blocking(move || {
+            let view = here.shown().view();
+            let value = read(&view)?;
+            Ok(At {
+                height: view.height().unwrap_or(0),
+                value,
+            })
+        })
+        .await
+    }
+
+    /// Waits until the catalogue shows `height`.
+    pub async fn wait_until_shown(&self, height: u64) -> Result<(), LibraryError> {
+        let showing = self.inner.showing.subscribe();
+        let there = move |now: &Followed| now.height >= Some(height);
+        self.wait_for(showing, there, "catalogue").await
+    }
+
+    /// Waits until searches include everything that is shown now.
+    pub async fn wait_until_indexed(&self) -> Result<(), LibraryError> {
+        self.wait_until_indexed_from(self.shown().view().revision())
+            .await
+    }
+
+    /// Waits until searches include what was shown when the library was opened.
+    pub async fn wait_for_initial_index(&self) -> Result<(), LibraryError> {
+        let opened_at = self.inner.opened_at.get().copied();
+        self.wait_until_indexed_from(opened_at.unwrap_or(0)).await
+    }
+
+    /// Waits until searches include a revision.
+    pub async fn wait_until_indexed_from(&self, revision: Revision) -> Result<(), LibraryError> {
+        let indexed = self.inner.indexed.clone();
+        let there = move |now: &Followed| now.height.is_some() && now.revision >= revision;
+        self.wait_for(indexed, there, "search index").await
+    }
+
+    /// Followers stop when the library closes, so nobody may wait for them then.
+    async fn wait_for(
+        &self,
+        followed: watch::Receiver<Followed>,
+        there: impl Fn(&Followed) -> bool,
+        what: &'static str,
+    ) -> Result<(), LibraryError> {
+        let closing = self.closing();
+        tokio::select! {
+            biased;
+            waited = follow_progress::wait_for(followed, there, what, self.layout().root()) => waited,
+            () = closing.cancelled() => Err(LibraryError::Closing),
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! Reports of copies that may be missing or damaged, although the ledger lists them.
+
+use std::collections::BTreeSet;
+
+use kinfolio_catalog::PhotoId;
+use tokio::sync::watch;
+
+use crate::submit::PHOTOS_PER_PAYLOAD;
+
+/// Reports kept per kind. Further ones return when the file is read again, or with the next scrub.
+pub const DOUBTS_MAX: usize = PHOTOS_PER_PAYLOAD;
+
+/// The copies to check.
+#[derive(Debug, Default)]
+pub struct SuspectCopies {
+    reported: watch::Sender<Reported>,
+}
+
+/// The reported originals, by the place of the copy.
+#[derive(Clone, Debug, Default)]
+pub struct Reported {
+    /// On this device.
+    pub here: BTreeSet<PhotoId>,
+    /// In the bucket.
+    pub bucket: BTreeSet<PhotoId>,
+}
+
+impl SuspectCopies {
+    /// Removes and returns the reports.
+    pub fn take(&self) -> Reported {
+        let mut taken = Reported::default();
+        self.reported.send_if_modified(|all| {
+            std::mem::swap(all, &mut taken);
+            false
+        });
+        taken
+    }
+
+    /// Reports that this device's copy may be missing or damaged.
+    pub fn here(&self, id: PhotoId) {
+        self.add(|reported| &mut reported.here, id);
+    }
+
+    /// Reports that the bucket's copy may be missing or damaged.
+    pub fn bucket(&self, id: PhotoId) {
+        self.add(|reported| &mut reported.bucket, id);
+    }
+
+    fn add(&self, of: impl Fn(&mut Reported) -> &mut BTreeSet<PhotoId>, id: PhotoId) {
+        self.reported.send_if_modified(|reported| {
+            let copies = of(reported);
+            copies.len() < DOUBTS_MAX && copies.insert(id)
+        });
+    }
+
+    /// Changes with each new report.
+    pub fn watch(&self) -> watch::Receiver<Reported> {
+        self.reported.subscribe()
+    }
+}

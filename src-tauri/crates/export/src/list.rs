@@ -1,0 +1,373 @@
+//! Lists photos as CSV (RFC 4180, UTF-8 with a byte order mark), for spreadsheets.
+//!
+//! Each photo is one record, although its texts can have several lines. Spreadsheets run texts that
+//! start like a formula, so these get an apostrophe in front, as OWASP recommends. Numbers stay
+//! numbers.
+
+use std::collections::{BTreeMap, HashSet, VecDeque};
+use std::path::Path;
+
+use futures_util::{Stream, StreamExt, stream};
+use kinfolio_catalog::{FieldType, Kind, Photo, PhotoId, Precision, WallTime};
+use kinfolio_common::random;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo;
+use kinfolio_core::query::{Wanted, parse, search};
+use kinfolio_core::selection::Selection;
+use kinfolio_core::settings::settings;
+
+use crate::part::Part;
+use crate::{ExportId, Exporter};
+
+/// Photos that are read at a time.
+const PAGE: usize = 1_000;
+
+/// Maximum length of a cell in Excel, in UTF-16 units. It continues longer ones in the next row.
+const CELL_UNITS_MAX: usize = 32_767;
+
+/// The first columns. One for each custom field follows.
+const COLUMNS: [&str; 19] = [
+    "id",
+    "name",
+    "folder",
+    "kind",
+    "taken_at",
+    "latitude",
+    "longitude",
+    "place",
+    "tags",
+    "people",
+    "albums",
+    "caption",
+    "rating",
+    "favorite",
+    "width",
+    "height",
+    "size",
+    "camera",
+    "lens",
+];
+
+/// How numbers and columns are separated.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Separators {
+    /// `1.5,2`
+    #[default]
+    Comma,
+    /// `1,5;2`: Excel expects this in countries that write decimals with a comma.
+    Semicolon,
+}
+
+/// The photos to list.
+#[derive(Clone, Debug)]
+pub struct ListRequest {
+    /// Which photos. Unknown ones are left out.
+    pub photos: Selection,
+    /// Maximum number of photos.
+    pub limit: u64,
+    /// The separators.
+    pub separators: Separators,
+}
+
+/// The list in pieces: the names of the columns, then one record for each photo.
+///
+/// # Errors
+/// The query is invalid.
+pub fn photo_list(
+    exporter: &Exporter,
+    request: ListRequest,
+) -> Result<impl Stream<Item = Result<String, LibraryError>> + Send + 'static + use<>, LibraryError>
+{
+    if let Selection::Query { query, .. } = &request.photos {
+        parse(exporter, query)?;
+    }
+    let fields = settings(exporter).fields;
+    let mut names: Vec<String> = COLUMNS.map(str::to_owned).into();
+    names.extend(fields.keys().map(|name| format!("field.{name}")));
+    let table = Table {
+        separators: request.separators,
+        fields,
+    };
+    let names = names.into_iter().map(Cell::Text).collect();
+    let listing = Listing {
+        exporter: exporter.clone(),
+        begun: Some(format!("\u{feff}{}", table.record(names))),
+        left: request.limit,
+        rest: Rest::of(request.photos),
+        table,
+    };
+    Ok(stream::try_unfold(listing, Listing::next))
+}
+
+/// Writes the list to a file. An existing file is replaced once the new one is complete.
+///
+/// # Errors
+/// The query is invalid, or the file cannot be written.
+pub async fn write_photo_list(
+    exporter: &Exporter,
+    request: ListRequest,
+    path: &Path,
+) -> Result<(), LibraryError> {
+    let failed = |source| LibraryError::io("write", path, source);
+    let mut pieces = std::pin::pin!(photo_list(exporter, request)?);
+    let folder = path.parent().unwrap_or(path);
+    let mut part = Part::create(folder, ExportId(random()))
+        .await
+        .map_err(failed)?;
+    while let Some(piece) = pieces.next().await {
+        part.write(piece?.as_bytes()).await.map_err(failed)?;
+    }
+    part.put(path).await.map_err(failed)
+}
+
+/// The part of a list that is not written yet.
+struct Listing {
+    exporter: Exporter,
+    /// The names of the columns, before the first photo.
+    begun: Option<String>,
+    left: u64,
+    rest: Rest,
+    table: Table,
+}
+
+enum Rest {
+    Ids(VecDeque<PhotoId>),
+    Query {
+        query: String,
+        except: HashSet<PhotoId>,
+        of_items: bool,
+        cursor: Option<String>,
+    },
+    Nothing,
+}
+
+impl Rest {
+    fn of(photos: Selection) -> Self {
+        match photos {
+            // An item has one row, that of its photo.
+            Selection::Ids(ids) | Selection::Items(ids) => Self::Ids(ids.into()),
+            Selection::Query {
+                query,
+                except,
+                of_items,
+            } => Self::Query {
+                query,
+                except,
+                of_items,
+                cursor: None,
+            },
+        }
+    }
+}
+
+impl Listing {
+    async fn next(mut self) -> Result<Option<(String, Self)>, LibraryError> {
+        if let Some(begun) = self.begun.take() {
+            return Ok(Some((begun, self)));
+        }
+        let limit = PAGE.min(usize::try_from(self.left).unwrap_or(PAGE));
+        if limit == 0 {
+            return Ok(None);
+        }
+        let photos = match &mut self.rest {
+            Rest::Nothing => return Ok(None),
+            Rest::Ids(ids) => {
+                let ids: Vec<_> = ids.drain(..limit.min(ids.len())).collect();
+                if ids.is_empty() {
+                    return Ok(None);
+                }
+                let photos = self.exporter.read(move |view| Ok(view.photos(&ids)?));
+                photos.await?.value
+            }
+            Rest::Query {
+                query,
+                except,
+                of_items,
+                cursor,
+            } => {
+                let wanted = Wanted {
+                    query: query.clone(),
+                    limit,
+                    cursor: cursor.take(),
+                    sort: None,
+                    of_items: *of_items,
+                };
+                let mut page = search(&self.exporter.searcher, wanted).await?;
+                page.photos.retain(|photo| !except.contains(&photo.id));
+                *cursor = page.next;
+                if cursor.is_none() {
+                    self.rest = Rest::Nothing;
+                }
+                page.photos
+            }
+        };
+        self.left -= (photos.len() as u64).min(self.left);
+        let records = photos.iter().map(|photo| self.table.photo(photo));
+        Ok(Some((records.collect(), self)))
+    }
+}
+
+enum Cell {
+    Text(String),
+    /// A number with a point before the decimals.
+    Number(String),
+}
+
+struct Table {
+    separators: Separators,
+    fields: BTreeMap<String, FieldType>,
+}
+
+impl Table {
+    fn photo(&self, photo: &Photo) -> String {
+        let metadata = &photo.metadata;
+        let text = |text: &str| Cell::Text(text.to_owned());
+        let list = |labels: &[String]| Cell::Text(labels.join("; "));
+        let number = |number: u64| Cell::Number(number.to_string());
+        let known = |number: u32| match number {
+            0 => Cell::Text(String::new()),
+            known => Cell::Number(known.to_string()),
+        };
+        let degrees = |degrees: Option<f64>| match degrees {
+            Some(degrees) => Cell::Number(format!("{degrees:.6}")),
+            None => Cell::Text(String::new()),
+        };
+        let mut cells = vec![
+            text(&photo.id.to_string()),
+            text(&photo.name),
+            text(&photo.folder),
+            text(kind(metadata.kind)),
+            Cell::Text(date(photo.taken_at)),
+            degrees(photo.position.map(|position| position.lat)),
+            degrees(photo.position.map(|position| position.lon)),
+            Cell::Text(photo::place(photo).unwrap_or_default()),
+            list(&photo.tags),
+            list(&photo.people),
+            list(&photo.albums),
+            text(&photo.caption),
+            known(photo.rating.into()),
+            text(if photo.favorite { "yes" } else { "" }),
+            known(metadata.width),
+            known(metadata.height),
+            number(photo.size),
+            Cell::Text(metadata.camera_name()),
+            text(&metadata.lens),
+        ];
+        cells.extend(self.fields.iter().map(|(name, of)| {
+            let value = photo.fields.iter().find(|field| field.0 == *name);
+            let value = value.map(|field| field.1.clone()).unwrap_or_default();
+            match of {
+                FieldType::Number if is_number(&value) => Cell::Number(value),
+                _ => Cell::Text(value),
+            }
+        }));
+        self.record(cells)
+    }
+
+    fn record(&self, cells: Vec<Cell>) -> String {
+        let (separator, decimal) = match self.separators {
+            Separators::Comma => (",", "."),
+            Separators::Semicolon => (";", ","),
+        };
+        let cells = cells.into_iter().map(|cell| match cell {
+            Cell::Number(number) => number.replace('.', decimal),
+            Cell::Text(text) => quoted(&harmless(&text)),
+        });
+        let cells: Vec<String> = cells.collect();
+        format!("{}\r\n", cells.join(separator))
+    }
+}
+
+/// The local time in a form that spreadsheets recognise, or the part of it that is known.
+fn date(at: WallTime) -> String {
+    let known = at.known_part();
+    match at.precision {
+        Precision::Time => known.get(..19).unwrap_or(&known).replace('T', " "),
+        Precision::Day | Precision::Month | Precision::Year => known,
+    }
+}
+
+fn kind(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Photo => "photo",
+        Kind::Raw => "raw",
+        Kind::Video => "video",
+        Kind::File => "file",
+    }
+}
+
+fn is_number(text: &str) -> bool {
+    let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
+    let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    let (whole, decimals) = digits.split_once('.').unwrap_or((digits, "0"));
+    !digits.is_empty() && is_digits(whole) && is_digits(decimals) && digits != "."
+}
+
+/// The text, so that no spreadsheet takes it for a formula, in one cell.
+fn harmless(text: &str) -> String {
+    // Line breaks of Windows and of old Macs can end a record even in quotes.
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let starts = |c: char| {
+        matches!(
+            c,
+            '=' | '+' | '-' | '@' | '\t' | '\n' | '＝' | '＋' | '－' | '＠'
+        )
+    };
+    let is_formula = text.starts_with(starts) && !is_number(&text);
+    let text = if is_formula { format!("'{text}") } else { text };
+    let mut units = 0;
+    let fitting = text.chars().take_while(|c| {
+        units += c.len_utf16();
+        units <= CELL_UNITS_MAX
+    });
+    fitting.collect()
+}
+
+fn quoted(text: &str) -> String {
+    match text.contains(['"', ',', ';', '\n', '\t', '\'']) || text.trim() != text {
+        true => format!("\"{}\"", text.replace('"', "\"\"")),
+        false => text.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cells_are_quoted_and_no_formulas() {
+        let check = |text: &str, expect: &str| assert_eq!(quoted(&harmless(text)), expect);
+        check("plain", "plain");
+        check("a, b; \"c\"", "\"a, b; \"\"c\"\"\"");
+        check("two\r\nlines\rthree", "\"two\nlines\nthree\"");
+        check("=1+1", "\"'=1+1\"");
+        check("@SUM(A1)", "\"'@SUM(A1)\"");
+        check("\t=1", "\"'\t=1\"");
+        check("\r=1", "\"'\n=1\"");
+        check("-cmd|' /C calc'!A0", "\"'-cmd|' /C calc'!A0\"");
+        check("+49 170", "\"'+49 170\"");
+        check("＝1", "\"'＝1\"");
+        for number in ["-12.5", "+3", "0"] {
+            check(number, number);
+        }
+        for other in ["-", "-.", "+", "-1-1", "-1e3"] {
+            check(other, &format!("\"'{other}\""));
+        }
+        assert_eq!(harmless(&"🌞".repeat(20_000)).chars().count(), 16_383);
+    }
+
+    #[test]
+    fn numbers_and_dates_are_recognised() {
+        let table = |separators| Table {
+            separators,
+            fields: BTreeMap::new(),
+        };
+        let cells = || vec![Cell::Number("-35.5".to_owned()), Cell::Text("a".to_owned())];
+        assert_eq!(table(Separators::Comma).record(cells()), "-35.5,a\r\n");
+        assert_eq!(table(Separators::Semicolon).record(cells()), "-35,5;a\r\n");
+        let check = |text: &str, expect: &str| assert_eq!(date(text.parse().unwrap()), expect);
+        check("2019-07-12T10:20:30.250+02:00", "2019-07-12 10:20:30");
+        check("1965", "1965");
+        check("1965-08", "1965-08");
+    }
+}

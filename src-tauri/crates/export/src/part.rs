@@ -1,0 +1,63 @@
+//! A file that is being written. It appears under its name only when it is complete.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+use tokio::fs::{self, File};
+use tokio::io::AsyncWriteExt;
+
+use crate::ExportId;
+
+/// A file with a temporary name. It is deleted unless it is moved to its place.
+pub(crate) struct Part {
+    path: PathBuf,
+    file: File,
+}
+
+impl Part {
+    /// Creates a file in `folder`. Its name contains the export's id, so that it does not overwrite
+    /// anything. An export writes only one file at a time.
+    pub(crate) async fn create(folder: &Path, export: ExportId) -> io::Result<Self> {
+        let path = folder.join(format!(".kinfolio-{export}.part"));
+        let file = File::create_new(&path).await?;
+        Ok(Self { path, file })
+    }
+
+    /// Writes the next bytes.
+    pub(crate) async fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.file.write_all(bytes).await
+    }
+
+    /// Sets when the file was last changed. Not all disks can store that, and some lose the seconds.
+    pub(crate) async fn set_modified(&mut self, time: SystemTime) -> io::Result<()> {
+        self.file.flush().await?;
+        let file = self.file.try_clone().await?.into_std().await;
+        let set = tokio::task::spawn_blocking(move || file.set_modified(time)).await;
+        set.map_err(io::Error::other)?
+    }
+
+    /// Moves it to its place. No file may exist there.
+    pub(crate) async fn put_new(self, to: &Path) -> io::Result<()> {
+        match fs::symlink_metadata(to).await {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => self.put(to).await,
+            Err(error) => Err(error),
+            Ok(_) => Err(io::ErrorKind::AlreadyExists.into()),
+        }
+    }
+
+    /// Moves it to its place, and replaces an existing file.
+    pub(crate) async fn put(mut self, to: &Path) -> io::Result<()> {
+        self.file.flush().await?;
+        self.file.sync_all().await?;
+        fs::rename(&self.path, to).await
+    }
+}
+
+impl Drop for Part {
+    fn drop(&mut self) {
+        // Best effort: if the file was moved, it is no longer here. If it could not be written,
+        // that earlier error is the one to report.
+        let _ = std::fs::remove_file(&self.path);
+    }
+}

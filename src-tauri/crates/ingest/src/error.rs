@@ -1,0 +1,51 @@
+//! Why a request to this crate fails, with what the user needs to fix it.
+
+use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_photos::ImportError;
+
+use crate::Ingest;
+
+/// Why files cannot come in.
+#[derive(Debug, thiserror::Error)]
+pub enum IngestError {
+    /// No import has this id.
+    #[error("there is no import with the id {id}: start it again")]
+    ImportUnknown {
+        /// The id as given.
+        id: String,
+    },
+    /// The import got no paths.
+    #[error("nothing to import: give at least one file or folder")]
+    NothingToImport,
+    /// The file exceeds the upload limit of this device.
+    #[error(
+        "the file is larger than {max} bytes: choose a smaller one, or raise the limit upload_bytes_max in library.toml"
+    )]
+    UploadTooLarge {
+        /// The limit in bytes.
+        max: u64,
+    },
+    /// The import failed.
+    #[error(transparent)]
+    Import(ImportError),
+}
+
+impl FeatureError for IngestError {
+    fn code(&self) -> Code {
+        match self {
+            Self::Import(_) => Code::Internal,
+            Self::ImportUnknown { .. } => Code::NotFound("import_unknown"),
+            Self::NothingToImport => Code::BadInput("nothing_to_import"),
+            Self::UploadTooLarge { .. } => Code::TooLarge("upload_too_large"),
+        }
+    }
+}
+
+impl Ingest {
+    pub(crate) fn import_error(&self, error: ImportError) -> LibraryError {
+        match error {
+            ImportError::DiskFull { .. } => self.disk_full(),
+            other => IngestError::Import(other).into(),
+        }
+    }
+}

@@ -1,0 +1,363 @@
+//! Imports files and folders of this machine. Import jobs survive a restart of the process.
+//!
+//! A job is written to disk before it starts and deleted when it has ended. [`resume`] continues
+//! the jobs of a process that died. If a card or disk is removed, its job waits until it is back,
+//! or until the user gives it up. A file enters the ledger only after its bytes are durable, and
+//! never twice.
+
+mod batch;
+mod download;
+mod journal;
+pub mod path_text;
+mod run;
+mod source_snapshot;
+
+use std::path::PathBuf;
+
+use kinfolio_catalog::{ImportId, LabelKind, PhotoId, labels};
+use kinfolio_common::random;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::jobs::{self, Jobs};
+use kinfolio_messages::Message;
+use kinfolio_photos::Cancel;
+use tokio::sync::watch;
+
+use crate::Ingest;
+use crate::error::IngestError;
+use journal::Plan;
+use source_snapshot::SourceSnapshot;
+
+pub use download::Download;
+
+/// Largest number of files with warnings that a job lists.
+pub const WARNED_MAX: usize = 1_000;
+
+/// What to import.
+#[derive(Clone, Debug)]
+pub struct Request {
+    /// Files and folders, as absolute paths.
+    pub paths: Vec<PathBuf>,
+    /// Tags for every added photo.
+    pub tags: Vec<String>,
+    /// Albums for the photo of every file, even if the photo already exists.
+    pub albums: Vec<String>,
+}
+
+/// The status of an import. Once it is done, `added + duplicate + rejected_count = found`.
+#[derive(Clone, Debug)]
+pub struct Job {
+    /// Its id, which is part of every record that it adds.
+    pub id: ImportId,
+    /// Its current state.
+    pub state: JobState,
+    /// Files found so far. Once it is over: files processed.
+    pub found: u64,
+    /// Photos added.
+    pub added: u64,
+    /// Files whose bytes already existed, in the trash or not.
+    pub duplicate: u64,
+    /// Duplicates whose photos are in the trash. They stay there.
+    pub trashed: u64,
+    /// Duplicates whose originals no longer existed in the household. They are restored.
+    pub returned: u64,
+    /// Duplicates whose originals were damaged on this device. They are repaired.
+    pub repaired: u64,
+    /// Duplicates that filled in missing or estimated metadata.
+    pub completed: u64,
+    /// Duplicates with metadata that differs from the current values. The current values stay.
+    pub differing_count: u64,
+    /// The first [`WARNED_MAX`] of those, as escaped paths with the differences. Empty in events.
+    pub differing: Vec<(String, Vec<Message>)>,
+    /// Files that were found but not imported, because the import was cancelled.
+    pub left: u64,
+    /// Files that could not be imported.
+    pub rejected_count: u64,
+    /// Those files, as escaped paths with the reason. Events list only the last 100.
+    pub rejected: Vec<(String, Message)>,
+    /// Files that were imported, although some of their data could not be read.
+    pub warned_count: u64,
+    /// The first [`WARNED_MAX`] of those, as escaped paths with the warnings. Empty in events.
+    pub warned: Vec<(String, Vec<Message>)>,
+    /// Bytes processed.
+    pub bytes: u64,
+    /// Its duration so far, in seconds.
+    pub seconds: f64,
+    /// The file that was started last.
+    pub current: Option<String>,
+    /// Why it failed.
+    pub error: Option<String>,
+    /// The stable error code of the failure.
+    pub error_code: Option<&'static str>,
+    /// The ids of the added photos. Set only once the import is over, and not in events.
+    pub ids: Vec<PhotoId>,
+    /// The paths to import.
+    pub paths: Vec<PathBuf>,
+    /// Removed cards, disks and folders. The import waits for them and continues by itself.
+    pub waiting_for: Vec<PathBuf>,
+    /// Notes for the user about the whole import.
+    pub notes: Vec<Message>,
+}
+
+/// The state of an import.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum JobState {
+    /// Folders are still being read.
+    Scanning,
+    /// All files are found.
+    Running,
+    /// Everything is processed.
+    Done,
+    /// Cancelled by the user.
+    Cancelled,
+    /// Stopped by an error.
+    Failed,
+}
+
+impl JobState {
+    /// Whether the import is over.
+    pub fn is_over(self) -> bool {
+        matches!(self, Self::Done | Self::Cancelled | Self::Failed)
+    }
+}
+
+impl Job {
+    /// Files processed.
+    pub fn processed(&self) -> u64 {
+        self.added + self.duplicate + self.rejected_count
+    }
+
+    /// Whether it waits for a removed card, disk or folder.
+    pub fn is_waiting(&self) -> bool {
+        !self.state.is_over() && !self.waiting_for.is_empty()
+    }
+
+    fn new(plan: &Plan) -> Self {
+        Self {
+            id: plan.id,
+            state: JobState::Scanning,
+            found: 0,
+            added: 0,
+            duplicate: 0,
+            trashed: 0,
+            returned: 0,
+            repaired: 0,
+            completed: 0,
+            differing_count: 0,
+            differing: Vec::new(),
+            left: 0,
+            rejected_count: 0,
+            rejected: Vec::new(),
+            warned_count: 0,
+            warned: Vec::new(),
+            bytes: 0,
+            seconds: 0.0,
+            current: None,
+            error: None,
+            error_code: None,
+            ids: Vec::new(),
+            paths: plan.paths.clone(),
+            waiting_for: Vec::new(),
+            notes: Vec::new(),
+        }
+    }
+}
+
+/// The imports of one open library.
+pub(crate) type Imports = Jobs<Job, Cancel>;
+
+impl jobs::Job for Job {
+    type Id = ImportId;
+    const ENDED_MAX: usize = 100;
+
+    fn id(&self) -> ImportId {
+        self.id
+    }
+
+    fn is_over(&self) -> bool {
+        self.state.is_over()
+    }
+}
+
+/// Starts an import and returns immediately.
+///
+/// # Errors
+/// No path is given, a tag is not valid, or the job cannot be written to disk.
+pub async fn start(ingest: &Ingest, request: Request) -> Result<Job, LibraryError> {
+    if request.paths.is_empty() {
+        return Err(IngestError::NothingToImport.into());
+    }
+    let checked = |list, texts: &[String]| labels(list, texts).map_err(LibraryError::BadLabel);
+    let tags = checked(LabelKind::Tags, &request.tags)?;
+    let albums = checked(LabelKind::Albums, &request.albums)?;
+    let id = ImportId(random());
+    let folder = ingest.layout().imports();
+    let here = ingest.clone();
+    let (plan, waiting) = ingest
+        .blocking(move || {
+            let plan = Plan {
+                id,
+                seen: SourceSnapshot::at(&request.paths),
+                paths: request.paths,
+                tags,
+                albums,
+                is_automatic: false,
+            };
+            // If a dead process left the same import behind, or the same import is waiting, this
+            // one replaces it. An import whose card is missing goes on waiting: now there may be
+            // another card in its place.
+            let mut waiting = Vec::new();
+            for left in journal::read_all(&folder)? {
+                if left.is_like(&plan) && left.seen.gone(&left.paths).is_empty() {
+                    match here.state.imports.find(left.id) {
+                        Some(entry) if entry.now().is_waiting() => waiting.push(left.id),
+                        Some(entry) if !entry.now().state.is_over() => {}
+                        _ => journal::remove(&folder, left.id),
+                    }
+                }
+            }
+            journal::write(&folder, &plan)?;
+            Ok((plan, waiting))
+        })
+        .await?;
+    for id in waiting {
+        cancel(ingest, id).await?;
+    }
+    Ok(begin(ingest, plan, false))
+}
+
+/// Imports files of a watched folder, and returns when that has ended.
+pub(crate) async fn automatically(
+    ingest: &Ingest,
+    Request {
+        paths,
+        tags,
+        albums,
+    }: Request,
+) -> Job {
+    let plan = Plan {
+        id: ImportId(random()),
+        paths,
+        tags,
+        albums,
+        seen: SourceSnapshot::default(),
+        is_automatic: true,
+    };
+    let (publisher, job) = watch::channel(Job::new(&plan));
+    // If the task fails, the job is not done, which the caller sees.
+    let _ = ingest
+        .tasks()
+        .spawn(run::run(
+            ingest.clone(),
+            plan,
+            publisher,
+            Cancel::new(),
+            false,
+        ))
+        .await;
+    job.borrow().clone()
+}
+
+/// Resumes every import that an earlier process did not finish.
+///
+/// # Errors
+/// The journals cannot be read.
+pub async fn resume(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
+    let folder = ingest.layout().imports();
+    let plans = ingest.blocking(move || journal::read_all(&folder)).await?;
+    let fresh = plans
+        .into_iter()
+        .filter(|plan| !ingest.state.imports.is_running(plan.id));
+    Ok(fresh.map(|plan| begin(ingest, plan, true)).collect())
+}
+
+/// Imports that an earlier process left unfinished, and that this one does not run.
+///
+/// # Errors
+/// The journals cannot be read.
+pub async fn unfinished(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
+    let here = ingest.clone();
+    let left = move || {
+        let plans = journal::read_all(&here.layout().imports())?;
+        let left = plans
+            .iter()
+            .filter(|plan| here.state.imports.find(plan.id).is_none());
+        let jobs = left.map(|plan| {
+            let gone = plan.seen.gone(&plan.paths).into_iter();
+            Job {
+                waiting_for: gone.map(|one| one.top).collect(),
+                ..Job::new(plan)
+            }
+        });
+        Ok(jobs.collect())
+    };
+    ingest.blocking(left).await
+}
+
+/// All imports since the library was opened, oldest first.
+pub fn list(ingest: &Ingest) -> Vec<Job> {
+    ingest.state.imports.list()
+}
+
+/// One import.
+///
+/// # Errors
+/// [`IngestError::ImportUnknown`].
+pub fn get(ingest: &Ingest, id: ImportId) -> Result<Job, LibraryError> {
+    Ok(found(ingest, id)?.now())
+}
+
+/// Cancels an import and waits until it has stopped. Photos that were already added stay.
+///
+/// # Errors
+/// [`IngestError::ImportUnknown`].
+pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Job, LibraryError> {
+    let entry = found(ingest, id)?;
+    entry.stop.cancel();
+    entry.ended().await
+}
+
+/// Gives up every import that waits for a card, disk or folder, or for a process that runs it.
+/// Photos that were already added stay.
+///
+/// # Errors
+/// The journals cannot be read.
+pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
+    let folder = ingest.layout().imports();
+    let plans = ingest.blocking(move || journal::read_all(&folder)).await?;
+    let mut given_up = Vec::new();
+    for plan in plans {
+        let running = ingest.state.imports.find(plan.id).map(|entry| entry.now());
+        match running.filter(|job| !job.state.is_over()) {
+            Some(job) if job.is_waiting() => given_up.push(cancel(ingest, plan.id).await?),
+            Some(_) => {}
+            // An earlier process left it behind, and this process does not run imports itself.
+            None => {
+                let folder = ingest.layout().imports();
+                let forget = move || {
+                    journal::remove(&folder, plan.id);
+                    Ok(Job {
+                        state: JobState::Cancelled,
+                        ..Job::new(&plan)
+                    })
+                };
+                given_up.push(ingest.blocking(forget).await?);
+            }
+        }
+    }
+    Ok(given_up)
+}
+
+fn found(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Job, Cancel>, LibraryError> {
+    let found = ingest.state.imports.find(id);
+    Ok(found.ok_or_else(|| IngestError::ImportUnknown { id: id.to_string() })?)
+}
+
+fn begin(ingest: &Ingest, plan: Plan, resumed: bool) -> Job {
+    let job = Job::new(&plan);
+    let (publisher, watcher) = watch::channel(job.clone());
+    let cancel = Cancel::new();
+    ingest.state.imports.add(watcher, cancel.clone());
+    let task = run::run(ingest.clone(), plan, publisher, cancel, resumed);
+    ingest.tasks().spawn(task);
+    job
+}

@@ -1,0 +1,136 @@
+//! An import whose files come from a server. It is listed, reported, cancelled and undone like any other. It has no
+//! journal, because that would have to hold the server's key.
+
+use std::io;
+use std::time::Instant;
+
+use bytes::Bytes;
+use futures_util::Stream;
+use kinfolio_catalog::ImportId;
+use kinfolio_common::random;
+use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_photos::Cancel;
+use tokio::sync::watch;
+
+use super::journal::Plan;
+use super::run::{TELL_EVERY, event};
+use super::source_snapshot::SourceSnapshot;
+use super::{Job, JobState};
+use crate::upload::{self, Upload};
+use crate::{Ingest, messages};
+
+/// The job of such an import.
+pub struct Download {
+    ingest: Ingest,
+    job: watch::Sender<Job>,
+    cancel: Cancel,
+    begun: Instant,
+    told: parking_lot::Mutex<Instant>,
+}
+
+impl Download {
+    /// Lists a new import.
+    pub fn begin(ingest: &Ingest) -> Self {
+        let (id, seen) = (ImportId(random()), SourceSnapshot::default());
+        let plan = Plan {
+            id,
+            paths: Vec::new(),
+            tags: Vec::new(),
+            albums: Vec::new(),
+            seen,
+            is_automatic: false,
+        };
+        let ((job, watcher), cancel, begun) = (
+            watch::channel(Job::new(&plan)),
+            Cancel::new(),
+            Instant::now(),
+        );
+        ingest.state.imports.add(watcher, cancel.clone());
+        Self {
+            ingest: ingest.clone(),
+            job,
+            cancel,
+            begun,
+            told: begun.into(),
+        }
+    }
+
+    /// Its status.
+    pub fn job(&self) -> Job {
+        self.job.borrow().clone()
+    }
+
+    /// Whether it was cancelled, or the library closes.
+    pub fn is_stopped(&self) -> bool {
+        self.cancel.is_cancelled() || self.ingest.closing().is_cancelled()
+    }
+
+    /// Reports how many files there are.
+    pub fn found(&self, count: usize) {
+        self.change(|job| (job.found, job.state) = (count as u64, JobState::Running));
+    }
+
+    /// Reports a file that the server did not send.
+    pub fn reject(&self, name: &str, error: &str) {
+        self.change(|job| {
+            job.rejected_count += 1;
+            job.rejected.push((
+                name.to_owned(),
+                messages::NOT_DOWNLOADED.with("error", error),
+            ));
+        });
+    }
+
+    /// Adds a file, or reports why it was not added.
+    ///
+    /// # Errors
+    /// No further file can be added either, for example because the disk is full.
+    pub async fn add(
+        &self,
+        about: Upload,
+        bytes: impl Stream<Item = io::Result<Bytes>> + Send,
+    ) -> Result<(), LibraryError> {
+        let (name, import) = (about.name.clone(), Some(self.job.borrow().id));
+        match upload::store(&self.ingest, Upload { import, ..about }, bytes).await {
+            Ok(stored) => self.change(|job| {
+                job.added += u64::from(stored.new);
+                job.ids.extend(stored.new.then_some(stored.id));
+                job.duplicate += u64::from(!stored.new);
+                job.trashed += u64::from(stored.trashed);
+                job.completed += u64::from(stored.completed);
+                job.current = Some(name);
+            }),
+            Err(error) if matches!(error.code(), Code::BadInput(_) | Code::TooLarge(_)) => {
+                self.reject(&name, &error.to_string());
+            }
+            Err(error) => return Err(error),
+        }
+        Ok(())
+    }
+
+    /// Ends it, with the reason if it has failed.
+    pub fn end(self, error: Option<String>) {
+        let state = match &error {
+            Some(_) => JobState::Failed,
+            None if self.is_stopped() => JobState::Cancelled,
+            None => JobState::Done,
+        };
+        self.change(|job| {
+            job.left = job.found.saturating_sub(job.processed());
+            (job.found, job.state, job.current) = (job.processed(), state, None);
+            (job.error_code, job.error) = (error.as_ref().map(|_| "import_failed"), error);
+        });
+    }
+
+    fn change(&self, change: impl FnOnce(&mut Job)) {
+        self.job.send_modify(|job| {
+            job.seconds = self.begun.elapsed().as_secs_f64();
+            change(job);
+        });
+        let (job, mut told) = (self.job.borrow(), self.told.lock());
+        if job.state.is_over() || told.elapsed() >= TELL_EVERY {
+            *told = Instant::now();
+            self.ingest.tell(event(&job));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! All ways in which files come into a library: imports, watched folders and uploads.
+//!
+//! An original is durable before its record is submitted to the ledger.
+
+mod arrival;
+mod error;
+mod hashing;
+pub mod import;
+mod merge;
+pub mod messages;
+mod reread;
+mod takeout_parts;
+pub mod unfinished;
+pub mod upload;
+pub mod watched;
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use kinfolio_core::event::Listener;
+use kinfolio_core::{Core, background};
+
+pub use error::IngestError;
+
+/// The ways into an open library; clones share them.
+#[derive(Clone)]
+pub struct Ingest {
+    core: Core,
+    state: Arc<State>,
+    listener: Listener<import::Job>,
+}
+
+#[derive(Default)]
+struct State {
+    imports: import::Imports,
+    uploads: upload::resumable::Active,
+    watched: watched::State,
+}
+
+impl Ingest {
+    /// Starts its background work, all of it only in a process that `is_node`. `listener` hears how imports go on.
+    pub fn start(core: Core, is_node: bool, listener: Listener<import::Job>) -> Self {
+        let ingest = Self {
+            core,
+            state: Arc::default(),
+            listener,
+        };
+        if is_node {
+            background::start(&ingest, upload::resumable::Expiring);
+            background::start(&ingest, hashing::Hashing::default());
+        }
+        background::start(&ingest, reread::Rereading::default());
+        ingest
+    }
+
+    /// Whether an import is running.
+    pub fn is_importing(&self) -> bool {
+        self.state
+            .imports
+            .list()
+            .iter()
+            .any(|job| !job.state.is_over())
+    }
+
+    fn tell(&self, job: import::Job) {
+        (self.listener)(job);
+    }
+}
+
+impl Deref for Ingest {
+    type Target = Core;
+
+    fn deref(&self) -> &Core {
+        &self.core
+    }
+}

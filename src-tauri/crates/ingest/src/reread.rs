@@ -1,0 +1,218 @@
+//! Reads the files of photos again that an earlier version added, because this version reads dates, places and sizes
+//! better.
+//!
+//! One device does this for the household: the first by its id of those that are within reach and hold the original.
+//! If it is off, the next one does it. All results are collected in a journal first and then written together, so that
+//! the user can undo them as one action.
+
+mod journal;
+
+use std::collections::HashSet;
+use std::time::{Duration, Instant};
+
+use jiff::tz::TimeZone;
+use kinfolio_catalog::{
+    DeviceId, EditContext, FeatureLevel, LibraryEdit, PhotoId, READING_REVISION, View,
+};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::photo::is_stored;
+use kinfolio_core::settings;
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
+use kinfolio_photos::{OriginalError, PreviewError, Recorded, read_again};
+
+use crate::Ingest;
+use journal::Journal;
+
+/// Photos that are looked up at once.
+const PAGE: usize = 256;
+
+/// Edits that are sent together.
+const EDITS_PER_BATCH: usize = 256;
+
+/// Pause while other devices are expected to read the rest.
+const LONG_PAUSE: Duration = Duration::from_secs(300);
+
+/// Reads one photo after the other, and rests as long as that took.
+#[derive(Default)]
+pub(crate) struct Rereading {
+    journal: Option<Journal>,
+    /// Photos whose originals cannot be read here.
+    unreadable: HashSet<PhotoId>,
+    /// The last photo that was looked up.
+    after: Option<PhotoId>,
+}
+
+impl Worker<Ingest> for Rereading {
+    const ERRORS: Errors<Ingest> =
+        Errors::Log("photos of an earlier version are not read again yet");
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const COLLECT: Duration = Duration::from_secs(2);
+    const DELAY: Duration = Duration::from_secs(5);
+
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next, LibraryError> {
+        if !is_ready(ingest).await? {
+            return Ok(Next::Change);
+        }
+        let journal = match &mut self.journal {
+            Some(journal) => journal,
+            none => none.insert(Journal::open(&ingest.layout().reread())?),
+        };
+        let ahead = devices_ahead(ingest)?;
+        let after = self.after;
+        let page = ingest.read(move |view| {
+            let ids = view.snapshot().outdated(after, PAGE)?;
+            let last = ids.last().copied();
+            Ok((last, mine(view, ids, &ahead)?))
+        });
+        let (last, mine) = page.await?.value;
+        for id in mine {
+            if journal.contains(&id) || self.unreadable.contains(&id) || !is_stored(ingest, id) {
+                continue;
+            }
+            match read(ingest, id).await? {
+                Some(edit) => journal.add(id, &edit)?,
+                None => drop(self.unreadable.insert(id)),
+            }
+        }
+        self.after = last;
+        if last.is_some() {
+            return Ok(Next::Now);
+        }
+        if !journal.is_empty() {
+            write(ingest, journal).await?;
+        }
+        Ok(Next::After(LONG_PAUSE))
+    }
+}
+
+/// Whether there is anything to read, and the household can record it.
+async fn is_ready(ingest: &Ingest) -> Result<bool, LibraryError> {
+    if !ingest.belongs() || !ingest.node().status().quorum {
+        return Ok(false);
+    }
+    let look = ingest.read(|view| {
+        let snapshot = view.snapshot();
+        let is_supported = snapshot.levels()?.level() >= FeatureLevel::READ_AGAIN;
+        Ok(is_supported && !snapshot.outdated(None, 1)?.is_empty())
+    });
+    Ok(look.await?.value)
+}
+
+/// The devices within reach that read a photo before this one does, if they hold its original.
+pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>, LibraryError> {
+    let here = ingest.device();
+    let levels = ingest.catalog().snapshot()?.levels()?;
+    let members = ingest.node().status().members.into_iter();
+    let ahead = members.filter(|member| {
+        let level = levels.announced_by(member.id);
+        member.reachable && member.id < here && level >= Some(FeatureLevel::READ_AGAIN)
+    });
+    Ok(ahead.map(|member| member.id).collect())
+}
+
+/// Those of the photos that this device has to read. Photos with pending edits are left for later: one of these may
+/// contain the result.
+pub(crate) fn mine(
+    view: &View,
+    mut ids: Vec<PhotoId>,
+    ahead: &[DeviceId],
+) -> Result<Vec<PhotoId>, LibraryError> {
+    ids.retain(|id| view.is_pending(id).is_ok_and(|is_pending| !is_pending));
+    if ahead.is_empty() {
+        return Ok(ids);
+    }
+    let mut mine = Vec::new();
+    for id in ids {
+        if view.snapshot().holders(&id, ahead)?.is_empty() {
+            mine.push(id);
+        }
+    }
+    Ok(mine)
+}
+
+/// Reads the original of a photo. `None` if that is impossible here.
+async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>, LibraryError> {
+    let here = ingest.clone();
+    let began = Instant::now();
+    let read = ingest.blocking(move || {
+        let Some(photo) = here.shown().view().photo(&id)? else {
+            return Ok(None);
+        };
+        let recorded = Recorded {
+            id,
+            name: &photo.name,
+            metadata: &photo.metadata,
+            added_ms: photo.added_ms.unwrap_or(0),
+        };
+        let read = read_again(here.originals(), here.previews(), &recorded, &zone(&here));
+        match read {
+            Ok(metadata) => Ok(Some(LibraryEdit::Reread {
+                revision: READING_REVISION,
+                photos: vec![id],
+                metadata: metadata.map(Box::new),
+            })),
+            Err(PreviewError::Original(
+                OriginalError::NotFound { .. } | OriginalError::Damaged { .. },
+            )) => Ok(None),
+            Err(error) => Err(preview_error(here.layout().root(), error)),
+        }
+    });
+    let read = read.await?;
+    tokio::time::sleep(began.elapsed()).await;
+    Ok(read)
+}
+
+/// The time zone for dates in UTC. Which device imported them is not decisive any more.
+fn zone(ingest: &Ingest) -> TimeZone {
+    settings::household_zone(ingest).unwrap_or_else(TimeZone::system)
+}
+
+/// Writes all results of the journal into the ledger, and then deletes it.
+async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<(), LibraryError> {
+    let edits = journal.read()?;
+    // An earlier attempt may have written some of them.
+    let edits = ingest.read(move |view| {
+        let mut left = Vec::with_capacity(edits.len());
+        for edit in edits {
+            if let LibraryEdit::Reread { photos, .. } = &edit
+                && let [id] = photos[..]
+                && view.snapshot().is_outdated(&id)?
+            {
+                left.push((id, edit));
+            }
+        }
+        Ok(left)
+    });
+    let (mut same, mut better) = (Vec::new(), Vec::new());
+    let context = EditContext {
+        action: Some(journal.action()),
+        ..undoable_context()
+    };
+    for (id, edit) in edits.await?.value {
+        match &edit {
+            LibraryEdit::Reread { metadata: None, .. } => same.push(id),
+            _ => better.push(edit.encode_on(context)),
+        }
+    }
+    let same = same.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
+        let edit = LibraryEdit::Reread {
+            revision: READING_REVISION,
+            photos: photos.to_vec(),
+            metadata: None,
+        };
+        edit.encode()
+    });
+    for payload in same {
+        send(ingest, vec![payload]).await?;
+    }
+    let found = better.len();
+    for payloads in better.chunks(EDITS_PER_BATCH) {
+        send(ingest, payloads.to_vec()).await?;
+    }
+    tracing::info!(
+        photos = found,
+        "better dates, places or sizes were found for photos of an earlier version"
+    );
+    journal.clear()
+}

@@ -1,0 +1,175 @@
+//! Finds the photos and JSON files of a Google Takeout that earlier imports have added, so that its archives can be
+//! imported in any order.
+
+use std::sync::OnceLock;
+
+use kinfolio_catalog::{Photo, PhotoId, Precision, View, WallTime};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::file_names::{named, phrase};
+use kinfolio_core::query::SEARCH_LIMIT_MAX;
+use kinfolio_photos::described::late_json::{
+    DescribedPhoto, EarlierJsons, LateJson, folder_name, is_edited_copy,
+};
+use kinfolio_photos::pipeline::EarlierParts;
+use kinfolio_search::{Query, Sort};
+
+use crate::Ingest;
+
+/// Photos with a similar name among which edited versions are looked for.
+const SIMILAR_MAX: usize = 200;
+
+/// The library, as one import sees it.
+pub(crate) struct TakeoutParts {
+    ingest: Ingest,
+    /// Listed when the first photo of a Takeout has no JSON.
+    jsons: OnceLock<EarlierJsons>,
+}
+
+impl EarlierParts for TakeoutParts {
+    fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto> {
+        let view = self.ingest.shown().view();
+        let Some(photo) = json
+            .names
+            .iter()
+            .find_map(|name| self.described(&view, name, json))
+        else {
+            return Vec::new();
+        };
+        let copies = self.edited_copies(&view, &photo).unwrap_or_default();
+        [photo].into_iter().chain(copies).map(described).collect()
+    }
+
+    fn json(&self, folder: &str, photo: &str) -> Option<PhotoId> {
+        self.jsons().find(folder, photo)
+    }
+
+    fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto> {
+        let (name, mut photos) = (folder_name(folder), Vec::new());
+        let words = name.replace(['"', '“', '”', '„', '\\'], " ");
+        let listed = self.for_each(&format!("folder:\"{words}\" -type:file"), |photo| {
+            if folder_name(&photo.folder) == name {
+                photos.push(described(photo));
+            }
+        });
+        if let Err(error) = listed {
+            tracing::warn!(%error, "photos of earlier imports are not added to their album");
+        }
+        photos
+    }
+
+    fn album_json(&self, folder: &str) -> Option<PhotoId> {
+        self.jsons().album(folder)
+    }
+}
+
+fn described(photo: Photo) -> DescribedPhoto {
+    DescribedPhoto {
+        id: photo.id,
+        name: photo.name,
+        size: photo.size,
+    }
+}
+
+impl TakeoutParts {
+    pub(crate) fn new(ingest: Ingest) -> Self {
+        let jsons = OnceLock::new();
+        Self { ingest, jsons }
+    }
+
+    /// The photo with this name whose capture time or folder fits. `None` also if several do.
+    fn described(&self, view: &View, name: &str, json: &LateJson) -> Option<Photo> {
+        let mut photos = named(&self.ingest, view, name).ok()?;
+        let is_at_time = |photo: &Photo| is_taken_at(photo.metadata.taken.at, json.taken_ms);
+        let folder = folder_name(&json.folder);
+        match photos.iter().any(is_at_time) {
+            true => photos.retain(is_at_time),
+            false => {
+                photos.retain(|photo| !folder.is_empty() && folder_name(&photo.folder) == folder);
+            }
+        }
+        photos.pop().filter(|_| photos.is_empty())
+    }
+
+    fn edited_copies(&self, view: &View, original: &Photo) -> Option<Vec<Photo>> {
+        let query = phrase(original.name.rsplit_once('.')?.0)?;
+        let page = self
+            .ingest
+            .index()
+            .search(view, &query, Sort::Newest, None, SIMILAR_MAX);
+        let mut photos = view.photos(&page.ok()?.ids).ok()?;
+        let folder = folder_name(&original.folder);
+        photos.retain(|one| {
+            folder_name(&one.folder) == folder && is_edited_copy(&one.name, &original.name)
+        });
+        Some(photos)
+    }
+
+    fn jsons(&self) -> &EarlierJsons {
+        self.jsons.get_or_init(|| {
+            let mut jsons = EarlierJsons::default();
+            let listed = self.for_each("type:file", |file| {
+                jsons.add(&file.folder, &file.name, file.id);
+            });
+            if let Err(error) = listed {
+                tracing::warn!(%error, "JSON files of earlier imports are not used");
+            }
+            jsons
+        })
+    }
+
+    fn for_each(&self, query: &str, mut each: impl FnMut(Photo)) -> Result<(), LibraryError> {
+        let view = self.ingest.shown().view();
+        let query = Query::parse(query).map_err(LibraryError::BadQuery)?;
+        let mut cursor: Option<String> = None;
+        loop {
+            let (index, limit) = (self.ingest.index(), SEARCH_LIMIT_MAX as usize);
+            let page = index.search(&view, &query, Sort::Newest, cursor.as_deref(), limit)?;
+            view.photos(&page.ids)?.into_iter().for_each(&mut each);
+            cursor = page.next;
+            if cursor.is_none() {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// Whether a camera's clock can have shown this at a moment, in some time zone.
+fn is_taken_at(clock: WallTime, moment_ms: Option<i64>) -> bool {
+    const QUARTER_MS: i64 = 15 * 60_000;
+    const ZONE_MAX_MS: i64 = 14 * 3_600_000;
+    let Some(moment_ms) = moment_ms.filter(|_| clock.precision == Precision::Time) else {
+        return false;
+    };
+    // Google Photos counts whole seconds.
+    let ahead_ms = clock.wall_ms - clock.wall_ms.rem_euclid(1_000) - moment_ms;
+    match clock.offset_minutes {
+        Some(offset) => ahead_ms == i64::from(offset) * 60_000,
+        None => ahead_ms.abs() <= ZONE_MAX_MS && ahead_ms % QUARTER_MS == 0,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_moment_is_recognised_on_clocks_of_all_time_zones() {
+        let moment_ms = Some(1_564_610_400_000); // 2019-07-31T22:00:00Z
+        for (clock, expect) in [
+            ("2019-08-01T00:00:00+02:00", true),
+            ("2019-08-01T00:00:00-00:00", true),
+            ("2019-08-01T03:45:00.250-00:00", true),
+            ("2019-08-01T00:00:00+03:00", false),
+            ("2019-08-01T00:07:00-00:00", false),
+            ("2019-08-02T00:00:00-00:00", false),
+            ("2019-08-01", false),
+        ] {
+            assert_eq!(
+                is_taken_at(clock.parse().unwrap(), moment_ms),
+                expect,
+                "{clock}"
+            );
+        }
+        assert!(!is_taken_at(WallTime::default(), None));
+    }
+}

@@ -1,0 +1,400 @@
+//! Uploads that continue after an interruption.
+//!
+//! Each has two files in `uploads/`: the bytes so far, and a record with the number of them that are synced. A crash
+//! can leave more bytes than that, which are cut off. A complete upload is stored like any other. Its record stays for
+//! a day, so that a client that missed the last answer does not send the file again.
+
+use std::collections::HashMap;
+use std::io::{self, SeekFrom};
+use std::path::PathBuf;
+use std::sync::{Arc, Weak};
+use std::time::{Duration, SystemTime};
+
+use bytes::Bytes;
+use futures_util::{Stream, StreamExt};
+use jiff::tz::TimeZone;
+use kinfolio_catalog::{ImportId, SenderId};
+use kinfolio_common::{files, random};
+use kinfolio_core::background::{Errors, Next, Worker};
+use kinfolio_core::error::{Code, LibraryError};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use tokio::fs::{self, File, OpenOptions};
+use tokio::io::{AsyncSeekExt, AsyncWriteExt};
+use tokio::sync::{OwnedMutexGuard, watch};
+use tokio_util::io::ReaderStream;
+
+use super::{Upload, check_name, store};
+use crate::Ingest;
+use crate::error::IngestError;
+
+/// How long an upload is kept after its last change.
+pub const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
+
+/// A crash loses at most this many bytes of an upload.
+const SYNC_BYTES: u64 = 32 << 20;
+
+const PIECE_BYTES: usize = 512 << 10;
+
+kinfolio_common::hex_id!(
+    /// Identifies an upload. It is random, so only its client knows it.
+    UploadId, 16, "an upload id"
+);
+
+/// Why an upload cannot continue.
+#[derive(Debug, thiserror::Error)]
+pub enum ResumeError {
+    /// It never existed, was cancelled or has expired.
+    #[error("there is no upload with the id {0}, or it has expired: start it again")]
+    Unknown(UploadId),
+    /// The client continues at another place.
+    #[error("this upload has {stored} bytes, not {given}: continue it at {stored}")]
+    OtherOffset {
+        /// What is stored.
+        stored: u64,
+        /// What the client said.
+        given: u64,
+    },
+    /// The client sent more than it had announced.
+    #[error(
+        "this upload was announced with {0} bytes, and more were sent: start it again with the right length"
+    )]
+    TooLong(u64),
+    /// The library failed.
+    #[error(transparent)]
+    Library(#[from] LibraryError),
+}
+
+impl ResumeError {
+    /// The kind of error with its stable name.
+    pub fn code(&self) -> Code {
+        match self {
+            Self::Unknown(_) => Code::NotFound("upload_unknown"),
+            Self::OtherOffset { .. } => Code::Conflict("other_offset"),
+            Self::TooLong(_) => Code::TooLarge("upload_too_large"),
+            Self::Library(error) => error.code(),
+        }
+    }
+}
+
+/// The state of an upload, as its record has it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Progress {
+    /// The size of the whole file in bytes.
+    pub length: u64,
+    /// How many bytes are safe.
+    pub offset: u64,
+    /// The id of the photo in hex, once it is in the library.
+    pub photo: Option<String>,
+    /// What the client said about the upload, in its own words.
+    pub note: Option<String>,
+    name: String,
+    modified: Option<SystemTime>,
+    zone: Option<String>,
+    import: Option<ImportId>,
+    #[serde(default)]
+    sender: Option<SenderId>,
+}
+
+/// The uploads that requests work on.
+#[derive(Default)]
+pub(crate) struct Active(Mutex<HashMap<UploadId, Weak<Turns>>>);
+
+#[derive(Default)]
+struct Turns {
+    lock: Arc<tokio::sync::Mutex<()>>,
+    /// Number of requests that have asked for a turn.
+    asked: watch::Sender<u64>,
+}
+
+/// One request's exclusive use of an upload.
+struct Turn {
+    ingest: Ingest,
+    id: UploadId,
+    turns: Arc<Turns>,
+    number: u64,
+    _locked: OwnedMutexGuard<()>,
+}
+
+/// Begins an upload of `length` bytes. Sidecars are not supported.
+///
+/// # Errors
+/// The name is too long, the file is empty or too large, or the disk is full.
+pub async fn create(
+    ingest: &Ingest,
+    about: Upload,
+    length: u64,
+    note: Option<String>,
+) -> Result<UploadId, LibraryError> {
+    check_name(&about.name)?;
+    let max = ingest.settings().limits.upload_bytes_max;
+    if length > max {
+        return Err(IngestError::UploadTooLarge { max }.into());
+    }
+    if length == 0 {
+        let empty = kinfolio_photos::OriginalError::Empty { path: about.name };
+        return Err(ingest.original_error(empty));
+    }
+    let turn = Turn::take(ingest, UploadId(random())).await;
+    let folder = fs::create_dir_all(ingest.layout().uploads()).await;
+    folder.map_err(|error| turn.failed(error))?;
+    let progress = Progress {
+        length,
+        offset: 0,
+        photo: None,
+        note,
+        name: about.name,
+        modified: about.modified,
+        zone: about
+            .zone
+            .and_then(|zone| zone.iana_name().map(str::to_owned)),
+        import: about.import,
+        sender: about.sender,
+    };
+    turn.save(&progress).await?;
+    Ok(turn.id)
+}
+
+/// How far an upload is. A request that still sends bytes is stopped first.
+///
+/// # Errors
+/// It is unknown, or it is complete and cannot be stored.
+pub async fn progress(ingest: &Ingest, id: UploadId) -> Result<Progress, ResumeError> {
+    let here = ingest.clone();
+    uninterrupted(ingest, async move {
+        let turn = Turn::take(&here, id).await;
+        turn.finish(turn.load().await?).await
+    })
+    .await
+}
+
+/// Adds bytes at `offset`. What has arrived is kept if the stream fails. With the last byte, the file is stored.
+///
+/// # Errors
+/// The upload is unknown or at another offset, the stream failed or is too long, or the disk is full.
+pub async fn append<S>(
+    ingest: &Ingest,
+    id: UploadId,
+    offset: u64,
+    bytes: S,
+) -> Result<Progress, ResumeError>
+where
+    S: Stream<Item = io::Result<Bytes>> + Send + Unpin + 'static,
+{
+    let here = ingest.clone();
+    uninterrupted(ingest, async move {
+        let turn = Turn::take(&here, id).await;
+        let mut progress = turn.load().await?;
+        if progress.offset != offset {
+            let (stored, given) = (progress.offset, offset);
+            return Err(ResumeError::OtherOffset { stored, given });
+        }
+        if progress.offset < progress.length {
+            turn.receive(&mut progress, bytes).await?;
+        }
+        turn.finish(progress).await
+    })
+    .await
+}
+
+/// Deletes an upload. A photo that it has added stays.
+///
+/// # Errors
+/// It is unknown, or cannot be deleted.
+pub async fn cancel(ingest: &Ingest, id: UploadId) -> Result<(), ResumeError> {
+    let turn = Turn::take(ingest, id).await;
+    turn.load().await?;
+    Ok(turn.delete().await?)
+}
+
+/// Finishes the work even if the client disconnects.
+async fn uninterrupted<F>(ingest: &Ingest, work: F) -> Result<Progress, ResumeError>
+where
+    F: Future<Output = Result<Progress, ResumeError>> + Send + 'static,
+{
+    let done = ingest.tasks().spawn(work).await;
+    done.map_err(|_| LibraryError::Closing)?
+}
+
+impl Turn {
+    /// A client that continues has given up its earlier request, whose connection may still look open.
+    async fn take(ingest: &Ingest, id: UploadId) -> Self {
+        let turns = {
+            let mut active = ingest.state.uploads.0.lock();
+            active.retain(|_, turns| turns.strong_count() > 0);
+            let turns = active.get(&id).and_then(Weak::upgrade).unwrap_or_default();
+            active.insert(id, Arc::downgrade(&turns));
+            turns
+        };
+        let mut number = 0;
+        turns.asked.send_modify(|asked| {
+            *asked += 1;
+            number = *asked;
+        });
+        Self {
+            ingest: ingest.clone(),
+            id,
+            _locked: Arc::clone(&turns.lock).lock_owned().await,
+            turns,
+            number,
+        }
+    }
+
+    fn path(&self, extension: &str) -> PathBuf {
+        self.ingest
+            .layout()
+            .uploads()
+            .join(format!("{}.{extension}", self.id))
+    }
+
+    fn failed(&self, error: io::Error) -> LibraryError {
+        match files::is_disk_full(&error) {
+            true => self.ingest.disk_full(),
+            false => LibraryError::io("store an upload in", &self.ingest.layout().uploads(), error),
+        }
+    }
+
+    async fn load(&self) -> Result<Progress, ResumeError> {
+        match fs::read(self.path("json")).await {
+            Ok(bytes) => serde_json::from_slice(&bytes).map_err(|_| ResumeError::Unknown(self.id)),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                Err(ResumeError::Unknown(self.id))
+            }
+            Err(error) => Err(self.failed(error).into()),
+        }
+    }
+
+    async fn save(&self, progress: &Progress) -> Result<(), LibraryError> {
+        let (path, bytes) = (
+            self.path("json"),
+            serde_json::to_vec(progress).unwrap_or_default(),
+        );
+        let write = move || Ok(files::replace_durably(&path, &bytes));
+        let written = self.ingest.blocking(write).await?;
+        written.map_err(|error| self.failed(error))
+    }
+
+    async fn delete(&self) -> Result<(), LibraryError> {
+        for extension in ["part", "json"] {
+            let deleted = files::ignore_missing(fs::remove_file(self.path(extension)).await);
+            deleted.map_err(|error| self.failed(error))?;
+        }
+        Ok(())
+    }
+
+    async fn receive(
+        &self,
+        progress: &mut Progress,
+        mut bytes: impl Stream<Item = io::Result<Bytes>> + Unpin,
+    ) -> Result<(), ResumeError> {
+        let failed = |error| self.failed(error);
+        let mut options = OpenOptions::new();
+        let file = options.create(true).truncate(false).write(true);
+        let mut file = file.open(self.path("part")).await.map_err(failed)?;
+        if file.metadata().await.map_err(failed)?.len() < progress.offset {
+            // Somebody has deleted the bytes.
+            self.delete().await?;
+            return Err(ResumeError::Unknown(self.id));
+        }
+        file.set_len(progress.offset).await.map_err(failed)?;
+        let mut written = file.seek(SeekFrom::End(0)).await.map_err(failed)?;
+        let (mut asked, closing) = (self.turns.asked.subscribe(), self.ingest.closing());
+        let broken = |detail: String| Err(LibraryError::UploadBroken { detail });
+        let ended = loop {
+            let piece = tokio::select! {
+                piece = bytes.next() => piece,
+                _ = asked.wait_for(|asked| *asked != self.number) => break broken("another request continues it".to_owned()),
+                () = closing.cancelled() => break Err(LibraryError::Closing),
+            };
+            let piece = match piece {
+                Some(Ok(piece)) => piece,
+                Some(Err(error)) => break broken(error.to_string()),
+                None => break Ok(()),
+            };
+            written += piece.len() as u64;
+            if written > progress.length {
+                return Err(ResumeError::TooLong(progress.length));
+            }
+            file.write_all(&piece).await.map_err(failed)?;
+            if written - progress.offset >= SYNC_BYTES {
+                self.sync(&mut file, progress, written).await?;
+            }
+        };
+        self.sync(&mut file, progress, written).await?;
+        Ok(ended?)
+    }
+
+    async fn sync(
+        &self,
+        file: &mut File,
+        progress: &mut Progress,
+        written: u64,
+    ) -> Result<(), LibraryError> {
+        file.flush().await.map_err(|error| self.failed(error))?;
+        file.sync_data().await.map_err(|error| self.failed(error))?;
+        progress.offset = written;
+        self.save(progress).await
+    }
+
+    /// Stores a complete upload in the library. Doing that twice adds the photo once.
+    async fn finish(&self, mut progress: Progress) -> Result<Progress, ResumeError> {
+        if progress.offset < progress.length || progress.photo.is_some() {
+            return Ok(progress);
+        }
+        let file = match File::open(self.path("part")).await {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                return Err(ResumeError::Unknown(self.id));
+            }
+            file => file.map_err(|error| self.failed(error))?,
+        };
+        let about = Upload {
+            name: progress.name.clone(),
+            modified: progress.modified,
+            zone: progress
+                .zone
+                .as_deref()
+                .and_then(|name| TimeZone::get(name).ok()),
+            import: progress.import,
+            sender: progress.sender,
+            ..Upload::default()
+        };
+        let bytes = ReaderStream::with_capacity(file, PIECE_BYTES);
+        progress.photo = Some(store(&self.ingest, about, bytes).await?.id.to_string());
+        self.save(&progress).await?;
+        let deleted = fs::remove_file(self.path("part")).await;
+        deleted.map_err(|error| self.failed(error))?;
+        Ok(progress)
+    }
+}
+
+/// Deletes uploads that have not changed for a day.
+pub(crate) struct Expiring;
+
+impl Worker<Ingest> for Expiring {
+    const ERRORS: Errors<Ingest> = Errors::Log("expired uploads are not deleted yet");
+
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next, LibraryError> {
+        let folder = ingest.layout().uploads();
+        let expired = ingest.blocking(move || {
+            let mut changed: HashMap<UploadId, SystemTime> = HashMap::new();
+            for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
+                let id = entry
+                    .path()
+                    .file_stem()
+                    .and_then(|stem| stem.to_str()?.parse().ok());
+                if let (Some(id), Ok(time)) =
+                    (id, entry.metadata().and_then(|file| file.modified()))
+                {
+                    let latest = changed.entry(id).or_insert(time);
+                    *latest = time.max(*latest);
+                }
+            }
+            changed.retain(|_, time| time.elapsed().is_ok_and(|age| age > KEPT));
+            Ok(changed)
+        });
+        for id in expired.await?.into_keys() {
+            Turn::take(ingest, id).await.delete().await?;
+        }
+        Ok(Next::After(KEPT / 24))
+    }
+}

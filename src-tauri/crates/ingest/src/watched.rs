@@ -1,0 +1,313 @@
+//! Watched folders: this device imports the photos and videos that appear in them. The list is this device's own,
+//! because paths mean nothing on others.
+
+mod scanner;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::time::{Duration, Instant};
+use std::{fs, io};
+
+use kinfolio_catalog::{LabelKind, labels};
+use kinfolio_common::now_ms;
+use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::files::write_durably;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+use tokio_util::sync::CancellationToken;
+
+use crate::import::{self, JobState, Request};
+use crate::{Ingest, unfinished};
+use scanner::Scanner;
+
+const FOLDERS_MAX: usize = 100;
+
+/// The shortest and the longest pause between two looks at a folder.
+const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
+
+/// The pause is this many times as long as the look, unless files are waiting.
+const REST: u32 = 500;
+
+/// A folder to watch.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Folder {
+    /// Its absolute path.
+    pub path: PathBuf,
+    /// Tags for its photos.
+    pub tags: Vec<String>,
+    /// Albums for its photos.
+    pub albums: Vec<String>,
+}
+
+/// How watching a folder goes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Status {
+    /// Whether the folder is not there. Watching continues when it is back.
+    pub is_missing: bool,
+    /// Files that are not imported yet, for example because they still grow.
+    pub waiting: usize,
+    /// Photos added since the library was opened.
+    pub added: u64,
+    /// When the last of them was added, in Unix milliseconds.
+    pub added_ms: Option<i64>,
+    /// Why files could not be imported. They are tried again.
+    pub trouble: Option<String>,
+}
+
+/// Why a folder cannot be watched, or no longer be watched.
+#[derive(Debug, thiserror::Error)]
+pub enum WatchError {
+    /// It does not exist, is a file, or is part of the library.
+    #[error("{} is not a folder, or it is part of the library: check the path", .0.display())]
+    NotAFolder(PathBuf),
+    /// It is not in the list.
+    #[error("{} is not watched: `kinfolio import --watch` lists the folders that are", .0.display())]
+    Unknown(PathBuf),
+    /// The library failed.
+    #[error(transparent)]
+    Library(#[from] LibraryError),
+}
+
+impl WatchError {
+    /// The kind of error with its stable name.
+    pub fn code(&self) -> Code {
+        match self {
+            Self::NotAFolder(_) => Code::BadInput("not_a_folder"),
+            Self::Unknown(_) => Code::NotFound("not_watched"),
+            Self::Library(error) => error.code(),
+        }
+    }
+}
+
+/// What a library keeps in memory about its watched folders.
+#[derive(Default)]
+pub(crate) struct State {
+    /// Set once this process watches.
+    started: OnceLock<()>,
+    running: Mutex<BTreeMap<PathBuf, (CancellationToken, Status)>>,
+    /// Locked while the list changes.
+    changing: Mutex<()>,
+}
+
+fn list_file(ingest: &Ingest) -> PathBuf {
+    ingest.layout().watched().join("folders.json")
+}
+
+/// The file with the fingerprints of what was seen in a folder.
+fn seen_file(ingest: &Ingest, folder: &Path) -> PathBuf {
+    let hash = Sha256::digest(folder.as_os_str().as_encoded_bytes());
+    ingest
+        .layout()
+        .watched()
+        .join(format!("{}.seen", hex::encode(&hash[..8])))
+}
+
+fn folders(ingest: &Ingest) -> Result<Vec<Folder>, LibraryError> {
+    let path = list_file(ingest);
+    match fs::read(&path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?)) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
+        read => read.map_err(|source| LibraryError::io("read", &path, source)),
+    }
+}
+
+/// The watched folders. They have no status if this process does not watch.
+///
+/// # Errors
+/// The list cannot be read.
+pub fn list(ingest: &Ingest) -> Result<Vec<(Folder, Option<Status>)>, LibraryError> {
+    let (folders, running) = (folders(ingest)?, ingest.state.watched.running.lock());
+    let with_status = |folder: Folder| {
+        let status = running.get(&folder.path).map(|(_, status)| status.clone());
+        (folder, status)
+    };
+    Ok(folders.into_iter().map(with_status).collect())
+}
+
+/// Watches a folder from now on, and imports what is in it. If it is watched already, its labels are replaced.
+///
+/// # Errors
+/// It is no folder, a label is not valid, or the list cannot be written.
+pub async fn add(ingest: &Ingest, mut folder: Folder) -> Result<(), WatchError> {
+    folder.tags = labels(LabelKind::Tags, &folder.tags).map_err(LibraryError::BadLabel)?;
+    folder.albums = labels(LabelKind::Albums, &folder.albums).map_err(LibraryError::BadLabel)?;
+    folder.path = folder.path.components().collect();
+    let root = tokio::fs::canonicalize(ingest.layout().root())
+        .await
+        .unwrap_or_default();
+    let real = tokio::fs::canonicalize(&folder.path).await;
+    if !real.is_ok_and(|real| real.is_dir() && !real.starts_with(root))
+        || folder.path.to_str().is_none()
+    {
+        return Err(WatchError::NotAFolder(folder.path));
+    }
+    Ok(replace(ingest, folder.path.clone(), Some(folder)).await?)
+}
+
+/// Stops watching a folder. Its photos stay.
+///
+/// # Errors
+/// It is not watched, or the list cannot be written.
+pub async fn remove(ingest: &Ingest, path: PathBuf) -> Result<(), WatchError> {
+    match folders(ingest)?
+        .into_iter()
+        .find(|folder| folder.path == path)
+    {
+        Some(folder) => Ok(replace(ingest, folder.path, None).await?),
+        None => Err(WatchError::Unknown(path)),
+    }
+}
+
+async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result<(), LibraryError> {
+    let here = ingest.clone();
+    let change = move || {
+        let _changing = here.state.watched.changing.lock();
+        let mut all = folders(&here)?;
+        if with.as_ref().is_some_and(|folder| all.contains(folder)) {
+            return Ok(());
+        }
+        all.retain(|folder| folder.path != path);
+        all.extend(with.clone());
+        if all.len() > FOLDERS_MAX {
+            return Err(LibraryError::TooMany {
+                what: "watched folders",
+                max: FOLDERS_MAX,
+            });
+        }
+        let folder = here.layout().watched();
+        fs::create_dir_all(&folder)
+            .map_err(|source| LibraryError::io("create", &folder, source))?;
+        write_durably(
+            &list_file(&here),
+            &serde_json::to_vec_pretty(&all).unwrap_or_default(),
+        )?;
+        if let Some((stop, _)) = here.state.watched.running.lock().remove(&path) {
+            stop.cancel();
+        }
+        match with {
+            Some(folder) if here.state.watched.started.get().is_some() => spawn(&here, folder),
+            Some(_) => {}
+            // At worst, it takes a little room.
+            None => drop(fs::remove_file(seen_file(&here, &path))),
+        }
+        Ok(())
+    };
+    ingest.blocking(change).await
+}
+
+/// Begins to watch, until the library closes.
+pub fn start(ingest: &Ingest) {
+    let _changing = ingest.state.watched.changing.lock();
+    if ingest.state.watched.started.set(()).is_ok() {
+        let folders =
+            folders(ingest).inspect_err(|error| tracing::error!(%error, "no folder is watched"));
+        folders
+            .into_iter()
+            .flatten()
+            .for_each(|folder| spawn(ingest, folder));
+    }
+}
+
+fn spawn(ingest: &Ingest, folder: Folder) {
+    let (here, stop) = (ingest.clone(), ingest.closing().child_token());
+    ingest
+        .state
+        .watched
+        .running
+        .lock()
+        .insert(folder.path.clone(), (stop.clone(), Status::default()));
+    ingest
+        .tasks()
+        .spawn(async move { stop.run_until_cancelled(watch(&here, &folder)).await });
+}
+
+async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
+    let own = tokio::fs::canonicalize(ingest.layout().root())
+        .await
+        .unwrap_or_default();
+    let mut scanner = Scanner::new(folder.path.clone(), own, seen_file(ingest, &folder.path));
+    let mut status = Status::default();
+    loop {
+        let (began, before) = (Instant::now(), status.clone());
+        // A share that hangs must not keep the library from closing, so the library does not wait for this.
+        let look = tokio::task::spawn_blocking(move || (scanner.look(Instant::now()), scanner));
+        let ready;
+        (ready, scanner) = look.await.ok()?;
+        let rest = if scanner.waiting() == 0 { REST } else { 1 };
+        let mut pause = (began.elapsed() * rest).clamp(PAUSES.0, PAUSES.1);
+        let mut failure = None;
+        if !ready.is_empty() {
+            let request = Request {
+                paths: ready,
+                tags: folder.tags.clone(),
+                albums: folder.albums.clone(),
+            };
+            let job = import::automatically(ingest, request).await;
+            if let Err(error) = unfinished::trash_by_name(ingest, job.ids.clone()).await {
+                tracing::warn!(%error, "unfinished copies of new photos may remain");
+            }
+            status.added += job.added;
+            status.added_ms = if job.added > 0 {
+                Some(now_ms())
+            } else {
+                status.added_ms
+            };
+            pause = if job.state == JobState::Done {
+                Duration::ZERO
+            } else {
+                PAUSES.1
+            };
+            failure.clone_from(&job.error);
+            if job.state == JobState::Done {
+                let note = move || {
+                    scanner.imported(&job.paths, &job.rejected);
+                    scanner
+                };
+                scanner = tokio::task::spawn_blocking(note).await.ok()?;
+            }
+        }
+        (status.is_missing, status.waiting) = (scanner.is_missing(), scanner.waiting());
+        status.trouble = failure.or_else(|| scanner.trouble());
+        if (status.is_missing, &status.trouble) != (before.is_missing, &before.trouble) {
+            let path = folder.path.display();
+            tracing::info!(%path, is_missing = status.is_missing, trouble = status.trouble, "a watched folder changed");
+        }
+        ingest.state.watched.running.lock().get_mut(&folder.path)?.1 = status.clone();
+        tokio::time::sleep(pause).await;
+    }
+}
+
+/// The `DCIM` folders of the cards and cameras that are plugged in. It blocks.
+pub fn cards() -> Vec<PathBuf> {
+    let inside = |folder: PathBuf| {
+        fs::read_dir(folder)
+            .into_iter()
+            .flatten()
+            .flatten()
+            .map(|entry| entry.path())
+    };
+    let mounts: Vec<_> = match std::env::var_os("KINFOLIO_MOUNTS") {
+        Some(folder) => inside(folder.into()).collect(),
+        None if cfg!(windows) => ('D'..='Z')
+            .map(|drive| format!("{drive}:\\").into())
+            .collect(),
+        None => {
+            let user = std::env::var("USER").unwrap_or_default();
+            let folders = [
+                "/media",
+                "/Volumes",
+                &format!("/media/{user}"),
+                &format!("/run/media/{user}"),
+            ];
+            folders
+                .into_iter()
+                .map(PathBuf::from)
+                .flat_map(inside)
+                .collect()
+        }
+    };
+    let cards: std::collections::BTreeSet<_> =
+        mounts.into_iter().map(|mount| mount.join("DCIM")).collect();
+    cards.into_iter().filter(|folder| folder.is_dir()).collect()
+}

@@ -1,0 +1,338 @@
+//! Finds the files of a watched folder that are new and no longer change.
+//!
+//! It needs no events from the system, which network shares do not send. Each look compares the times of the folders,
+//! and lists only those that have changed. From time to time it lists all, because a file can change without its
+//! folder. It never compares the times of files with this device's clock: a share has a clock of its own.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::fs::{self, OpenOptions};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant, SystemTime};
+
+use kinfolio_messages::Message;
+use kinfolio_photos::arriving::{self, Arrival};
+use kinfolio_photos::names::escaped_path;
+use kinfolio_photos::pipeline::is_passed_over;
+use sha2::{Digest, Sha256};
+
+/// A file is imported when it has not changed for this long. Some file systems count time in steps of two seconds.
+const SETTLED: Duration = Duration::from_secs(3);
+
+/// The same for a file whose end is missing. By then it is damaged, not slow.
+const ABANDONED: Duration = Duration::from_secs(24 * 3600);
+
+/// The pause before a file that was incomplete or unreadable is read again, unless it changes.
+const RETRY: Duration = Duration::from_secs(60);
+
+/// All folders are listed after this time, or after this many times as long as that took.
+const FULL_LOOK: (Duration, u32) = (Duration::from_secs(30), 1000);
+
+/// Files in one import.
+const BATCH: usize = 500;
+
+/// The hash of a file's path, size and time.
+type Fingerprint = [u8; 16];
+
+struct Waiting {
+    fingerprint: Fingerprint,
+    /// Since when it has this fingerprint.
+    since: Instant,
+    /// When it is read next.
+    due: Instant,
+    trouble: Option<String>,
+}
+
+pub(super) struct Scanner {
+    root: PathBuf,
+    /// The library's own folder, canonical.
+    ingest: PathBuf,
+    seen_file: PathBuf,
+    /// Files that were imported or are no photos; `None` before the first look.
+    seen: Option<HashSet<Fingerprint>>,
+    /// The time of each folder, and until when it is listed although that stays the same.
+    folders: HashMap<PathBuf, (Option<SystemTime>, Option<Instant>)>,
+    unreadable: BTreeMap<PathBuf, String>,
+    waiting: BTreeMap<PathBuf, Waiting>,
+    next_full_look: Option<Instant>,
+    is_missing: bool,
+}
+
+impl Scanner {
+    pub(super) fn new(root: PathBuf, ingest: PathBuf, seen_file: PathBuf) -> Self {
+        Self {
+            root,
+            ingest,
+            seen_file,
+            seen: None,
+            folders: HashMap::new(),
+            unreadable: BTreeMap::new(),
+            waiting: BTreeMap::new(),
+            next_full_look: None,
+            is_missing: false,
+        }
+    }
+
+    pub(super) fn is_missing(&self) -> bool {
+        self.is_missing
+    }
+
+    pub(super) fn waiting(&self) -> usize {
+        self.waiting.len()
+    }
+
+    /// The first file or folder that cannot be read, with the reason.
+    pub(super) fn trouble(&self) -> Option<String> {
+        let files = self
+            .waiting
+            .iter()
+            .filter_map(|(path, file)| Some((path, file.trouble.as_ref()?)));
+        self.unreadable
+            .iter()
+            .chain(files)
+            .map(|(path, reason)| format!("{}: {reason}", escaped_path(path)))
+            .next()
+    }
+
+    /// Returns files to import. They are returned again until [`Scanner::imported`] is called.
+    pub(super) fn look(&mut self, now: Instant) -> Vec<PathBuf> {
+        self.is_missing = !self.root.is_dir();
+        if self.is_missing {
+            (
+                self.folders,
+                self.waiting,
+                self.unreadable,
+                self.next_full_look,
+            ) = Default::default();
+            return Vec::new();
+        }
+        let (began, is_full) = (
+            Instant::now(),
+            self.next_full_look.is_none_or(|next| next <= now),
+        );
+        let mut folders: Vec<_> = self.folders.keys().cloned().collect();
+        folders.extend((!self.folders.contains_key(&self.root)).then(|| self.root.clone()));
+        while let Some(folder) = folders.pop() {
+            let listed = self.look_at_folder(&folder, is_full, now, &mut folders);
+            match listed {
+                Ok(()) => drop(self.unreadable.remove(&folder)),
+                Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                    self.folders.remove(&folder);
+                    self.unreadable.remove(&folder);
+                }
+                Err(error) => {
+                    self.folders.insert(folder.clone(), (None, None));
+                    self.unreadable.insert(folder, error.to_string());
+                }
+            }
+        }
+        if is_full {
+            self.next_full_look = Some(now + FULL_LOOK.0.max(began.elapsed() * FULL_LOOK.1));
+        }
+        self.ready(now)
+    }
+
+    fn look_at_folder(
+        &mut self,
+        folder: &Path,
+        is_full: bool,
+        now: Instant,
+        new: &mut Vec<PathBuf>,
+    ) -> io::Result<()> {
+        let time = fs::metadata(folder)?.modified().ok();
+        let (known, until) = self.folders.entry(folder.to_owned()).or_default();
+        if *known != time || time.is_none() {
+            // A further change can have the same time.
+            (*known, *until) = (time, Some(now + SETTLED));
+        } else if until.take_if(|until| *until <= now).or(*until).is_none() && !is_full {
+            return Ok(());
+        }
+        for entry in fs::read_dir(folder)? {
+            let (path, kind) = entry.and_then(|entry| Ok((entry.path(), entry.file_type()?)))?;
+            if arriving::is_temporary(&path)
+                || self.folders.contains_key(&path)
+                || self.waiting.contains_key(&path)
+            {
+                continue;
+            }
+            if kind.is_dir() {
+                let is_library = fs::canonicalize(&path).is_ok_and(|real| real == self.ingest);
+                new.extend(
+                    (!is_library && !is_passed_over(&path, true, Path::exists)).then_some(path),
+                );
+            } else if let Some(fingerprint) = self.fingerprint(&path)
+                && !self.seen().contains(&fingerprint)
+            {
+                self.waiting.insert(
+                    path,
+                    Waiting {
+                        fingerprint,
+                        since: now,
+                        due: now + SETTLED,
+                        trouble: None,
+                    },
+                );
+            }
+        }
+        Ok(())
+    }
+
+    fn ready(&mut self, now: Instant) -> Vec<PathBuf> {
+        let (mut ready, mut others) = (Vec::new(), Vec::new());
+        for (path, mut file) in std::mem::take(&mut self.waiting) {
+            if ready.len() < BATCH {
+                let Some(fingerprint) = self.fingerprint(&path) else {
+                    continue;
+                };
+                if fingerprint != file.fingerprint {
+                    file = Waiting {
+                        fingerprint,
+                        since: now,
+                        due: now + SETTLED,
+                        trouble: None,
+                    };
+                } else if file.due <= now {
+                    match arriving::look_at(&path, &path) {
+                        Ok(Arrival::Other) => {
+                            others.push(fingerprint);
+                            continue;
+                        }
+                        Ok(Arrival::Incomplete) if now - file.since < ABANDONED => {
+                            file.due = now + RETRY;
+                        }
+                        Ok(_) => ready.push(path.clone()),
+                        Err(error) => {
+                            (file.due, file.trouble) = (now + RETRY, Some(error.to_string()));
+                        }
+                    }
+                }
+            }
+            self.waiting.insert(path, file);
+        }
+        self.remember(&others);
+        ready
+    }
+
+    /// Notes that these files are in the library, except the rejected ones.
+    pub(super) fn imported(&mut self, paths: &[PathBuf], rejected: &[(String, Message)]) {
+        let mut done = Vec::new();
+        for path in paths {
+            match (
+                rejected
+                    .iter()
+                    .find(|(shown, _)| *shown == escaped_path(path)),
+                self.waiting.get_mut(path),
+            ) {
+                (Some((_, reason)), Some(file)) => {
+                    (file.due, file.trouble) = (Instant::now() + RETRY, Some(reason.to_string()));
+                }
+                _ => done.extend(self.waiting.remove(path).map(|file| file.fingerprint)),
+            }
+        }
+        self.remember(&done);
+    }
+
+    /// `None` if it is not a regular file any more.
+    fn fingerprint(&self, path: &Path) -> Option<Fingerprint> {
+        let found = fs::metadata(path).ok().filter(fs::Metadata::is_file)?;
+        let time = found
+            .modified()
+            .ok()
+            .and_then(|time| jiff::Timestamp::try_from(time).ok())
+            .unwrap_or_default();
+        let hash = Sha256::new_with_prefix(
+            path.strip_prefix(&self.root)
+                .ok()?
+                .as_os_str()
+                .as_encoded_bytes(),
+        );
+        let hash = hash
+            .chain_update(found.len().to_be_bytes())
+            .chain_update(time.as_nanosecond().to_be_bytes());
+        hash.finalize().first_chunk().copied()
+    }
+
+    fn seen(&mut self) -> &mut HashSet<Fingerprint> {
+        let file = &self.seen_file;
+        self.seen.get_or_insert_with(|| {
+            fs::read(file)
+                .unwrap_or_default()
+                .as_chunks()
+                .0
+                .iter()
+                .copied()
+                .collect()
+        })
+    }
+
+    /// If the file is lost, the photos are hashed again after a restart, and found to be known.
+    fn remember(&mut self, fingerprints: &[Fingerprint]) {
+        if fingerprints.is_empty() {
+            return;
+        }
+        self.seen().extend(fingerprints);
+        let append = || {
+            let mut file = OpenOptions::new()
+                .create(true)
+                .append(true)
+                .open(&self.seen_file)?;
+            // A crash can leave a part of a fingerprint.
+            let padding = file.metadata()?.len().wrapping_neg() as usize % size_of::<Fingerprint>();
+            file.write_all(&[&vec![0; padding], fingerprints.as_flattened()].concat())
+        };
+        if let Err(error) = append() {
+            tracing::warn!(%error, "the files of a watched folder will be read again after a restart");
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PHOTO: &[u8] = b"\xff\xd8\xff\xc0\0\x03f\xff\xda\0\x02pixels\xff\xd9";
+
+    #[test]
+    fn files_are_ready_once_when_they_are_settled_and_complete() {
+        let (folder, state) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let at = |name: &str| folder.path().join(name);
+        let new = || {
+            Scanner::new(
+                folder.path().to_owned(),
+                state.path().to_owned(),
+                state.path().join("seen"),
+            )
+        };
+        let (mut scanner, start) = (new(), Instant::now());
+        let look = |scanner: &mut Scanner, seconds: u64| {
+            let ready = scanner.look(start + Duration::from_secs(seconds));
+            scanner.imported(&ready, &[]);
+            ready
+        };
+        fs::create_dir(at("deep")).unwrap();
+        for (name, bytes) in [
+            ("deep/a.jpg", PHOTO),
+            ("b.jpg.part", PHOTO),
+            ("c.jpg", &PHOTO[..15]),
+            ("d.pdf", b"%PDF-"),
+            ("e.jpg", b""),
+        ] {
+            fs::write(at(name), bytes).unwrap();
+        }
+        assert!(look(&mut scanner, 0).is_empty() && look(&mut scanner, 2).is_empty());
+        assert_eq!(look(&mut scanner, 4), [at("deep/a.jpg")]);
+        assert!(
+            look(&mut scanner, 3600).is_empty(),
+            "the rest of c.jpg may still come"
+        );
+
+        fs::rename(at("b.jpg.part"), at("b.jpg")).unwrap();
+        fs::write(at("e.jpg"), PHOTO).unwrap();
+        assert!(look(&mut scanner, 7200).is_empty());
+        assert_eq!(look(&mut scanner, 7204), [at("b.jpg"), at("e.jpg")]);
+        assert_eq!(look(&mut scanner, 25 * 3600), [at("c.jpg")]);
+
+        let mut restarted = new();
+        assert!(look(&mut restarted, 0).is_empty() && restarted.waiting() == 0);
+    }
+}

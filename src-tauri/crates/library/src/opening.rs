@@ -1,0 +1,183 @@
+//! Opens and closes a library, and hands each feature what it needs from the others.
+
+use std::future::ready;
+use std::path::Path;
+use std::sync::Arc;
+
+use futures_util::FutureExt;
+use kinfolio_access::Access;
+use kinfolio_access::secrets::Secrets;
+use kinfolio_backup::restore::ContinuationCheck;
+use kinfolio_backup::{Backup, Link};
+use kinfolio_core::background;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::event::Listener;
+use kinfolio_core::layout::Layout;
+use kinfolio_core::opening::{Parts, Stores};
+use kinfolio_core::query::Searcher;
+use kinfolio_core::rebuilding::Reporter;
+use kinfolio_export::Exporter;
+use kinfolio_ingest::Ingest;
+use kinfolio_node::{FileKind, FileOptions, FileRefused, NetworkOptions};
+use kinfolio_recognition::Recognizer;
+use kinfolio_replication::{FileProvider, Replication};
+use tokio::runtime::Handle;
+use tokio::sync::broadcast;
+
+use crate::event::Event;
+use crate::{Inner, Library, videos};
+
+/// Events that a slow listener may fall behind before it misses some.
+const EVENTS_BUFFERED: usize = 1024;
+
+impl Library {
+    /// Opens the library in `root`, brings its catalogue up to the chain's tip and starts to
+    /// follow the chain. Needs a tokio runtime with more than one thread.
+    ///
+    /// # Errors
+    /// There is no library, another process owns it, or it is damaged.
+    pub async fn open(root: &Path) -> Result<Self, LibraryError> {
+        Self::open_reporting(root, None, &Reporter::default()).await
+    }
+
+    /// Like [`Library::open`], but reports how far the catalogue is. With `options`, it also connects to the
+    /// household's other devices, at the addresses in `library.toml`.
+    ///
+    /// # Errors
+    /// As [`Library::open`].
+    pub async fn open_reporting(
+        root: &Path,
+        options: Option<NetworkOptions>,
+        reporter: &Reporter,
+    ) -> Result<Self, LibraryError> {
+        let (layout, reporter, is_node) = (Layout::new(root), reporter.clone(), options.is_some());
+        let read = tokio::task::spawn_blocking(move || Opened::read(&layout, options, &reporter));
+        let opened = async {
+            read.await
+                .map_err(|_| LibraryError::Closing)??
+                .start(is_node)
+                .await
+        };
+        opened.await.map_err(|error| match error {
+            LibraryError::Catalog(error) if error.is_disk_full() => LibraryError::DiskFull {
+                path: root.to_path_buf(),
+            },
+            other => other,
+        })
+    }
+
+    /// Starts the work of the backup. A long-running process needs this, a short command does not.
+    pub fn start_backup(&self) {
+        kinfolio_backup::start(self.backup(), Arc::new(self.replication().clone()));
+    }
+
+    /// Stops all work, stores the last changes in the backup, and seals the ledger. Afterwards every use case fails.
+    /// The library can be opened again as soon as the caller's clones are dropped.
+    pub async fn close(&self) {
+        self.stop_tasks().await;
+        kinfolio_backup::finish(self.backup()).await;
+        self.inner.core.close().await;
+    }
+}
+
+/// What is read from disk before any task runs.
+struct Opened {
+    parts: Parts,
+    link: Arc<Link>,
+    secrets: Arc<Secrets>,
+    findings: Arc<kinfolio_recognition::State>,
+}
+
+impl Opened {
+    fn read(
+        layout: &Layout,
+        mut options: Option<NetworkOptions>,
+        reporter: &Reporter,
+    ) -> Result<Self, LibraryError> {
+        let stores = Stores::open(layout.clone())?;
+        let secrets = Arc::new(Secrets::read(layout.secrets())?);
+        let findings = Arc::new(kinfolio_recognition::State::new(layout));
+        if let Some(options) = &mut options {
+            let (secrets, findings) = (secrets.clone(), findings.clone());
+            let files =
+                FileProvider::new(stores.served.clone(), move |file, offset| match file.kind {
+                    FileKind::Findings => {
+                        kinfolio_recognition::serve(findings.clone(), file.id, offset).boxed()
+                    }
+                    FileKind::Secrets => ready(Ok(secrets.serve())).boxed(),
+                    _ => ready(Err(FileRefused::NotHere)).boxed(),
+                });
+            options.files = Some(FileOptions {
+                files: Arc::new(files),
+                runtime: Handle::current(),
+            });
+        }
+        let permission = Arc::new(ContinuationCheck::of(layout.root()));
+        let parts = stores.with_ledger(options, Some(permission), reporter)?;
+        let link = Arc::new(Link::new(layout, &parts)?);
+        Ok(Self {
+            parts,
+            link,
+            secrets,
+            findings,
+        })
+    }
+
+    /// `is_node` says whether this process connects to other devices.
+    async fn start(self, is_node: bool) -> Result<Library, LibraryError> {
+        let events = broadcast::Sender::new(EVENTS_BUFFERED);
+        let core = self
+            .parts
+            .start(self.link.clone(), listener(&events, Event::Core))
+            .await?;
+        let access = Access::start(core.clone(), self.secrets, is_node);
+        let backup = Backup::new(core.clone(), self.link);
+        let replication = Replication::start(core.clone(), Arc::new(backup.clone()));
+        let ingest = Ingest::start(
+            core.clone(),
+            is_node,
+            listener(&events, |job| Event::Import(Box::new(job))),
+        );
+        let (files, imports) = (Arc::new(replication.clone()), ingest.clone());
+        let recognizer = Recognizer::new(
+            core.clone(),
+            self.findings,
+            files.clone(),
+            Arc::new(move || imports.is_importing()),
+            listener(&events, |()| Event::Recognition),
+        );
+        if is_node {
+            recognizer.start();
+        }
+        let searcher = Searcher::new(core.clone(), Arc::new(recognizer.clone()));
+        let exporter = Exporter::new(
+            searcher.clone(),
+            files,
+            listener(&events, |job| Event::Export(Box::new(job))),
+        );
+        let inner = Arc::new(Inner {
+            core,
+            access,
+            backup,
+            exporter,
+            ingest,
+            recognizer,
+            replication,
+            searcher,
+            events,
+            albums: Default::default(),
+            conversions: Default::default(),
+            phones: Default::default(),
+            redo: Default::default(),
+        });
+        let library = Library { inner };
+        background::start(&library, videos::Converting::default());
+        Ok(library)
+    }
+}
+
+/// Passes the events of one crate on. It is fine if nobody listens.
+fn listener<T: 'static>(events: &broadcast::Sender<Event>, event: fn(T) -> Event) -> Listener<T> {
+    let events = events.clone();
+    Arc::new(move |told| drop(events.send(event(told))))
+}

@@ -1,0 +1,79 @@
+//! Lists the photos that have changed since the last look at the catalogue.
+
+use std::collections::BTreeMap;
+
+use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
+use kinfolio_core::error::LibraryError;
+
+use crate::store::Record;
+
+/// How far the catalogue was looked at.
+#[derive(Clone, Default)]
+pub(crate) struct Seen {
+    cursor: Cursor,
+    revision: Revision,
+}
+
+impl Seen {
+    pub(crate) fn at(view: &View) -> Self {
+        Self {
+            cursor: view.cursor(),
+            revision: view.revision(),
+        }
+    }
+
+    pub(crate) fn is_at(&self, view: &View) -> bool {
+        self.revision == view.revision()
+    }
+
+    pub(crate) fn is_after(&self, other: &Self) -> bool {
+        self.revision > other.revision
+    }
+
+    /// The photos that may be different in `view`. The first time, and in another history, these are all.
+    pub(crate) fn changed(&self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
+        let (mut ids, mut cursor) = (Vec::new(), self.cursor);
+        while cursor != view.cursor() {
+            let (more, upto) = view.changes(cursor, usize::MAX)?;
+            ids.extend(more);
+            cursor = upto;
+        }
+        if self.cursor.height.is_some() {
+            ids.extend(view.alike_files(&ids)?);
+        }
+        Ok(ids)
+    }
+}
+
+/// The photos that are analysed: the pictures in the timeline.
+#[derive(Default)]
+pub(crate) struct Pictures {
+    /// Each with the quarter turns that people have given it.
+    pub(crate) turns: BTreeMap<PhotoId, u8>,
+    seen: Seen,
+}
+
+impl Pictures {
+    /// Whether a photo is one of them, and has no record yet for the way that it is turned.
+    pub(crate) fn is_open(&self, photo: &PhotoId, record: Option<&Record>) -> bool {
+        self.turns
+            .get(photo)
+            .is_some_and(|turns| record.is_none_or(|record| record.turns != *turns))
+    }
+
+    /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.
+    pub(crate) fn follow(&mut self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
+        if self.seen.revision >= view.revision() {
+            return Ok(Vec::new());
+        }
+        let changed = self.seen.changed(view)?;
+        for photo in &changed {
+            match view.turns_of_shown_picture(photo)? {
+                Some(turns) => self.turns.insert(*photo, turns),
+                None => self.turns.remove(photo),
+            };
+        }
+        self.seen = Seen::at(view);
+        Ok(changed)
+    }
+}

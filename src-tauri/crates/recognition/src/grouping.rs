@@ -1,0 +1,269 @@
+//! Keeps the groups of faces up to date.
+//!
+//! Clustering can take long, and runs in the background after new findings. Decisions are applied when the groups are
+//! read, so they show as soon as the catalogue has them.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use kinfolio_catalog::{FaceMark, LabelKind, PeopleInPhoto, PhotoId, Verdict, View};
+use kinfolio_common::files;
+use kinfolio_core::background::{Errors, Next, Worker};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::past::Past;
+use kinfolio_photos::described::{face_regions, kept};
+use kinfolio_vision::groups::{Groups, PhotoFaces};
+use kinfolio_vision::{Clusters, Job};
+use parking_lot::Mutex;
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
+
+use crate::Recognizer;
+use crate::changed::Seen;
+use crate::store::Record;
+
+/// After this many new faces the progress of clustering is saved, so that the next start is quick.
+const SAVED_EVERY: usize = 1_000;
+/// How long searches and photos wait for the first clusters, before they go on without them.
+const PATIENCE: Duration = Duration::from_secs(2);
+
+#[derive(Default)]
+pub(crate) struct Grouping {
+    clustering: Mutex<Clustering>,
+    shown: Mutex<Shown>,
+    /// Cancelled once the faces were clustered for the first time.
+    ready: CancellationToken,
+}
+
+#[derive(Default)]
+struct Clustering {
+    clusters: Clusters,
+    /// The version of the findings that was clustered last.
+    version: Option<u64>,
+    saved_faces: usize,
+}
+
+#[derive(Default)]
+struct Shown {
+    /// In the order in which they were made, so that new ones are at the end.
+    records: Vec<Arc<Record>>,
+    clusters: Vec<usize>,
+    /// `None` for photos that are not in the timeline.
+    people: HashMap<PhotoId, Option<PeopleInPhoto>>,
+    seen: Seen,
+    groups: Option<Arc<Groups>>,
+}
+
+/// Clusters new faces, and tells the listeners about all new findings.
+pub(crate) struct Regrouping;
+
+impl Worker<Recognizer> for Regrouping {
+    const ERRORS: Errors<Recognizer> = Errors::Log("faces are not grouped at the moment");
+    const COLLECT: Duration = Duration::from_secs(1);
+    const DELAY: Duration = Duration::from_secs(2);
+
+    fn own_changes(recognizer: &Recognizer) -> Option<watch::Receiver<()>> {
+        Some(recognizer.state.store.watch())
+    }
+
+    async fn round(&mut self, recognizer: &Recognizer) -> Result<Next, LibraryError> {
+        let (here, began) = (recognizer.clone(), Instant::now());
+        let has_findings =
+            move || cluster(&here).map(|()| here.state.store.path("findings").exists());
+        if recognizer.blocking(has_findings).await? {
+            recognizer.tell();
+        }
+        // In a large library this must not take most of the time of the analysis.
+        tokio::time::sleep(began.elapsed() * 4).await;
+        Ok(Next::Change)
+    }
+}
+
+/// The current groups. After a start this waits until the faces are clustered.
+pub(crate) async fn groups(recognizer: &Recognizer) -> Result<Arc<Groups>, LibraryError> {
+    let here = recognizer.clone();
+    let read = move || {
+        let grouping = &here.state.grouping;
+        if !grouping.ready.is_cancelled() {
+            cluster(&here)?;
+        }
+        let mut shown = grouping.shown.lock();
+        let view = here.shown().view();
+        if shown.records.is_empty() || !view.recognition()?.faces {
+            return Ok(Arc::default());
+        }
+        shown.groups(&view)
+    };
+    recognizer.blocking(read).await
+}
+
+/// The current groups, or none if that takes long.
+pub(crate) async fn groups_if_ready(recognizer: &Recognizer) -> Result<Arc<Groups>, LibraryError> {
+    let grouping = &recognizer.state.grouping;
+    if grouping.ready.is_cancelled() {
+        return groups(recognizer).await;
+    }
+    let soon = async {
+        if grouping.clustering.is_locked() {
+            grouping.ready.cancelled().await;
+        }
+        groups(recognizer).await
+    };
+    tokio::time::timeout(PATIENCE, soon)
+        .await
+        .unwrap_or_else(|_| Ok(Arc::default()))
+}
+
+fn cluster(recognizer: &Recognizer) -> Result<(), LibraryError> {
+    let state = &recognizer.state;
+    let mut clustering = state.grouping.clustering.lock();
+    let contents = state.store.contents()?;
+    let version = Some(contents.faces_version);
+    if clustering.version == version {
+        return Ok(());
+    }
+    let current = contents.current(Job::Faces).into_iter();
+    let mut records: Vec<_> = current
+        .flat_map(|(_, results)| results.by_photo.values().cloned())
+        .collect();
+    drop(contents);
+    records.sort_by_key(|record| record.made);
+    let clusters = clustering.of(recognizer, &records);
+
+    // Many photos are read while the last groups are still in use.
+    let view = recognizer.shown().view();
+    let shown = state.grouping.shown.lock();
+    let new: Vec<_> = records
+        .iter()
+        .filter(|record| !shown.people.contains_key(&record.photo))
+        .collect();
+    drop(shown);
+    let people = new
+        .into_iter()
+        .map(|record| Ok((record.photo, people(&view, &record.photo)?)));
+    let people: Vec<_> = people.collect::<Result<_, LibraryError>>()?;
+
+    let (seen, mut shown) = (Seen::at(&view), state.grouping.shown.lock());
+    shown.people.extend(people);
+    if shown.records.is_empty() || shown.seen.is_after(&seen) {
+        shown.seen = seen;
+    }
+    (shown.records, shown.clusters, shown.groups) = (records, clusters, None);
+    if shown.records.is_empty() {
+        *shown = Shown::default();
+    }
+    clustering.version = version;
+    state.grouping.ready.cancel();
+    Ok(())
+}
+
+impl Clustering {
+    fn of(&mut self, recognizer: &Recognizer, records: &[Arc<Record>]) -> Vec<usize> {
+        let faces = records.iter().flat_map(|record| {
+            record
+                .findings
+                .faces
+                .iter()
+                .map(|face| (record.photo, face.embedding.clone()))
+        });
+        let (faces, path): (Vec<_>, _) = (faces.collect(), recognizer.state.store.path("clusters"));
+        if self.version.is_none() {
+            let saved = std::fs::read(&path)
+                .ok()
+                .and_then(|bytes| postcard::from_bytes::<Vec<_>>(&bytes).ok());
+            self.saved_faces = saved.as_ref().map_or(0, Vec::len);
+            self.clusters.resume(&saved.unwrap_or_default(), &faces);
+        }
+        let clusters = self.clusters.of(&faces);
+        if faces.len().abs_diff(self.saved_faces) >= SAVED_EVERY
+            || (faces.len() >= SAVED_EVERY && !path.exists())
+        {
+            // Without the file the next start only takes longer.
+            let _ = files::replace(
+                &path,
+                &postcard::to_stdvec(&self.clusters.progress()).unwrap_or_default(),
+            );
+            self.saved_faces = faces.len();
+        }
+        clusters
+    }
+}
+
+impl Shown {
+    fn groups(&mut self, view: &View) -> Result<Arc<Groups>, LibraryError> {
+        if !self.seen.is_at(view) {
+            self.follow(view)?;
+        }
+        let groups = self.groups.get_or_insert_with(|| {
+            let mut rest = self.clusters.as_slice();
+            let photos = self.records.iter().filter_map(|record| {
+                let (photo, faces) = (record.photo, &record.findings.faces);
+                let clusters = rest.split_off(..faces.len())?;
+                Some(PhotoFaces {
+                    photo,
+                    faces,
+                    clusters,
+                    people: self.people.get(&photo)?.as_ref()?,
+                })
+            });
+            Arc::new(Groups::of(&photos.collect::<Vec<_>>()))
+        });
+        Ok(Arc::clone(groups))
+    }
+
+    fn follow(&mut self, view: &View) -> Result<(), LibraryError> {
+        let mut changed = self.seen.changed(view)?;
+        // A rename does not change the photos on which the person was rejected.
+        let rejects = |people: &PeopleInPhoto| {
+            people
+                .marks
+                .iter()
+                .any(|one| matches!(one.0.verdict, Verdict::IsNot(_)))
+        };
+        let rejecting = self
+            .people
+            .iter()
+            .filter(|(_, people)| people.as_ref().is_some_and(rejects));
+        changed.extend(rejecting.map(|(photo, _)| *photo));
+        for photo in changed {
+            if let Some(known) = self.people.get_mut(&photo) {
+                let now = people(view, &photo)?;
+                if *known != now {
+                    (*known, self.groups) = (now, None);
+                }
+            }
+        }
+        self.seen = Seen::at(view);
+        Ok(())
+    }
+}
+
+/// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
+fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>, LibraryError> {
+    if view.turns_of_shown_picture(photo)?.is_none() {
+        return Ok(None);
+    }
+    let mut people = view.people_in(photo)?;
+    if people.names.is_empty() {
+        return Ok(Some(people));
+    }
+    let past = Past::of(view, photo)?;
+    if let Some(sidecar) = past.sidecar().and_then(kept::unpack) {
+        let orientation = view
+            .photo(photo)?
+            .map_or(1, |photo| photo.metadata.orientation);
+        let regions = face_regions(&sidecar).into_iter().map(|(name, area)| {
+            let name = past.label_now(LabelKind::People, &name).unwrap_or(name);
+            (
+                FaceMark {
+                    area: area.upright(orientation),
+                    verdict: Verdict::Is(name),
+                },
+                0,
+            )
+        });
+        people.marks.splice(..0, regions);
+    }
+    Ok(Some(people))
+}

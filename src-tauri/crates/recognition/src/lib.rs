@@ -1,0 +1,122 @@
+//! Recognises faces, things and text, once per household. `docs/recognition.md` explains it.
+//!
+//! Findings stay out of the ledger: each device stores them, and copies those of the others. What people decide about
+//! faces is in the ledger. The groups of faces are computed from both.
+
+mod analysing;
+mod changed;
+pub mod decisions;
+mod error;
+mod exchange;
+mod grouping;
+pub mod people;
+mod search;
+mod status;
+mod store;
+mod switches;
+
+use std::ops::Deref;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kinfolio_core::event::Listener;
+use kinfolio_core::layout::Layout;
+use kinfolio_core::services::PhotoFiles;
+use kinfolio_core::{Core, background};
+use kinfolio_vision::Models;
+use parking_lot::Mutex;
+use tokio::sync::watch;
+
+pub use error::RecognitionError;
+pub use exchange::serve;
+pub use status::{JobStatus, Pause, Status, status};
+pub use switches::switch;
+
+/// The state of recognition on this device.
+pub struct State {
+    models: Models,
+    pub(crate) store: store::Store,
+    /// Wakes the work.
+    pub(crate) news: watch::Sender<()>,
+    served: Mutex<exchange::Served>,
+    activity: Mutex<status::Activity>,
+    grouping: grouping::Grouping,
+}
+
+impl State {
+    /// Reads nothing yet.
+    pub fn new(layout: &Layout) -> Self {
+        Self {
+            models: Models::new(model_folders(layout)),
+            store: store::Store::new(layout.recognised()),
+            news: watch::Sender::new(()),
+            served: Mutex::default(),
+            activity: Mutex::default(),
+            grouping: grouping::Grouping::default(),
+        }
+    }
+}
+
+/// What people have added comes before what was installed with the program.
+fn model_folders(layout: &Layout) -> Vec<PathBuf> {
+    let mut folders = vec![layout.models()];
+    folders.extend(std::env::var_os("KINFOLIO_MODELS").map(PathBuf::from));
+    if let Some(program) = std::env::current_exe()
+        .ok()
+        .as_deref()
+        .and_then(Path::parent)
+    {
+        folders.extend([
+            program.join("../lib/kinfolio/models"),
+            program.join("models"),
+        ]);
+    }
+    folders
+}
+
+/// Recognition in an open library; clones share it.
+#[derive(Clone)]
+pub struct Recognizer {
+    core: Core,
+    state: Arc<State>,
+    files: Arc<dyn PhotoFiles>,
+    is_importing: Arc<dyn Fn() -> bool + Send + Sync>,
+    listener: Listener<()>,
+}
+
+impl Recognizer {
+    /// The work pauses while `is_importing`. `listener` hears when more was recognised, or the state of the work changed.
+    pub fn new(
+        core: Core,
+        state: Arc<State>,
+        files: Arc<dyn PhotoFiles>,
+        is_importing: Arc<dyn Fn() -> bool + Send + Sync>,
+        listener: Listener<()>,
+    ) -> Self {
+        Self {
+            core,
+            state,
+            files,
+            is_importing,
+            listener,
+        }
+    }
+
+    /// Starts the background work of a device.
+    pub fn start(&self) {
+        background::start(self, analysing::Analysing::default());
+        background::start(self, grouping::Regrouping);
+    }
+
+    fn tell(&self) {
+        (self.listener)(());
+    }
+}
+
+impl Deref for Recognizer {
+    type Target = Core;
+
+    fn deref(&self) -> &Core {
+        &self.core
+    }
+}

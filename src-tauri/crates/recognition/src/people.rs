@@ -1,0 +1,284 @@
+//! People and their faces as the app shows them, what was recognised in one photo, and birthdays.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use jiff::Timestamp;
+use kinfolio_catalog::people::Birthday;
+use kinfolio_catalog::{
+    Adjustments, Area, Crop, FeatureLevel, LabelKind, Photo, PhotoId, SettingsChange,
+    SettingsError, View,
+};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::submit::{CommitState, record_settings};
+use kinfolio_core::{features, labels, photo, settings};
+use kinfolio_photos::{PreviewSize, preview};
+use kinfolio_vision::Job;
+use kinfolio_vision::groups::{Group, GroupId, Groups, Member};
+use kinfolio_vision::things::{self, Thing};
+
+use crate::error::RecognitionError;
+use crate::switches::orientation;
+use crate::{Recognizer, grouping};
+
+/// The edge of a face's picture in pixels.
+const FACE_PX: u32 = 192;
+/// The edge of that picture, in heights of the face.
+const FACE_MARGIN: f32 = 1.5;
+
+/// A person, with or without a name.
+#[derive(Clone, Debug)]
+pub struct Person {
+    /// Their group.
+    pub id: GroupId,
+    /// Number of photos with their name or their face.
+    pub photos: u64,
+    /// Number of their faces that nobody has confirmed.
+    pub suggestions: u64,
+    /// The face that stands for them.
+    pub cover: Option<Member>,
+    /// Whether they are hidden.
+    pub is_hidden: bool,
+    /// When they were born.
+    pub birthday: Option<Birthday>,
+}
+
+impl Person {
+    fn of(id: GroupId, group: &Group) -> Self {
+        Self {
+            id,
+            photos: group.photos().len() as u64,
+            suggestions: group.suggestions().len() as u64,
+            cover: group.cover().cloned(),
+            is_hidden: group.is_hidden(),
+            birthday: None,
+        }
+    }
+}
+
+fn named(view: &View, groups: &Groups) -> Result<Vec<Person>, LibraryError> {
+    let (birthdays, none) = (view.birthdays()?, Group::default());
+    let people = view
+        .item_labels(LabelKind::People)?
+        .into_iter()
+        .map(|label| {
+            let (birthday, id) = (
+                birthdays.get(&label.name).copied(),
+                GroupId::Person(label.name),
+            );
+            let person = Person::of(id.clone(), groups.all.get(&id).unwrap_or(&none));
+            Person {
+                photos: label.count + person.suggestions,
+                birthday,
+                ..person
+            }
+        });
+    Ok(people.collect())
+}
+
+/// All people with names, then the groups that are worth naming. Those with the most photos come first.
+///
+/// # Errors
+/// The catalogue or the findings cannot be read.
+pub async fn list(recognizer: &Recognizer) -> Result<Vec<Person>, LibraryError> {
+    let groups = grouping::groups(recognizer).await?;
+    let read = move |view: &View| {
+        let mut people = named(view, &groups)?;
+        let unnamed = groups
+            .all
+            .iter()
+            .filter(|(id, group)| id.name().is_none() && group.is_listed());
+        people.extend(unnamed.map(|(id, group)| Person::of(id.clone(), group)));
+        people.sort_by_key(|person| (person.id.name().is_none(), std::cmp::Reverse(person.photos)));
+        Ok(people)
+    };
+    Ok(recognizer.read(read).await?.value)
+}
+
+/// A person with all their faces, suggestions first.
+///
+/// # Errors
+/// [`RecognitionError::GroupUnknown`].
+pub async fn one(
+    recognizer: &Recognizer,
+    id: GroupId,
+) -> Result<(Person, Vec<Member>), LibraryError> {
+    let groups = grouping::groups(recognizer).await?;
+    let read = move |view: &View| {
+        let group = groups.all.get(&id);
+        let person = match id {
+            GroupId::Person(_) => named(view, &groups)?
+                .into_iter()
+                .find(|person| person.id == id),
+            GroupId::Unnamed(_) => group.map(|group| Person::of(id, group)),
+        };
+        let members = group.map(|group| group.members.clone()).unwrap_or_default();
+        Ok((person.ok_or(RecognitionError::GroupUnknown)?, members))
+    };
+    Ok(recognizer.read(read).await?.value)
+}
+
+/// What was recognised in one photo.
+#[derive(Clone, Debug, Default)]
+pub struct Recognised {
+    /// Its faces, from left to right.
+    pub faces: Vec<Member>,
+    /// Its things.
+    pub things: Vec<&'static Thing>,
+    /// Its text.
+    pub text: String,
+    /// How many months old its people were, where that is known.
+    pub ages: BTreeMap<String, u32>,
+    /// Whether similar photos can be searched for.
+    pub is_comparable: bool,
+}
+
+/// What was recognised in a photo.
+///
+/// # Errors
+/// The catalogue or the findings cannot be read.
+pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognised, LibraryError> {
+    let faces = grouping::groups_if_ready(recognizer)
+        .await?
+        .in_photo(&photo.id)
+        .to_vec();
+    let (here, id, taken, people) = (
+        recognizer.clone(),
+        photo.id,
+        photo.taken_at,
+        photo.people.clone(),
+    );
+    let read = move |view: &View| {
+        let birthdays = if people.is_empty() && faces.is_empty() {
+            BTreeMap::new()
+        } else {
+            view.birthdays()?
+        };
+        let names = people
+            .iter()
+            .map(String::as_str)
+            .chain(faces.iter().filter_map(|face| face.group.name()));
+        let ages = names
+            .filter_map(|name| Some((name.to_owned(), birthdays.get(name)?.months_old(taken)?)))
+            .collect();
+        let contents = here.state.store.contents()?;
+        let [seen, read] = [Job::Things, Job::Text]
+            .map(|job| contents.record(job, &id).map(|record| &record.findings));
+        let is_seen =
+            |thing: &&Thing| seen.is_some_and(|seen| seen.things.iter().any(|id| id == thing.id));
+        Ok(Recognised {
+            faces,
+            things: things::all().iter().filter(is_seen).collect(),
+            text: read.map(|read| read.text.clone()).unwrap_or_default(),
+            ages,
+            is_comparable: seen.is_some_and(|seen| seen.embedding.is_some()),
+        })
+    };
+    Ok(recognizer.read(read).await?.value)
+}
+
+/// A square JPEG of a face.
+///
+/// # Errors
+/// The photo is unknown, or has no preview.
+pub async fn picture(
+    recognizer: &Recognizer,
+    id: PhotoId,
+    area: Area,
+) -> Result<Bytes, LibraryError> {
+    let photo = photo::photo(recognizer, id).await?.value.what;
+    let turned = Adjustments {
+        turns: photo.adjustments.turns,
+        ..Adjustments::default()
+    };
+    let (width, height) = turned.size((photo.metadata.width, photo.metadata.height));
+    let area = area.upright(orientation(turned.turns));
+    let (width, height) = (width.max(1) as f32, height.max(1) as f32);
+    let [left, top, right, bottom] = area.shares();
+    let edge = (((right - left) * width).max((bottom - top) * height) * FACE_MARGIN)
+        .max(width.max(height) / 100.0);
+    let span = |middle: f32, whole: f32| {
+        let share = edge.min(width).min(height) / whole;
+        let start = (middle - share / 2.0).min(1.0 - share).max(0.0);
+        (start, start + share)
+    };
+    let (across, down) = (
+        span(left.midpoint(right), width),
+        span(top.midpoint(bottom), height),
+    );
+    let [left, top, right, bottom] = Area::from_shares([across.0, down.0, across.1, down.1])
+        .unwrap_or(area)
+        .into();
+    let square = Adjustments {
+        crop: Crop {
+            left,
+            top,
+            right,
+            bottom,
+        },
+        ..turned
+    };
+    let stored = recognizer.files.preview(id, PreviewSize::Large).await?;
+    let draw = move || {
+        preview::adjusted(&stored, square, FACE_PX).map_err(|why| LibraryError::NoPreview {
+            id,
+            reason: why.to_string(),
+        })
+    };
+    Ok(recognizer.blocking(draw).await?.into())
+}
+
+/// The known birthdays, by name.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn birthdays(
+    recognizer: &Recognizer,
+) -> Result<BTreeMap<String, Birthday>, LibraryError> {
+    Ok(recognizer.read(|view| Ok(view.birthdays()?)).await?.value)
+}
+
+/// Sets or removes a person's birthday, given as `YYYY-MM-DD`.
+///
+/// # Errors
+/// The person is unknown, the day is not one in the past, or the ledger cannot write.
+pub async fn set_birthday(
+    recognizer: &Recognizer,
+    name: &str,
+    day: Option<&str>,
+) -> Result<CommitState, LibraryError> {
+    let day: Option<Birthday> = day
+        .map(str::parse)
+        .transpose()
+        .map_err(LibraryError::BadSetting)?;
+    let today = Timestamp::now()
+        .to_zoned(settings::zone(recognizer, None))
+        .date();
+    if day.is_some_and(|day| day.is_after(today)) {
+        return Err(LibraryError::BadSetting(SettingsError::Birthday));
+    }
+    let list = LabelKind::People;
+    let label = labels::known(
+        recognizer,
+        list,
+        list.label(name).map_err(LibraryError::BadLabel)?,
+    )
+    .await?;
+    if !labels::list(recognizer, list, false)
+        .await?
+        .value
+        .iter()
+        .any(|one| one.name == label)
+    {
+        return Err(LibraryError::LabelUnknown { list, label });
+    }
+    features::need(recognizer, FeatureLevel::RECOGNITION).await?;
+    record_settings(
+        recognizer,
+        SettingsChange {
+            birthdays: vec![(label, day)],
+            ..SettingsChange::default()
+        },
+    )
+    .await
+}

@@ -1,0 +1,123 @@
+//! How far recognition is, and what holds it up.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kinfolio_catalog::View;
+use kinfolio_core::error::LibraryError;
+use kinfolio_vision::{Job, ModelId, VisionError};
+use parking_lot::Mutex;
+
+use crate::Recognizer;
+use crate::changed::Pictures;
+use crate::switches::jobs;
+
+/// Why this device leaves its photos to the others, or for later.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pause {
+    /// It runs on its battery.
+    Battery,
+    /// It is importing.
+    Import,
+}
+
+/// What this process does and has done.
+#[derive(Default)]
+pub(crate) struct Activity {
+    pub(crate) pause: Option<Pause>,
+    pub(crate) processed: BTreeMap<Job, u64>,
+    pictures: Arc<Mutex<Pictures>>,
+}
+
+/// The state of recognition.
+#[derive(Clone, Debug)]
+pub struct Status {
+    /// All jobs.
+    pub jobs: Vec<JobStatus>,
+    /// Why this device waits.
+    pub pause: Option<Pause>,
+}
+
+/// The state of one job.
+#[derive(Clone, Debug)]
+pub struct JobStatus {
+    /// The job.
+    pub job: Job,
+    /// Whether it is switched on.
+    pub is_on: bool,
+    /// Pictures that any device has analysed: with this device's model, or else with the one that counts.
+    pub done: u64,
+    /// All pictures.
+    pub total: u64,
+    /// Pictures that this process has analysed.
+    pub processed: u64,
+    /// This device's model.
+    pub model: Result<ModelId, VisionError>,
+    /// The names of the devices that have a different one.
+    pub other_models: Vec<String>,
+}
+
+/// The state of recognition. This also makes the device look for new models.
+///
+/// # Errors
+/// The catalogue or the findings cannot be read.
+pub async fn status(recognizer: &Recognizer) -> Result<Status, LibraryError> {
+    let here = recognizer.clone();
+    let status = recognizer.read(move |view| read(&here, view)).await?.value;
+    recognizer.state.news.send_replace(());
+    Ok(status)
+}
+
+fn read(recognizer: &Recognizer, view: &View) -> Result<Status, LibraryError> {
+    let (state, on, devices) = (
+        &recognizer.state,
+        jobs(view.recognition()?),
+        view.devices()?,
+    );
+    let activity = state.activity.lock();
+    let (pause, processed, pictures) = (
+        activity.pause,
+        activity.processed.clone(),
+        Arc::clone(&activity.pictures),
+    );
+    drop(activity);
+    let plan = state.served.lock().plan.clone().unwrap_or_default();
+    let mut pictures = pictures.lock();
+    pictures.follow(view)?;
+    let mut all = Vec::new();
+    for job in Job::ALL {
+        let model = state.models.model(job);
+        let differs = |id: &[u8; 16]| {
+            let other = plan
+                .get(id)
+                .filter(|_| *id != recognizer.device().0)
+                .and_then(|offer| offer.models.get(&job));
+            other
+                .zip(model.as_ref().ok())
+                .is_some_and(|(other, own)| other != own)
+        };
+        let other_models = devices
+            .iter()
+            .filter(|(id, _)| differs(&id.0))
+            .map(|(_, name)| name.clone())
+            .collect();
+        let contents = state.store.contents()?;
+        let results = match model {
+            Ok(model) => contents.of(job, model),
+            Err(_) => contents.current(job).map(|(_, results)| results),
+        };
+        let done = results.into_iter().flat_map(|results| &results.by_photo);
+        all.push(JobStatus {
+            job,
+            is_on: on.contains(&job),
+            done: done
+                .filter(|(photo, record)| pictures.turns.get(photo) == Some(&record.turns))
+                .count() as u64,
+            total: pictures.turns.len() as u64,
+            processed: processed.get(&job).copied().unwrap_or(0),
+            model,
+            other_models,
+        });
+    }
+    Ok(Status { jobs: all, pause })
+}

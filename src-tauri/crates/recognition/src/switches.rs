@@ -1,0 +1,53 @@
+//! Which kinds of recognition the household has switched on.
+
+use kinfolio_catalog::people::{Recognition, RecognitionChange};
+use kinfolio_catalog::{FeatureLevel, SettingsChange};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::features;
+use kinfolio_core::submit::CommitState;
+use kinfolio_core::submit::record_settings;
+use kinfolio_vision::Job;
+
+use crate::Recognizer;
+
+/// The EXIF orientation that turns a picture by these quarters.
+pub(crate) fn orientation(turns: u8) -> u8 {
+    [1, 6, 3, 8][usize::from(turns % 4)]
+}
+
+/// The jobs that are switched on, the most wanted first.
+pub(crate) fn jobs(on: Recognition) -> Vec<Job> {
+    let jobs = [
+        (Job::Faces, on.faces),
+        (Job::Things, on.things),
+        (Job::Scenes, on.things),
+        (Job::Text, on.text),
+    ];
+    jobs.into_iter()
+        .filter_map(|(job, is_on)| is_on.then_some(job))
+        .collect()
+}
+
+/// Switches kinds of recognition on or off for the household. Each device deletes the findings of those that are off.
+///
+/// # Errors
+/// The change is empty, other devices need an update, or the ledger cannot write.
+pub async fn switch(
+    recognizer: &Recognizer,
+    recognition: RecognitionChange,
+) -> Result<CommitState, LibraryError> {
+    features::need(recognizer, FeatureLevel::RECOGNITION).await?;
+    let state = record_settings(
+        recognizer,
+        SettingsChange {
+            recognition,
+            ..SettingsChange::default()
+        },
+    )
+    .await?;
+    let here = recognizer.clone();
+    recognizer
+        .read(move |view| here.state.store.keep_only(&jobs(view.recognition()?), &[]))
+        .await?;
+    Ok(state)
+}

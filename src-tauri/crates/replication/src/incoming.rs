@@ -1,0 +1,252 @@
+//! Downloads an original from the first source that answers. If the download breaks off, it
+//! continues from the next source.
+//!
+//! The most promising source is asked first and gets a head start. A source that hangs does not
+//! delay the download for long.
+
+use std::collections::VecDeque;
+use std::io;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::future::BoxFuture;
+use futures_util::stream::{self, BoxStream, FuturesUnordered};
+use futures_util::{FutureExt, Stream, StreamExt};
+use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::peers::{PIECE_TIME_MAX, file, out_of_reach, within_reach};
+use kinfolio_node::{DeviceId, FetchError, FileKind};
+use parking_lot::Mutex;
+
+use crate::Replication;
+
+/// How long a source may take to answer before the next one is asked as well.
+const HEAD_START: Duration = Duration::from_secs(2);
+
+/// Timeout for the first piece after the last source was asked. A sleeping disk wakes up faster
+/// than this.
+const ANSWER_TIME_MAX: Duration = Duration::from_secs(5);
+
+/// A source that may hold an original.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    Device(DeviceId),
+    Bucket,
+    /// The bucket that this device was restored from, if the household uses another one.
+    Origin,
+}
+
+/// The sources to ask for the original of `photo`, the most promising first.
+pub(crate) fn sources(replication: &Replication, photo: &Photo) -> Vec<Source> {
+    let devices = within_reach(replication, Some(photo.added_by)).into_iter();
+    let origin = replication.backup_place().origin_address();
+    let is_another = origin.is_some() && origin != replication.backup_place().address().as_deref();
+    devices
+        .map(Source::Device)
+        .chain([Source::Bucket])
+        .chain(is_another.then_some(Source::Origin))
+        .collect()
+}
+
+type Pieces = BoxStream<'static, io::Result<Bytes>>;
+
+/// The answer of a source: the pieces, or `None` if it does not hold the original.
+type Answer = Result<Option<Pieces>, LibraryError>;
+
+/// An original that is being downloaded.
+pub(crate) struct Incoming {
+    replication: Replication,
+    id: PhotoId,
+    size: u64,
+    added_by: DeviceId,
+    /// Number of bytes received.
+    offset: u64,
+    /// The sources that can still be asked.
+    sources: VecDeque<Source>,
+    givers: Givers,
+    open: Option<Pieces>,
+    /// The last error.
+    failure: Option<String>,
+}
+
+/// The sources that the bytes came from.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Givers(Arc<Mutex<Vec<Source>>>);
+
+impl Givers {
+    pub(crate) fn all(&self) -> Vec<Source> {
+        self.0.lock().clone()
+    }
+
+    fn add(&self, source: Source) {
+        let mut givers = self.0.lock();
+        givers.push(source);
+    }
+}
+
+impl Incoming {
+    pub(crate) fn new(replication: &Replication, photo: &Photo, sources: Vec<Source>) -> Self {
+        Self {
+            replication: replication.clone(),
+            id: photo.id,
+            size: photo.size,
+            added_by: photo.added_by,
+            offset: 0,
+            sources: sources.into(),
+            givers: Givers::default(),
+            open: None,
+            failure: None,
+        }
+    }
+
+    /// The sources of the bytes. The list is updated during the download.
+    pub(crate) fn givers(&self) -> Givers {
+        self.givers.clone()
+    }
+
+    /// Opens the original at the first remaining source that answers.
+    pub(crate) async fn find(&mut self) -> Result<(), LibraryError> {
+        let mut asked = FuturesUnordered::new();
+        let mut under_way = Vec::new();
+        let mut trouble = None;
+        loop {
+            if asked.is_empty() && self.sources.is_empty() {
+                return Err(trouble.unwrap_or_else(|| self.missing()));
+            }
+            let timeout = match (asked.is_empty(), self.sources.is_empty()) {
+                (true, _) => Duration::ZERO,
+                (false, false) => HEAD_START,
+                (false, true) => ANSWER_TIME_MAX,
+            };
+            let answered = tokio::time::timeout(timeout, asked.next()).await;
+            let Some((source, answer)) = answered.ok().flatten() else {
+                let Some(next) = self.sources.pop_front() else {
+                    self.failure = Some("no source answered in time".to_owned());
+                    return Err(trouble.unwrap_or_else(|| self.missing()));
+                };
+                under_way.push(next);
+                asked.push(self.ask(next));
+                continue;
+            };
+            under_way.retain(|one| *one != source);
+            match answer {
+                Ok(Some(pieces)) => {
+                    self.open = Some(pieces);
+                    self.givers.add(source);
+                    // Sources that were only slower may be asked again if this one breaks off.
+                    self.sources.extend(under_way);
+                    return Ok(());
+                }
+                Ok(None) => {}
+                Err(error) => {
+                    tracing::warn!(id = %self.id, ?source, %error, "an original cannot be downloaded");
+                    self.failure = Some(error.to_string());
+                    if let Source::Bucket | Source::Origin = source {
+                        trouble = Some(error);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Asks a source for the bytes that are still missing.
+    fn ask(&self, source: Source) -> BoxFuture<'static, (Source, Answer)> {
+        let (replication, id, size, offset) =
+            (self.replication.clone(), self.id, self.size, self.offset);
+        let asking = async move {
+            let answer = match source {
+                Source::Device(device) => ask_device(&replication, device, id, size, offset).await,
+                Source::Bucket => replication.backup.fetch(id, size, offset).await,
+                Source::Origin => replication.backup.fetch_from_origin(id, size, offset).await,
+            };
+            (source, answer)
+        };
+        asking.boxed()
+    }
+
+    fn missing(&self) -> LibraryError {
+        let members = self.replication.node().status().members;
+        let added_by = members.into_iter().find(|one| one.id == self.added_by);
+        let link = self.replication.backup_place();
+        let origin = || link.origin_address().map(str::to_owned);
+        LibraryError::OriginalMissing {
+            id: self.id,
+            added_by: added_by.map(|one| one.name),
+            away: out_of_reach(&self.replication),
+            bucket: link.address().or_else(origin),
+            disk: self.on_disk().map(String::into_boxed_str),
+        }
+    }
+
+    /// The name of a backup disk that holds the original, but is neither connected nor among the
+    /// sources.
+    fn on_disk(&self) -> Option<String> {
+        let stored = self.replication.catalog().snapshot().ok()?.stored(&self.id);
+        let here = self.replication.backup_place().connected_name();
+        let asked = here.or_else(|| {
+            self.replication
+                .backup_place()
+                .origin_name()
+                .map(str::to_owned)
+        });
+        let mut names = stored.ok()?.into_iter().map(|(name, _)| name);
+        names.find(|name| name.starts_with("file:") && Some(name) != asked.as_ref())
+    }
+
+    /// Streams all bytes. Continues from the next source if one breaks off.
+    pub(crate) fn pieces(self) -> impl Stream<Item = io::Result<Bytes>> + Send {
+        stream::try_unfold(self, |mut incoming| async move {
+            let piece = incoming.next().await?;
+            Ok(piece.map(|piece| (piece, incoming)))
+        })
+    }
+
+    async fn next(&mut self) -> io::Result<Option<Bytes>> {
+        loop {
+            let Some(open) = &mut self.open else {
+                if self.find().await.is_err() {
+                    let failure = self.failure.take();
+                    let failure = failure.unwrap_or_else(|| "the download broke off".to_owned());
+                    return Err(io::Error::other(failure));
+                }
+                continue;
+            };
+            let next = pin!(open.next());
+            match tokio::time::timeout(PIECE_TIME_MAX, next).await {
+                Ok(Some(Ok(piece))) => {
+                    self.offset += piece.len() as u64;
+                    if self.offset > self.size {
+                        return Err(io::Error::other(
+                            "received more bytes than the original has",
+                        ));
+                    }
+                    return Ok(Some(piece));
+                }
+                Ok(None) if self.offset == self.size => return Ok(None),
+                Ok(None) => self.failure = Some("the download broke off".to_owned()),
+                Ok(Some(Err(error))) => self.failure = Some(error.to_string()),
+                Err(_) => self.failure = Some("the source stopped sending".to_owned()),
+            }
+            self.open = None;
+        }
+    }
+}
+
+async fn ask_device(
+    replication: &Replication,
+    device: DeviceId,
+    id: PhotoId,
+    size: u64,
+    offset: u64,
+) -> Answer {
+    let wanted = file(FileKind::Original, id);
+    let reason = match replication.node().fetch(device, wanted, offset).await {
+        Ok(opened) if opened.size == size => return Ok(Some(opened.pieces)),
+        Ok(opened) => format!("the copy there has {} bytes instead of {size}", opened.size),
+        Err(FetchError::NotThere) => return Ok(None),
+        Err(error) => error.to_string(),
+    };
+    Err(LibraryError::NotFetched { id, reason })
+}

@@ -1,0 +1,80 @@
+//! Exchanges originals and previews with the household's other devices: serves them, downloads them
+//! on request, and downloads missing ones in the background.
+//!
+//! All received data is checked: an original by its hash, which is its id, and a preview by
+//! decoding it. A converted video from another device is used as it is: it can be deleted and made again.
+
+mod attempt;
+mod confirm;
+mod downloads;
+mod error;
+mod file_provider;
+mod incoming;
+mod original;
+mod placement;
+mod preview;
+mod purging;
+pub mod reading;
+mod recently_used;
+mod recheck;
+mod records;
+mod renewal;
+mod repair;
+pub mod scrub;
+pub mod video;
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use kinfolio_core::services::BackupCopies;
+use kinfolio_core::{Core, background};
+use tokio::sync::{Mutex, watch};
+
+use downloads::{DownloadKind, Downloads};
+use preview::fetch as preview;
+
+pub use file_provider::FileProvider;
+
+/// The copies of an open library's files; clones share them.
+#[derive(Clone)]
+pub struct Replication {
+    core: Core,
+    backup: Arc<dyn BackupCopies>,
+    state: Arc<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// Locked while originals are recorded as held, or deleted, so that the records are true.
+    copies_lock: Mutex<()>,
+    recently_used: recently_used::RecentlyUsed,
+    /// The status of the current or latest scrub.
+    scrub: watch::Sender<scrub::Status>,
+}
+
+impl Replication {
+    /// Starts to download, check, repair and delete copies in the background.
+    pub fn start(core: Core, backup: Arc<dyn BackupCopies>) -> Self {
+        let replication = Self {
+            core,
+            backup,
+            state: Arc::default(),
+        };
+        for what in [DownloadKind::Previews, DownloadKind::Originals] {
+            background::start(&replication, Downloads::read(&replication, what));
+        }
+        background::start(&replication, purging::Purging::default());
+        background::start(&replication, recheck::Repairing::default());
+        background::start(&replication, renewal::RenewingPreviews::default());
+        scrub::start(&replication);
+        replication
+    }
+}
+
+impl Deref for Replication {
+    type Target = Core;
+
+    fn deref(&self) -> &Core {
+        &self.core
+    }
+}

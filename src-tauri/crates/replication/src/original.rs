@@ -1,0 +1,202 @@
+//! Downloads an original that is missing here, from any reachable device that holds it or from the
+//! bucket.
+//!
+//! The bytes are hashed as they arrive, and stored only if the hash matches the original's id.
+
+use std::io;
+
+use bytes::Bytes;
+use futures_util::stream::BoxStream;
+use futures_util::{Stream, StreamExt, TryStreamExt};
+use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_photos::OriginalError;
+use tokio::sync::mpsc;
+use tokio_stream::wrappers::ReceiverStream;
+
+use crate::Replication;
+use crate::incoming::{Incoming, Source, sources};
+
+/// Pieces buffered for a reader that is slower than the network.
+const PIECES_AHEAD: usize = 16;
+
+/// Downloads the original of `photo` if it is missing here.
+///
+/// # Errors
+/// [`LibraryError::OriginalMissing`] if no reachable device has a good copy; or it cannot be
+/// stored.
+pub(crate) async fn fetch(replication: &Replication, photo: &Photo) -> Result<(), LibraryError> {
+    match claim(replication, photo.id, false).await {
+        Some(claim) => fetch_as(&claim, photo).await,
+        None => Ok(()),
+    }
+}
+
+/// Downloads the original of `photo` again to replace a damaged one.
+///
+/// # Errors
+/// Same as [`fetch`].
+pub(crate) async fn replace(replication: &Replication, photo: &Photo) -> Result<(), LibraryError> {
+    match claim(replication, photo.id, true).await {
+        Some(claim) => fetch_as(&claim, photo).await,
+        None => Ok(()),
+    }
+}
+
+async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<(), LibraryError> {
+    let replication = &claim.replication;
+    let mut sources = sources(replication, photo);
+    let mut damaged = None;
+    loop {
+        let mut incoming = Incoming::new(replication, photo, sources.clone());
+        match (incoming.find().await, damaged.take()) {
+            (Ok(()), _) => {}
+            // A source has the original, but its copy is damaged.
+            (Err(_), Some(error)) => return Err(error),
+            (Err(error), None) => return Err(error),
+        }
+        let givers = incoming.givers();
+        match store(replication, photo.id, incoming.pieces()).await {
+            // One of the sources holds other bytes under this id.
+            Err(LibraryError::Blob(OriginalError::Mismatch { .. })) => {
+                let givers = givers.all();
+                tracing::warn!(id = %photo.id, ?givers, "a downloaded original does not match its id");
+                request_check(replication, photo.id, &givers);
+                sources.retain(|source| !givers.contains(source));
+                damaged = Some(LibraryError::NotFetched {
+                    id: photo.id,
+                    reason: "the downloaded copy is damaged".to_owned(),
+                });
+            }
+            stored => return stored,
+        }
+    }
+}
+
+/// Asks the sources of a damaged original to check their copies.
+fn request_check(replication: &Replication, id: PhotoId, givers: &[Source]) {
+    for giver in givers {
+        match *giver {
+            Source::Bucket => replication.suspect_copies().bucket(id),
+            // The household does not rely on this bucket.
+            Source::Origin => {}
+            Source::Device(device) => {
+                let here = replication.clone();
+                replication.tasks().spawn(async move {
+                    let asked = here.node().inspect(device, &[id.0]).await;
+                    let answered = match asked {
+                        Ok(mut answers) => answers.next().await.transpose().map(drop),
+                        Err(error) => Err(error),
+                    };
+                    if let Err(error) = answered {
+                        tracing::warn!(%id, %device, %error, "a device did not check its damaged copy of an original");
+                    }
+                });
+            }
+        }
+    }
+}
+
+/// Streams the original of `photo` while it is downloaded and stored. The last bytes are held back
+/// until the hash is verified.
+///
+/// # Errors
+/// [`LibraryError::OriginalMissing`] if no reachable device holds it.
+pub(crate) async fn stream(
+    replication: &Replication,
+    photo: &Photo,
+) -> Result<BoxStream<'static, io::Result<Bytes>>, LibraryError> {
+    let Some(claim) = claim(replication, photo.id, false).await else {
+        let opened = replication.originals().open_range(&photo.id, None).await;
+        let opened = opened.map_err(|error| replication.original_error(error))?;
+        return Ok(opened.stream.map_err(io::Error::other).boxed());
+    };
+    let mut incoming = Incoming::new(replication, photo, sources(replication, photo));
+    incoming.find().await?;
+    let (tap, pieces) = mpsc::channel(PIECES_AHEAD);
+    let (here, id) = (replication.clone(), photo.id);
+    replication.tasks().spawn(async move {
+        let _claim = claim;
+        let mut last = None;
+        let source = incoming.pieces();
+        let tapped = source.then(|piece| {
+            let before = match &piece {
+                Ok(piece) => last.replace(piece.clone()),
+                Err(_) => None,
+            };
+            let tap = tap.clone();
+            async move {
+                if let Some(before) = before {
+                    // The download continues even if the reader is gone.
+                    let _ = tap.send(Ok(before)).await;
+                }
+                piece
+            }
+        });
+        let stored = store(&here, id, tapped).await;
+        let end = match stored {
+            Ok(()) => last.map(Ok),
+            Err(error) => {
+                tracing::warn!(%id, %error, "an original was not downloaded completely");
+                Some(Err(io::Error::other(error.to_string())))
+            }
+        };
+        if let Some(end) = end {
+            let _ = tap.send(end).await;
+        }
+    });
+    Ok(ReceiverStream::new(pieces).boxed())
+}
+
+/// Held while an original is being downloaded.
+struct Claim {
+    replication: Replication,
+    id: PhotoId,
+}
+
+impl Drop for Claim {
+    fn drop(&mut self) {
+        self.replication.claims().release([self.id]);
+    }
+}
+
+/// Claims the download of an original. `None` if the original is here, perhaps because another task
+/// has just downloaded it, unless it must be downloaded `again`.
+async fn claim(replication: &Replication, id: PhotoId, again: bool) -> Option<Claim> {
+    loop {
+        if replication.claims().take(id) {
+            let claim = Claim {
+                replication: replication.clone(),
+                id,
+            };
+            let stored = replication.originals().path(&id).is_file();
+            return (again || !stored).then_some(claim);
+        }
+        replication.claims().wait(id).await;
+    }
+}
+
+async fn store(
+    replication: &Replication,
+    id: PhotoId,
+    pieces: impl Stream<Item = io::Result<Bytes>> + Send,
+) -> Result<(), LibraryError> {
+    let stored = replication.originals().put_stream_as(id, pieces).await;
+    let stored = stored.map_err(|error| match error {
+        OriginalError::Upload { reason } => LibraryError::NotFetched { id, reason },
+        other => replication.original_error(other),
+    })?;
+    if stored.repaired {
+        let here = replication.clone();
+        let renew = move || {
+            let root = here.layout().root();
+            let removed = here.converted_videos().remove(&stored.id);
+            removed.map_err(|error| LibraryError::io("delete the video in", root, error))?;
+            // They may show the damage.
+            let removed = here.previews().remove(&stored.id);
+            removed.map_err(|error| preview_error(root, error))
+        };
+        replication.blocking(renew).await?;
+    }
+    Ok(())
+}

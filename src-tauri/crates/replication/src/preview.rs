@@ -1,0 +1,122 @@
+//! Gets a preview: generates it from the original if that is here, or else downloads it from a
+//! reachable device that has it or can generate it.
+
+use bytes::Bytes;
+use kinfolio_catalog::PhotoId;
+use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::peers::{file, others, read_whole, within_reach};
+use kinfolio_core::photo::is_stored;
+use kinfolio_node::{DeviceId, FetchError, FileKind};
+use kinfolio_photos::PreviewSize;
+
+use crate::Replication;
+
+/// Largest accepted preview, in bytes.
+const PREVIEW_BYTES_MAX: u64 = 8 << 20;
+
+/// The result of a request to other devices.
+enum Fetched {
+    Here(Bytes),
+    /// All devices answered, and none has a preview.
+    NotThere,
+    /// A device may have one, but it could not be reached or did not send it.
+    Failed,
+}
+
+/// Gets a photo's preview and stores it on this device. Asks the device `added_by` first.
+/// # Errors
+/// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
+/// [`LibraryError::OriginalMissing`] if no reachable device sends one and the original is not here;
+/// or it cannot be stored.
+pub(crate) async fn fetch(
+    replication: &Replication,
+    id: PhotoId,
+    size: PreviewSize,
+    added_by: Option<DeviceId>,
+) -> Result<Bytes, LibraryError> {
+    let made = make(replication, id, size).await;
+    let Err(LibraryError::OriginalMissing { .. }) = made else {
+        return made;
+    };
+    if is_stored(replication, id) {
+        // The original is damaged.
+        replication.suspect_copies().here(id);
+    }
+    match fetch_from_devices(replication, id, size, added_by).await? {
+        Fetched::Here(jpeg) => Ok(jpeg),
+        _ if replication.backup.fetch_previews(id).await? => make(replication, id, size).await,
+        Fetched::NotThere => Err(LibraryError::NoPreview {
+            id,
+            reason: "no device has one".to_owned(),
+        }),
+        Fetched::Failed => made,
+    }
+}
+
+/// The local preview, or one generated from the local original.
+async fn make(
+    replication: &Replication,
+    id: PhotoId,
+    size: PreviewSize,
+) -> Result<Bytes, LibraryError> {
+    let here = replication.clone();
+    let make = move || {
+        let failed = |error| preview_error(here.layout().root(), error);
+        if let Some(jpeg) = here.previews().get(&id, size).map_err(failed)? {
+            return Ok(jpeg);
+        }
+        let photo = here.shown().view().photo(&id)?;
+        let photo = photo.ok_or(LibraryError::PhotoUnknown { id })?;
+        let orientation = || photo.metadata.orientation;
+        let made = here
+            .previews()
+            .ensure(&id, size, here.originals(), orientation);
+        made.map_err(failed)
+    };
+    replication.blocking(make).await
+}
+
+async fn fetch_from_devices(
+    replication: &Replication,
+    id: PhotoId,
+    size: PreviewSize,
+    added_by: Option<DeviceId>,
+) -> Result<Fetched, LibraryError> {
+    let kind = match size {
+        PreviewSize::Small => FileKind::Preview256,
+        PreviewSize::Large => FileKind::Preview1080,
+    };
+    let devices = within_reach(replication, added_by);
+    let mut asked = 0;
+    for &device in &devices {
+        let opened = replication.node().fetch(device, file(kind, id), 0).await;
+        let jpeg = match opened {
+            Ok(opened) => read_whole(opened, PREVIEW_BYTES_MAX).await,
+            Err(FetchError::NotThere) => {
+                asked += 1;
+                continue;
+            }
+            Err(error) => {
+                tracing::debug!(%id, %device, %error, "cannot download a preview");
+                continue;
+            }
+        };
+        let Some(jpeg) = jpeg else {
+            tracing::warn!(%id, %device, "a device sent an invalid preview");
+            continue;
+        };
+        let (here, kept) = (replication.clone(), jpeg.clone());
+        let keep = move || {
+            let kept = here.previews().keep(&id, size, &kept);
+            kept.map_err(|error| preview_error(here.layout().root(), error))
+        };
+        return Ok(match replication.blocking(keep).await? {
+            true => Fetched::Here(jpeg),
+            false => Fetched::Failed,
+        });
+    }
+    Ok(match asked == others(replication).count() {
+        true => Fetched::NotThere,
+        false => Fetched::Failed,
+    })
+}

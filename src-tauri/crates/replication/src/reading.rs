@@ -1,0 +1,131 @@
+//! Reads originals and previews for people, from this device or from wherever they are.
+
+use std::io;
+use std::ops::Range;
+
+use async_trait::async_trait;
+use bytes::Bytes;
+use futures_util::stream::BoxStream;
+use futures_util::{StreamExt, TryStreamExt};
+use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo::is_stored;
+use kinfolio_core::services::{ByteStream, PhotoFiles};
+use kinfolio_photos::PreviewSize;
+
+use crate::{Replication, original, repair};
+
+/// Streams an original, or the part in `range`. Reads it from the disk, or, if it is missing here,
+/// from another device or the household's bucket, and stores it on this device at the same time.
+///
+/// # Errors
+/// [`LibraryError::OriginalMissing`], or the store or the bucket cannot be read.
+pub async fn original(
+    replication: &Replication,
+    photo: &Photo,
+    range: Option<Range<u64>>,
+) -> Result<BoxStream<'static, io::Result<Bytes>>, LibraryError> {
+    if photo.purged {
+        return Err(LibraryError::Purged { id: photo.id });
+    }
+    // Browsers request a video from its first byte to its last before they need any other part.
+    let range = range.filter(|range| *range != (0..photo.size));
+    if is_stored(replication, photo.id) {
+        repair::ensure_intact(replication, photo).await?;
+    } else {
+        replication.state.recently_used.note(photo.id);
+        if range.is_none() && !repair::is_hashed_first(photo) {
+            let stream = original::stream(replication, photo).await;
+            return stream.inspect_err(|_| replication.suspect_copies().here(photo.id));
+        }
+        let brought = original::fetch(replication, photo).await;
+        brought.inspect_err(|_| replication.suspect_copies().here(photo.id))?;
+    }
+    let watched = range.is_none() && !repair::is_hashed_first(photo);
+    let opened = replication.originals().open_range(&photo.id, range).await;
+    match opened {
+        Ok(opened) => {
+            let bytes = opened.stream.map_err(io::Error::other).boxed();
+            Ok(match watched {
+                true => repair::watched(replication, photo.id, bytes),
+                false => bytes,
+            })
+        }
+        Err(error) => Err(replication.original_error(error)),
+    }
+}
+
+/// A photo's preview as an upright JPEG. If it is missing, it is generated from the original or
+/// downloaded from another device. If neither is possible, the original is downloaded from the
+/// bucket.
+///
+/// # Errors
+/// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
+/// [`LibraryError::OriginalMissing`].
+pub async fn preview(
+    replication: &Replication,
+    id: PhotoId,
+    size: PreviewSize,
+) -> Result<Bytes, LibraryError> {
+    let found = crate::preview::fetch(replication, id, size, None).await;
+    let Err(missing) = found else {
+        return found;
+    };
+    let is_sought = matches!(
+        missing,
+        LibraryError::OriginalMissing { .. } | LibraryError::NoPreview { .. }
+    );
+    if !is_sought || is_stored(replication, id) {
+        return Err(missing);
+    }
+    let photo = replication
+        .read(move |catalog| Ok(catalog.photo(&id)?))
+        .await?;
+    let shows = |photo: &Photo| !photo.purged && !photo.metadata.thumbhash.is_empty();
+    let Some(photo) = photo.value.filter(shows) else {
+        return Err(missing);
+    };
+    replication.state.recently_used.note(id);
+    original::fetch(replication, &photo).await?;
+    crate::preview::fetch(replication, id, size, None).await
+}
+
+/// Makes sure that an intact original is on this device.
+pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<(), LibraryError> {
+    if is_stored(replication, photo.id) {
+        return repair::ensure_intact(replication, photo).await;
+    }
+    replication.state.recently_used.note(photo.id);
+    original::fetch(replication, photo).await
+}
+
+#[async_trait]
+impl PhotoFiles for Replication {
+    async fn original(
+        &self,
+        photo: &Photo,
+        range: Option<Range<u64>>,
+    ) -> Result<ByteStream, LibraryError> {
+        original(self, photo, range).await
+    }
+
+    async fn fetch_original(&self, photo: &Photo) -> Result<(), LibraryError> {
+        fetch_original(self, photo).await
+    }
+
+    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool, LibraryError> {
+        repair::repair_if_damaged(self, id).await
+    }
+
+    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes, LibraryError> {
+        preview(self, id, size).await
+    }
+
+    async fn available_preview(
+        &self,
+        id: PhotoId,
+        size: PreviewSize,
+    ) -> Result<Bytes, LibraryError> {
+        crate::preview::fetch(self, id, size, None).await
+    }
+}

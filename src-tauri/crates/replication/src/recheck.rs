@@ -1,0 +1,227 @@
+//! Copies that may be missing or damaged, although the ledger lists them. They are checked again
+//! and repaired. If that fails, the ledger records them as lost, so that no device relies on them.
+//!
+//! Code that finds an original missing or damaged only reports it here. Reports from a short period
+//! are checked together and recorded in one edit.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use kinfolio_catalog::{LibraryEdit, Photo, PhotoId, Placement};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::settings::placement;
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::suspect_copies::DOUBTS_MAX;
+use kinfolio_photos::original_check;
+
+use crate::Replication;
+use crate::records::record;
+use crate::repair::repair_now;
+
+/// Time between the two checks of the bucket's copies.
+const LOOK_AGAIN: Duration = Duration::from_secs(3);
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Named {
+    /// On this device.
+    here: BTreeSet<PhotoId>,
+    /// In the bucket.
+    bucket: BTreeSet<PhotoId>,
+}
+
+/// Checks the reported copies.
+#[derive(Default)]
+pub(crate) struct Repairing {
+    /// Those that could not be settled yet. `None` at the start.
+    open: Option<Named>,
+}
+
+impl Worker<Replication> for Repairing {
+    const ERRORS: Errors<Replication> =
+        Errors::Log("cannot look up the originals that were lost here earlier");
+    const CHANGES: &'static [Change] = &[Change::SuspectCopy];
+    const COLLECT: Duration = Duration::from_secs(1);
+    const PAUSES: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
+    /// Until then, the other devices are usually reachable.
+    const DELAY: Duration = Duration::from_secs(2);
+
+    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+        let open = match &mut self.open {
+            Some(open) => open,
+            None => self.open.insert(Named {
+                here: lost_before(replication).await?,
+                ..Named::default()
+            }),
+        };
+        let new = replication.suspect_copies().take();
+        open.here.extend(new.here);
+        open.bucket.extend(new.bucket);
+        if let Err(error) = open.settle(replication).await {
+            tracing::warn!(%error, "copies that may be damaged will be checked later");
+        }
+        Ok(match open.here.is_empty() && open.bucket.is_empty() {
+            true => Next::Change,
+            false => Next::Retry,
+        })
+    }
+}
+
+/// Originals that this device recently recorded as lost but should hold. They are tried again.
+async fn lost_before(replication: &Replication) -> Result<BTreeSet<PhotoId>, LibraryError> {
+    if placement(replication) != Placement::All {
+        return Ok(BTreeSet::new());
+    }
+    let here = replication.device();
+    let absent = replication.read(move |catalog| Ok(catalog.absent(here)?));
+    Ok(absent.await?.value.into_iter().take(DOUBTS_MAX).collect())
+}
+
+impl Named {
+    /// Checks all reported copies. Those that remain must be tried again.
+    async fn settle(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+        let here = self.settle_here(replication).await;
+        let bucket = self.settle_bucket(replication).await;
+        here.and(bucket)
+    }
+
+    /// Repairs the originals that this device should hold, or records them as lost.
+    async fn settle_here(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+        let (mut lost, mut back) = (Vec::new(), Vec::new());
+        for id in self.here.clone() {
+            let Some((photo, held)) = look_up(replication, id).await? else {
+                self.here.remove(&id);
+                continue;
+            };
+            let wanted = held || placement(replication) == Placement::All;
+            if !wanted && !replication.originals().path(&id).is_file() {
+                // It was dropped as planned.
+                self.here.remove(&id);
+                continue;
+            }
+            let whole = match repair_now(replication, id).await {
+                Ok(_) => is_whole(replication, &photo).await?,
+                Err(error @ (LibraryError::DiskFull { .. } | LibraryError::Closing)) => {
+                    return Err(error);
+                }
+                // The function that failed has logged the error.
+                Err(_) => false,
+            };
+            match (whole, held) {
+                (true, true) => drop(self.here.remove(&id)),
+                (true, false) => back.push(photo),
+                (false, true) => lost.push(photo),
+                (false, false) => {}
+            }
+        }
+        if lost.is_empty() && back.is_empty() || !replication.may_record() {
+            return Ok(());
+        }
+        let _held = replication.state.copies_lock.lock().await;
+        let mut told = Vec::new();
+        for photo in &lost {
+            // It may have been downloaded in the meantime.
+            if !is_whole(replication, photo).await? {
+                told.push(photo.id);
+            }
+        }
+        record_lost(replication, &told, None).await?;
+        back.retain(|photo| replication.originals().path(&photo.id).is_file());
+        let back: Vec<_> = back.iter().map(|photo| photo.id).collect();
+        record(replication, &back, &[]).await?;
+        for id in back {
+            self.here.remove(&id);
+        }
+        Ok(())
+    }
+
+    /// Records originals as lost in the bucket if two checks agree.
+    async fn settle_bucket(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+        let Some(address) = replication.backup_place().name() else {
+            self.bucket.clear();
+            return Ok(());
+        };
+        for look in 0..2 {
+            if self.bucket.is_empty() {
+                replication.backup.found_missing(&self.bucket);
+                return Ok(());
+            }
+            if look > 0 {
+                tokio::time::sleep(LOOK_AGAIN).await;
+            }
+            for id in self.bucket.clone() {
+                let stored = replication
+                    .read(move |view| Ok(view.stored(&id)?))
+                    .await?
+                    .value;
+                let stored = stored.iter().any(|(name, _)| *name == address);
+                let known = look_up(replication, id).await?.filter(|_| stored);
+                let lacks = match known {
+                    Some((photo, _)) => replication.backup.lacks(id, photo.size).await?,
+                    None => false,
+                };
+                if !lacks {
+                    self.bucket.remove(&id);
+                }
+            }
+        }
+        // A device that may not write to the ledger shows them in its own status.
+        replication.backup.found_missing(&self.bucket);
+        let same = replication.backup_place().name().as_ref() == Some(&address);
+        if self.bucket.is_empty() || !replication.may_record() || !same {
+            return Ok(());
+        }
+        let lost: Vec<_> = self.bucket.iter().copied().collect();
+        record_lost(replication, &lost, Some(address)).await?;
+        replication.backup.request_check();
+        self.bucket.clear();
+        replication.backup.found_missing(&self.bucket);
+        Ok(())
+    }
+}
+
+/// A photo that was not purged, and whether this device is known to hold its original.
+async fn look_up(
+    replication: &Replication,
+    id: PhotoId,
+) -> Result<Option<(Photo, bool)>, LibraryError> {
+    let here = replication.device();
+    let found = replication.read(move |catalog| {
+        let photo = catalog.photo(&id)?.filter(|photo| !photo.purged);
+        let holders = catalog.holders(&id, &[here])?;
+        Ok(photo.map(|photo| (photo, !holders.is_empty())))
+    });
+    Ok(found.await?.value)
+}
+
+/// Whether an original is here and its hash is right.
+pub(crate) async fn is_whole(
+    replication: &Replication,
+    photo: &Photo,
+) -> Result<bool, LibraryError> {
+    let (here, id, size) = (replication.clone(), photo.id, photo.size);
+    let inspect = move || Ok(original_check::inspect(here.originals(), id, size).is_none());
+    replication.blocking(inspect).await
+}
+
+/// Records which originals are lost on this device, or in the bucket with this address.
+async fn record_lost(
+    replication: &Replication,
+    lost: &[PhotoId],
+    bucket: Option<String>,
+) -> Result<(), LibraryError> {
+    for part in lost.chunks(PHOTOS_PER_PAYLOAD) {
+        let edit = LibraryEdit::Lost {
+            originals: part.to_vec(),
+            bucket: bucket.clone(),
+        };
+        send(replication, vec![edit.encode()]).await?;
+        let place = bucket.as_deref().unwrap_or("this device");
+        tracing::error!(
+            count = part.len(),
+            place,
+            "originals are missing or damaged there; the ledger no longer lists these copies"
+        );
+    }
+    Ok(())
+}

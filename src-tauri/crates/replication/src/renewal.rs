@@ -1,0 +1,89 @@
+//! Renews previews: after an update, those that this version draws differently, and at any time those that are missing.
+//! Follows the changes of photos, so that it costs little once all previews are as they should be.
+
+use std::time::{Duration, Instant};
+
+use kinfolio_catalog::{Kind, PhotoId};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{Code, LibraryError, preview_error};
+use kinfolio_photos::{OriginalError, PreviewError, PreviewSize, Renewed};
+
+use crate::{Replication, preview};
+
+/// Photos that are looked up at once.
+const PAGE: usize = 500;
+
+/// Looks at one photo after the other, and rests as long as drawing takes.
+#[derive(Default)]
+pub(crate) struct RenewingPreviews {
+    /// The block up to which all photos were looked at.
+    done: Option<u64>,
+}
+
+impl Worker<Replication> for RenewingPreviews {
+    const ERRORS: Errors<Replication> = Errors::Log("previews are not renewed yet");
+    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    /// New photos get their previews in other ways.
+    const COLLECT: Duration = Duration::from_secs(60);
+    const DELAY: Duration = Duration::from_secs(15);
+
+    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+        let after = self.done.or_else(|| replication.previews().renewed_to());
+        let page = replication.read(move |view| {
+            let (ids, done) = view.snapshot().changed_since(after, PAGE)?;
+            Ok((ids, done, done == view.height()))
+        });
+        let (ids, done, is_all) = page.await?.value;
+        for id in ids {
+            renew(replication, id).await?;
+        }
+        self.done = done;
+        if !is_all {
+            return Ok(Next::Now);
+        }
+        if let Some(height) = done.filter(|_| done != after) {
+            let noted = replication.previews().note_renewed(height);
+            noted.map_err(|error| preview_error(replication.layout().root(), error))?;
+        }
+        Ok(Next::Change)
+    }
+}
+
+async fn renew(replication: &Replication, id: PhotoId) -> Result<(), LibraryError> {
+    let here = replication.clone();
+    let began = Instant::now();
+    let renewed = replication.blocking(move || {
+        let photo = here.shown().view().photo(&id)?;
+        let has_preview = |photo: &kinfolio_catalog::Photo| {
+            let metadata = &photo.metadata;
+            !photo.purged && metadata.kind != Kind::File && !metadata.thumbhash.is_empty()
+        };
+        let Some(photo) = photo.filter(has_preview) else {
+            return Ok(Renewed::Current);
+        };
+        match here
+            .previews()
+            .renew(&id, here.originals(), &photo.metadata)
+        {
+            // Somebody else repairs the original.
+            Err(PreviewError::Original(
+                OriginalError::NotFound { .. } | OriginalError::Damaged { .. },
+            )) => Ok(Renewed::Current),
+            renewed => renewed.map_err(|error| preview_error(here.layout().root(), error)),
+        }
+    });
+    match renewed.await? {
+        Renewed::Current => {}
+        Renewed::Drawn => tokio::time::sleep(began.elapsed()).await,
+        Renewed::Missing => {
+            for size in [PreviewSize::Small, PreviewSize::Large] {
+                match preview::fetch(replication, id, size, None).await {
+                    Err(error) if error.code() == Code::DiskFull => return Err(error),
+                    // The preview comes when somebody opens the photo and a device has it.
+                    _ => {}
+                }
+            }
+        }
+    }
+    Ok(())
+}

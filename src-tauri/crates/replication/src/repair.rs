@@ -1,0 +1,170 @@
+//! Detects damaged originals when they are read, and downloads them again from another device or
+//! the bucket.
+
+use std::io;
+
+use bytes::Bytes;
+use futures_util::StreamExt;
+use futures_util::stream::{self, BoxStream};
+use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_core::error::LibraryError;
+use kinfolio_photos::original_check::{self, OriginalFault};
+
+use crate::Replication;
+use crate::error::RepairError;
+use crate::original::replace;
+
+/// Originals up to this size are hashed before the first byte is returned. For larger ones only the
+/// length is checked first, and they are hashed while they are read.
+const HASHED_FIRST_BYTES_MAX: u64 = 32 << 20;
+
+/// Whether an original can be hashed without a noticeable delay before it is returned.
+pub(crate) fn is_hashed_first(photo: &Photo) -> bool {
+    photo.size <= HASHED_FIRST_BYTES_MAX
+}
+
+/// Checks the local original of `photo`, as far as that is possible without a delay, and repairs it
+/// if it is damaged.
+///
+/// # Errors
+/// It is damaged, and no other copy is available.
+pub(crate) async fn ensure_intact(
+    replication: &Replication,
+    photo: &Photo,
+) -> Result<(), LibraryError> {
+    match fault(replication, photo.id, photo.size).await? {
+        None => Ok(()),
+        Some(fault) => {
+            let repaired = repair(replication, photo, &fault).await;
+            repaired.inspect_err(|_| replication.suspect_copies().here(photo.id))
+        }
+    }
+}
+
+/// What is wrong with an original on this device.
+async fn fault(
+    replication: &Replication,
+    id: PhotoId,
+    size: u64,
+) -> Result<Option<String>, LibraryError> {
+    let here = replication.clone();
+    let look = move || {
+        let fault = match size <= HASHED_FIRST_BYTES_MAX {
+            true => original_check::inspect(here.originals(), id, size),
+            false => original_check::measure(here.originals(), id, size),
+        };
+        Ok(fault.map(|fault| text(&fault)))
+    };
+    replication.blocking(look).await
+}
+
+fn text(fault: &OriginalFault) -> String {
+    match fault {
+        OriginalFault::Missing { .. } => "it is missing".to_owned(),
+        OriginalFault::Altered { detail, .. } | OriginalFault::Unreadable { detail, .. } => {
+            detail.clone()
+        }
+        OriginalFault::Unexpected { path } => path.clone(),
+    }
+}
+
+async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result<(), LibraryError> {
+    let (id, name) = (photo.id, &photo.name);
+    match replace(replication, photo).await {
+        Ok(()) => {
+            tracing::warn!(%id, name, fault, "repaired a damaged original");
+            Ok(())
+        }
+        Err(error) => {
+            tracing::error!(%id, name, fault, %error, "an original is damaged, and no other copy is available");
+            Err(RepairError::OriginalDamaged {
+                id,
+                fault: fault.to_owned(),
+                reason: error.to_string(),
+            }
+            .into())
+        }
+    }
+}
+
+/// Downloads an original again if it turns out to be damaged. Returns whether that helped.
+pub(crate) async fn repair_if_damaged(
+    replication: &Replication,
+    id: PhotoId,
+) -> Result<bool, LibraryError> {
+    let repaired = repair_now(replication, id).await;
+    repaired.inspect_err(|_| replication.suspect_copies().here(id))
+}
+
+/// Like `repair_if_damaged`, for an original that is already suspected to be damaged.
+pub(crate) async fn repair_now(
+    replication: &Replication,
+    id: PhotoId,
+) -> Result<bool, LibraryError> {
+    let found = replication
+        .read(move |catalog| Ok(catalog.photo(&id)?))
+        .await?;
+    let Some(photo) = found.value else {
+        return Ok(false);
+    };
+    let here = replication.clone();
+    let inspect = move || Ok(original_check::inspect(here.originals(), id, photo.size));
+    match replication.blocking(inspect).await? {
+        None => Ok(false),
+        Some(fault) => repair(replication, &photo, &text(&fault))
+            .await
+            .map(|()| true),
+    }
+}
+
+/// Hashes `bytes`, the complete original `id`, while they are read. The last bytes are held back
+/// until the hash is verified. If it is wrong, the original is downloaded again for the next
+/// reader.
+pub(crate) fn watched(
+    replication: &Replication,
+    id: PhotoId,
+    bytes: BoxStream<'static, io::Result<Bytes>>,
+) -> BoxStream<'static, io::Result<Bytes>> {
+    struct Watched {
+        replication: Replication,
+        id: PhotoId,
+        bytes: BoxStream<'static, io::Result<Bytes>>,
+        hash: original_check::Hash,
+        held: Option<Bytes>,
+    }
+    let watched = Watched {
+        replication: replication.clone(),
+        id,
+        bytes,
+        hash: original_check::Hash::default(),
+        held: None,
+    };
+    let watching = stream::try_unfold(watched, |mut one| async move {
+        loop {
+            match one.bytes.next().await.transpose()? {
+                Some(piece) => {
+                    one.hash.update(&piece);
+                    if let Some(before) = one.held.replace(piece) {
+                        return Ok(Some((before, one)));
+                    }
+                }
+                None if one.held.is_none() => return Ok(None),
+                None if std::mem::take(&mut one.hash).id() == one.id => {
+                    let last = one.held.take();
+                    return Ok(last.map(|last| (last, one)));
+                }
+                None => {
+                    let (replication, id) = (one.replication.clone(), one.id);
+                    one.replication.tasks().spawn(async move {
+                        if let Err(error) = repair_if_damaged(&replication, id).await {
+                            tracing::error!(%id, %error, "a damaged original could not be repaired");
+                        }
+                    });
+                    let text = "the original on this device is damaged and is being downloaded again: try again later";
+                    return Err(io::Error::other(text));
+                }
+            }
+        }
+    });
+    watching.boxed()
+}

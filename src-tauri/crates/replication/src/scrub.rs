@@ -1,0 +1,269 @@
+//! Checks in the background that everything on this device is still intact: every original by its
+//! hash, every preview by its checksum, and every block by reading it. Damaged or missing files are
+//! reported, and repaired from another device or the bucket.
+//!
+//! A full check is called a pass. It continues after a restart of the program. At its end, the
+//! device records in the ledger, in one edit, which originals it holds. So all devices know how
+//! many good copies there are. Originals that are downloaded between two passes are also recorded,
+//! once they have arrived.
+
+mod pass;
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use kinfolio_catalog::{Cursor, Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
+use kinfolio_common::now_ms;
+use kinfolio_core::background::{self, Errors, Next, Worker};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo;
+use kinfolio_core::settings::{self, settings};
+use kinfolio_core::submit::send;
+use kinfolio_photos::{PreviewSize, original_check};
+
+use crate::{Replication, original, reading, records};
+use pass::Pass;
+
+pub use pass::Status;
+
+/// Time between checks whether a pass is due.
+const LOOK_EVERY: Duration = Duration::from_secs(60);
+
+/// Blocks read in one step.
+const BLOCKS_PER_STEP: usize = 64;
+
+/// Approximate number of bytes hashed per second: a fraction of what a disk can deliver.
+const BYTES_PER_SECOND: u64 = 50_000_000;
+
+/// Photos that one edit can list as missing, within the ledger's limit of 1 MiB.
+const MISSING_PER_EDIT: usize = 20_000;
+
+/// The status of the current or latest pass.
+pub fn status(replication: &Replication) -> Status {
+    *replication.state.scrub.borrow()
+}
+
+/// Scrubs until the library closes.
+pub(crate) fn start(replication: &Replication) {
+    let pass = Pass::read(replication);
+    // Otherwise a device that is restarted every day would start to wait again every day.
+    if let Err(error) = pass.keep(replication) {
+        tracing::warn!(%error, "cannot save when the next scrub is due");
+    }
+    background::start(replication, pass);
+}
+
+impl Worker<Replication> for Pass {
+    const ERRORS: Errors<Replication> =
+        Errors::Log("the scrub was interrupted and will continue later");
+    /// So that it does not slow down the start.
+    const DELAY: Duration = Duration::from_secs(5);
+
+    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+        if self.is_due(now_ms(), settings(replication).scrub_every) {
+            go_on(replication, self).await?;
+        }
+        Ok(Next::After(LOOK_EVERY))
+    }
+}
+
+/// Starts or continues a pass and runs it to its end.
+async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<(), LibraryError> {
+    let here = replication.clone();
+    replication
+        .blocking(move || here.backup.request_scrub())
+        .await?;
+    pass.begin(replication.height());
+    while pass.looked_at < pass.height {
+        let (here, from) = (replication.clone(), pass.looked_at + 1);
+        let wanted = (pass.height - pass.looked_at).min(BLOCKS_PER_STEP as u64);
+        // This detects damaged blocks. The node then repairs them with the help of the other
+        // devices.
+        let read = move || {
+            let blocks = here.node().blocks(from, wanted as usize);
+            blocks.map_err(LibraryError::Node)
+        };
+        let blocks = replication.blocking(read).await?;
+        if blocks.is_empty() {
+            break;
+        }
+        for block in &blocks {
+            let added: BTreeSet<_> = photos_added(block).map(|(_, photo)| photo.id).collect();
+            for id in added {
+                look_at(replication, pass, id, Some(block.height())).await?;
+            }
+        }
+        pass.looked_at += blocks.len() as u64;
+        pass.keep(replication)?;
+    }
+    let pending =
+        replication.read(|view| Ok(view.pending_changes(Cursor::default(), usize::MAX)?.0));
+    for id in pending.await?.value {
+        look_at(replication, pass, id, None).await?;
+    }
+    if replication.belongs() {
+        record_present(replication, pass).await?;
+    }
+    pass.end(now_ms());
+    pass.keep(replication)?;
+    tracing::info!(
+        checked = pass.checked,
+        repaired = pass.repaired,
+        missing = pass.missing().len(),
+        "the scrub is complete"
+    );
+    Ok(())
+}
+
+/// Hashes one original, checks its previews, and repairs what is damaged or missing. This happens
+/// at the block that first added the original, even if it was added again later. A pending one has no block.
+async fn look_at(
+    replication: &Replication,
+    pass: &mut Pass,
+    id: PhotoId,
+    height: Option<Height>,
+) -> Result<(), LibraryError> {
+    let found = replication
+        .read(move |catalog| Ok(catalog.photo(&id)?))
+        .await?;
+    let found = found.value.filter(|photo| photo.block == height);
+    let Some(photo) = found.filter(|photo| !photo.purged) else {
+        return Ok(());
+    };
+    let partial = settings::placement(replication) != Placement::All;
+    if partial && !photo::is_stored(replication, id) {
+        // Originals that this device should hold but does not are found at the end of the pass.
+        return Ok(());
+    }
+    pass.checked += 1;
+    let (here, size) = (replication.clone(), photo.size);
+    let inspect = move || Ok(original_check::inspect(here.originals(), id, size));
+    if let Some(fault) = replication.blocking(inspect).await? {
+        repair(replication, pass, &photo, &format!("{fault:?}")).await?;
+    }
+    if !photo.metadata.thumbhash.is_empty() {
+        for size in [PreviewSize::Small, PreviewSize::Large] {
+            look_at_preview(replication, pass, id, size).await?;
+        }
+    }
+    tokio::time::sleep(Duration::from_secs_f64(
+        size as f64 / BYTES_PER_SECOND as f64,
+    ))
+    .await;
+    Ok(())
+}
+
+async fn repair(
+    replication: &Replication,
+    pass: &mut Pass,
+    photo: &Photo,
+    fault: &str,
+) -> Result<(), LibraryError> {
+    let (id, name) = (photo.id, &photo.name);
+    match original::replace(replication, photo).await {
+        Ok(()) => {
+            tracing::warn!(%id, name, fault, "repaired a damaged original");
+            pass.repaired += 1;
+        }
+        Err(error @ (LibraryError::DiskFull { .. } | LibraryError::Closing)) => return Err(error),
+        Err(error) => {
+            tracing::error!(%id, name, fault, %error, "an original is damaged or missing, and no other device has a good copy");
+            pass.misses(id);
+        }
+    }
+    Ok(())
+}
+
+async fn look_at_preview(
+    replication: &Replication,
+    pass: &mut Pass,
+    id: PhotoId,
+    size: PreviewSize,
+) -> Result<(), LibraryError> {
+    let here = replication.clone();
+    let look = move || {
+        let there = here.previews().path(&id, size).is_file();
+        let whole = here.previews().get(&id, size).ok().flatten().is_some();
+        Ok(there && !whole)
+    };
+    if replication.blocking(look).await? && reading::preview(replication, id, size).await.is_ok() {
+        tracing::warn!(%id, px = size.px(), "repaired a damaged preview");
+        pass.repaired += 1;
+    }
+    Ok(())
+}
+
+/// Records at the end of a pass which originals are here: all except some, or, on a device that
+/// does not keep all, a list of them.
+async fn record_present(replication: &Replication, pass: &Pass) -> Result<(), LibraryError> {
+    let _held = replication.state.copies_lock.lock().await;
+    let partial = settings::placement(replication) != Placement::All;
+    let missing: BTreeSet<_> = pass.missing().into_iter().collect();
+    let (mut here, mut gone) = (Vec::new(), Vec::new());
+    for (id, copy_locations) in records::all(replication).await? {
+        if copy_locations.purged {
+            continue;
+        }
+        let is_here = photo::is_stored(replication, id) && !missing.contains(&id);
+        match (partial, is_here) {
+            (true, true) => here.push(id),
+            // The record of the pass covers only blocks, and replaces all earlier ones.
+            (false, true) if copy_locations.added_ms.is_none() => here.push(id),
+            (true, false) if copy_locations.held => gone.push(id),
+            // A file may have been deleted since it was checked.
+            (false, false) => gone.push(id),
+            _ => {}
+        }
+    }
+    match partial {
+        false => record(replication, 0, pass.height, &gone).await?,
+        true => record_missing(replication, pass.height, &gone).await?,
+    }
+    records::record(replication, &here, &[]).await.map(drop)
+}
+
+/// Records in the ledger that this device does not hold these originals after all.
+async fn record_missing(
+    replication: &Replication,
+    height: Height,
+    missing: &[PhotoId],
+) -> Result<(), LibraryError> {
+    let verified_ms = now_ms();
+    for part in missing.chunks(MISSING_PER_EDIT) {
+        let edit = LibraryEdit::Verified {
+            from: 0,
+            height,
+            verified_ms,
+            missing: part.to_vec(),
+            more: true,
+        };
+        send(replication, vec![edit.encode()]).await?;
+    }
+    Ok(())
+}
+
+/// Records in the ledger that this device holds every original that the blocks from `from` to
+/// `height` added, except those in `missing`.
+pub(crate) async fn record(
+    replication: &Replication,
+    from: Height,
+    height: Height,
+    missing: &[PhotoId],
+) -> Result<(), LibraryError> {
+    let verified_ms = now_ms();
+    let mut parts = missing.chunks(MISSING_PER_EDIT);
+    let first = parts.next().unwrap_or_default();
+    let edit = |missing: &[PhotoId], more| {
+        LibraryEdit::Verified {
+            from,
+            height,
+            verified_ms,
+            missing: missing.to_vec(),
+            more,
+        }
+        .encode()
+    };
+    let mut edits = vec![edit(first, false)];
+    edits.extend(parts.map(|part| edit(part, true)));
+    send(replication, edits).await.map(drop)
+}

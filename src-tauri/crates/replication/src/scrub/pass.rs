@@ -1,0 +1,140 @@
+//! The progress of a scrub pass, saved in a file so that it continues after a restart.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use kinfolio_catalog::{Height, PhotoId, Span};
+use kinfolio_common::now_ms;
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::write_durably;
+use serde::{Deserialize, Serialize};
+
+use crate::Replication;
+
+/// A full check of everything on this device.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Pass {
+    /// When the latest pass finished, in Unix milliseconds. `None` before the first.
+    finished_ms: Option<i64>,
+    /// When the wait for the next pass began. Before the first pass: the time of the first start.
+    since_ms: i64,
+    /// Whether a pass is running. The other fields describe it, or else the latest one.
+    running: bool,
+    /// The block up to which it checks.
+    pub(super) height: Height,
+    /// The block up to which it has checked so far.
+    pub(super) looked_at: Height,
+    /// Number of hashed originals.
+    pub(super) checked: u64,
+    /// Number of repaired originals and previews.
+    pub(super) repaired: u64,
+    missing: BTreeSet<PhotoId>,
+}
+
+/// The status of the current or latest pass.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Status {
+    /// Whether a pass is running.
+    pub running: bool,
+    /// When the latest pass finished, in Unix milliseconds. `None` before the first.
+    pub finished_ms: Option<i64>,
+    /// Number of originals hashed in it.
+    pub checked: u64,
+    /// Number of repaired originals and previews.
+    pub repaired: u64,
+    /// Number of originals that are damaged or missing here and for which no other copy is
+    /// available.
+    pub missing: u64,
+}
+
+impl Pass {
+    /// Reads the progress that the last run of the program saved. A new library has just hashed
+    /// everything that it holds, so it starts with the wait.
+    pub(super) fn read(replication: &Replication) -> Self {
+        let text = fs::read(replication.layout().scrub()).unwrap_or_default();
+        let kept = serde_json::from_slice(&text).ok();
+        kept.unwrap_or_else(|| Self {
+            since_ms: now_ms(),
+            ..Self::default()
+        })
+    }
+
+    /// Saves and publishes the progress.
+    pub(super) fn keep(&self, replication: &Replication) -> Result<(), LibraryError> {
+        let text = serde_json::to_vec(self).unwrap_or_default();
+        let saved = write_durably(&replication.layout().scrub(), &text);
+        replication.state.scrub.send_replace(self.status());
+        saved
+    }
+
+    /// Whether a pass is running, or the latest one finished long enough ago.
+    pub(super) fn is_due(&self, now_ms: i64, every: Span) -> bool {
+        let every_ms = i64::try_from(every.duration().as_millis()).unwrap_or(i64::MAX);
+        // If the clock was set back by a year, the next pass is not delayed by a year.
+        let since = now_ms.saturating_sub(self.since_ms);
+        self.running || !(0..every_ms).contains(&since)
+    }
+
+    /// Begins a pass over the blocks up to `height`, unless one is running.
+    pub(super) fn begin(&mut self, height: Height) {
+        if !self.running {
+            *self = Self {
+                finished_ms: self.finished_ms,
+                since_ms: self.since_ms,
+                running: true,
+                height,
+                ..Self::default()
+            };
+        }
+    }
+
+    pub(super) fn misses(&mut self, id: PhotoId) {
+        self.missing.insert(id);
+    }
+
+    pub(super) fn missing(&self) -> Vec<PhotoId> {
+        self.missing.iter().copied().collect()
+    }
+
+    pub(super) fn end(&mut self, now_ms: i64) {
+        self.running = false;
+        self.finished_ms = Some(now_ms);
+        self.since_ms = now_ms;
+    }
+
+    fn status(&self) -> Status {
+        Status {
+            running: self.running,
+            finished_ms: self.finished_ms,
+            checked: self.checked,
+            repaired: self.repaired,
+            missing: self.missing.len() as u64,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pass_is_due_after_the_household_s_time_whatever_the_clock_does() {
+        let day_ms = 24 * 3600 * 1000;
+        let check = |since_ms: i64, every: &str, due: bool| {
+            let pass = Pass {
+                since_ms: 1000 * day_ms,
+                ..Pass::default()
+            };
+            let now_ms = pass.since_ms + since_ms;
+            let every = every.parse().unwrap();
+            assert_eq!(pass.is_due(now_ms, every), due, "{since_ms} {every}");
+        };
+        check(0, "30d", false);
+        check(29 * day_ms, "30d", false);
+        check(30 * day_ms, "30d", true);
+        check(day_ms, "1d", true);
+        check(day_ms - 1, "24h", false);
+        check(-365 * day_ms, "30d", true);
+    }
+}

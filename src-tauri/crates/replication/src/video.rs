@@ -1,0 +1,24 @@
+//! Asks the household's other devices for a converted video, so that each video is converted only once.
+
+use kinfolio_catalog::Photo;
+use kinfolio_core::peers::{file, within_reach};
+use kinfolio_node::{FetchError, FileKind, OpenedFile};
+
+use crate::Replication;
+
+/// The converted video of the first reachable device that has it.
+pub async fn fetch(replication: &Replication, photo: &Photo) -> Option<OpenedFile> {
+    let id = photo.id;
+    for device in within_reach(replication, Some(photo.added_by)) {
+        let opened = replication
+            .node()
+            .fetch(device, file(FileKind::Video, id), 0);
+        match opened.await {
+            Ok(opened) => return Some(opened),
+            Err(FetchError::NotThere) => {}
+            // Older versions do not know converted videos.
+            Err(error) => tracing::debug!(%id, %device, %error, "cannot fetch a converted video"),
+        }
+    }
+    None
+}
