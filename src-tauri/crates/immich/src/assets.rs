@@ -11,7 +11,7 @@ use kinfolio_library::access::Scope;
 use kinfolio_library::catalog::{Change, Kind, Position, SenderId, Sha1};
 use kinfolio_library::phones::uploads::{self, Hashed};
 use kinfolio_library::upload::{self, Received, Upload};
-use kinfolio_library::{Library, LibraryEntry};
+use kinfolio_library::{Library, LibraryEntry, Origin};
 use multer::{Constraints, Multipart, SizeLimit};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -128,7 +128,7 @@ pub(crate) async fn upload(
     let stored = upload::record(
         library.ingest(),
         Upload {
-            sender: Some(user.sender.id),
+            origin: Origin::Sender(user.sender.id),
             ..about
         },
         received,

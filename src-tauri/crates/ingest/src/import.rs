@@ -5,7 +5,6 @@
 //! or until the user gives it up. A file enters the ledger only after its bytes are durable, and
 //! never twice.
 
-mod batch;
 mod download;
 mod journal;
 pub mod path_text;

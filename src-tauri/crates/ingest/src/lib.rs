@@ -2,12 +2,15 @@
 //!
 //! An original is durable before its record is submitted to the ledger.
 
-mod arrival;
+mod admission;
+mod batch;
 mod error;
 mod hashing;
 pub mod import;
 mod merge;
 pub mod messages;
+mod origin;
+mod record;
 mod reread;
 mod takeout_parts;
 pub mod unfinished;
@@ -21,6 +24,7 @@ use kinfolio_core::event::Listener;
 use kinfolio_core::{Core, background};
 
 pub use error::IngestError;
+pub use origin::{Guest, Origin};
 
 /// The ways into an open library; clones share them.
 #[derive(Clone)]

@@ -19,7 +19,7 @@ use kinfolio_messages::Message;
 use kinfolio_photos::Described;
 use kinfolio_photos::described::kept;
 
-use crate::arrival::{own_fields, united};
+use crate::record::{own_fields, united};
 use crate::{Ingest, messages};
 
 /// Photos that may wait until their metadata is written.

@@ -7,26 +7,21 @@ use std::time::SystemTime;
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{
-    Change, EditContext, ImportId, InboxFile, LibraryEdit, PhotoId, SenderId, Sha1, UploadNote,
-};
+use kinfolio_catalog::{ImportId, InboxFile, LibraryEdit, PhotoId, Sha1, UploadNote};
 use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::features;
-use kinfolio_core::photo::is_stored;
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::{CommitState, send};
+use kinfolio_core::submit::CommitState;
 use kinfolio_messages::Message;
-use kinfolio_photos::Described;
+use kinfolio_photos::Pipeline;
 use kinfolio_photos::original_store::Staged;
 use kinfolio_photos::other_libraries::LibraryEntry;
 use kinfolio_photos::pipeline::upload_plan::{self, PlannedUpload};
 use ring::digest;
 
 use crate::Ingest;
-use crate::arrival::{self, ImportSource};
+use crate::admission::{Admission, File, Verdict};
 use crate::error::IngestError;
-use crate::merge::{MetadataMerger, change_of};
+use crate::origin::Origin;
 
 /// 1995-01-01, before the first camera phone.
 const FIRST_PHONE_PHOTO_MS: i64 = 788_918_400_000;
@@ -48,25 +43,12 @@ pub struct Upload {
     pub beside: Vec<Bytes>,
     /// The import that it belongs to. The whole import is undone together.
     pub import: Option<ImportId>,
-    /// Set if it comes from a visitor of a shared album.
-    pub guest: Option<Guest>,
-    /// Set if it comes from a phone or an app. It is no action of this device then, and does not bring back a photo
-    /// that was deleted for good.
-    pub sender: Option<SenderId>,
+    /// Who sends it.
+    pub origin: Origin,
     /// Its path in the sender's inbox.
     pub inbox_path: Option<String>,
     /// What the program that it comes from knows about it.
     pub entry: Option<LibraryEntry>,
-}
-
-/// The limits for a visitor's file. The tags, albums and people in it are ignored, and it is no action of this device:
-/// people who undo mean what they did themselves.
-#[derive(Clone, Debug)]
-pub struct Guest {
-    /// The album that a new photo is added to.
-    pub album: String,
-    /// The largest size in bytes.
-    pub bytes_max: u64,
 }
 
 impl Upload {
@@ -106,32 +88,6 @@ pub struct Uploaded {
     pub height: u64,
 }
 
-impl Uploaded {
-    fn known(id: PhotoId, height: u64) -> Self {
-        Self {
-            id,
-            new: false,
-            trashed: false,
-            returned: false,
-            repaired: false,
-            completed: false,
-            differing: Vec::new(),
-            warnings: Vec::new(),
-            settled: CommitState::Committed,
-            height,
-        }
-    }
-
-    /// The result after a further edit, if there is one.
-    async fn with(mut self, ingest: &Ingest, edit: Option<Bytes>) -> Result<Self, LibraryError> {
-        if let Some(edit) = edit {
-            let sent = send(ingest, vec![edit]).await?;
-            (self.settled, self.height) = (sent.settled, sent.height);
-        }
-        Ok(self)
-    }
-}
-
 /// Which of the files with these paths are uploaded, and with which sidecars.
 ///
 /// # Errors
@@ -150,11 +106,11 @@ where
     S: Stream<Item = std::io::Result<Bytes>> + Send,
 {
     check_name(&upload.name)?;
-    let max = upload
-        .guest
-        .as_ref()
-        .map_or(u64::MAX, |guest| guest.bytes_max);
-    let received = Received::with(ingest, bytes, max, upload.sender.is_some()).await?;
+    let max = match &upload.origin {
+        Origin::Guest(guest) => guest.bytes_max,
+        _ => u64::MAX,
+    };
+    let received = Received::with(ingest, bytes, max, upload.origin.sender().is_some()).await?;
     record(ingest, upload, received).await
 }
 
@@ -218,101 +174,99 @@ pub async fn record(
     received: Received,
 ) -> Result<Uploaded, LibraryError> {
     check_name(&upload.name)?;
-    let notes = notes(ingest, &upload, received.file.id, received.sha1)?;
+    let id = received.file.id;
+    let notes = notes(ingest, &upload, id, received.sha1)?;
     let notes = (!notes.is_empty()).then(|| LibraryEdit::Uploads(notes).encode());
-    let Upload {
-        name,
-        modified,
-        zone,
-        beside,
-        import,
-        guest,
-        sender,
-        entry,
-        ..
-    } = upload;
-    // Sync programs send 1970 or 1980 when they do not know the time.
-    let modified =
-        modified.filter(|time| sender.is_none() || unix_ms(*time) >= FIRST_PHONE_PHOTO_MS);
-    let import = import.unwrap_or_else(|| ImportId(random()));
-    let context = arrival::context_of(import, guest.is_some() || sender.is_some());
-    if sender.is_some() && arrival::is_purged(ingest, &received.file.id) {
-        let gone = Uploaded {
-            trashed: true,
-            ..Uploaded::known(received.file.id, ingest.height())
-        };
-        return gone.with(ingest, notes).await;
-    }
-    let here = ingest.clone();
-    let publish = move || {
-        here.originals()
-            .publish(vec![received.file])
-            .map_err(|error| here.original_error(error))
+    let import = upload.import.unwrap_or_else(|| ImportId(random()));
+    let mut admission = Admission::new(ingest, import, &upload.origin);
+    let mut uploaded = Uploaded {
+        id,
+        new: false,
+        trashed: false,
+        returned: false,
+        repaired: false,
+        completed: false,
+        differing: Vec::new(),
+        warnings: Vec::new(),
+        settled: CommitState::Committed,
+        height: 0,
     };
-    let stored = ingest.blocking(publish).await?[0];
-    let id = stored.id;
-    while !ingest.claims().take(id) {
-        ingest.claims().wait(id).await;
-    }
-    let claim = Claim { ingest, id };
-    if let Some(known) = known(ingest, id, stored.repaired).await? {
-        drop(claim);
-        if guest.is_some() {
-            return Ok(known);
+    if admission.refusal()(&id) {
+        uploaded.trashed = true;
+    } else {
+        let (here, pipeline) = (ingest.clone(), admission.pipeline(upload.zone.clone()));
+        let file = ingest
+            .blocking(move || store_and_read(&here, pipeline, upload, received.file))
+            .await?;
+        uploaded.repaired = matches!(file, File::Known { repaired: true, .. });
+        match admission.admit(file).await? {
+            Verdict::New(warnings) => (uploaded.new, uploaded.warnings) = (true, warnings),
+            Verdict::Duplicate(photo) => {
+                (uploaded.trashed, uploaded.returned) = (photo.trashed, photo.returned);
+                if photo.is_pending {
+                    uploaded.settled = CommitState::Pending;
+                }
+            }
+            Verdict::Vanished => {
+                let detail =
+                    "the original was being deleted at the same time: upload it again".to_owned();
+                return Err(LibraryError::UploadBroken { detail });
+            }
         }
-        let here = ingest.clone();
-        let told = move || {
-            let told = arrival::pipeline(&here, zone)
-                .with_entry(entry)
-                .met_stored(stored, &name, modified, &beside);
-            Ok(change_of(
-                &here,
-                told.map_err(|error| here.import_error(error))?,
-            ))
-        };
-        let change = ingest.blocking(told).await?;
-        return unite(ingest, known, change, context)
-            .await?
-            .with(ingest, notes)
-            .await;
     }
-    if !is_stored(ingest, id) {
-        // The file was here when the upload arrived, and was then deleted by a purge.
-        let detail = "the original was being deleted at the same time: upload it again".to_owned();
-        return Err(LibraryError::UploadBroken { detail });
+    admission.finish(notes).await?;
+    let written = std::mem::take(&mut admission.written);
+    if !uploaded.new {
+        uploaded.completed = written.completed > 0;
+        uploaded.differing = written
+            .differing
+            .into_iter()
+            .flat_map(|one| one.1)
+            .collect();
     }
-    let here = ingest.clone();
-    let describe = move || {
-        let prepared = arrival::pipeline(&here, zone)
-            .with_entry(entry)
-            .prepare_stored(stored, &name, modified, &beside)
-            .map_err(|error| here.import_error(error))?;
-        let (described, albums) = match guest {
-            Some(guest) => (Described::default(), vec![guest.album]),
-            None => (prepared.described, Vec::new()),
-        };
-        let origin = ImportSource {
-            import,
-            name: prepared.name,
-            folder: prepared.folder,
-            tags: &[],
-            albums: &albums,
-            fields: &settings(&here).fields,
-            level: features::level(&here)?,
-        };
-        let warnings = prepared.metadata.warnings.clone();
-        let added = arrival::added(stored.id, stored.size, prepared.metadata, described, origin);
-        Ok((added.encode_on(context), warnings))
+    (uploaded.settled, uploaded.height) = written
+        .last
+        .map_or((uploaded.settled, ingest.height()), |sent| {
+            (sent.settled, sent.height)
+        });
+    Ok(uploaded)
+}
+
+/// Makes the bytes durable, and reads as much of them as is needed.
+fn store_and_read(
+    ingest: &Ingest,
+    pipeline: Pipeline,
+    upload: Upload,
+    file: Staged,
+) -> Result<File, LibraryError> {
+    let stored = ingest
+        .originals()
+        .publish(vec![file])
+        .map_err(|error| ingest.original_error(error))?[0];
+    // Sync programs send 1970 or 1980 when they do not know the time.
+    let modified = upload
+        .modified
+        .filter(|time| upload.origin.sender().is_none() || unix_ms(*time) >= FIRST_PHONE_PHOTO_MS);
+    let (pipeline, name, beside) = (
+        pipeline.with_entry(upload.entry),
+        &upload.name,
+        &upload.beside,
+    );
+    let file = if ingest.shown().view().contains_unpurged(&stored.id)? {
+        pipeline
+            .met_stored(stored, name, modified, beside)
+            .map(|described| File::Known {
+                id: stored.id,
+                path: String::new(),
+                described: Box::new(described),
+                repaired: stored.repaired,
+            })
+    } else {
+        pipeline
+            .prepare_stored(stored, name, modified, beside)
+            .map(|prepared| File::Read(Box::new(prepared)))
     };
-    let (payload, warnings) = ingest.blocking(describe).await?;
-    let sent = send(ingest, [payload].into_iter().chain(notes).collect()).await?;
-    drop(claim);
-    Ok(Uploaded {
-        new: true,
-        warnings,
-        settled: sent.settled,
-        ..Uploaded::known(id, sent.height)
-    })
+    file.map_err(|error| ingest.import_error(error))
 }
 
 fn check_name(name: &str) -> Result<(), LibraryError> {
@@ -327,68 +281,6 @@ fn check_name(name: &str) -> Result<(), LibraryError> {
         });
     }
     Ok(())
-}
-
-/// Merges the metadata of sidecars into an existing photo.
-async fn unite(
-    ingest: &Ingest,
-    known: Uploaded,
-    change: Change,
-    context: EditContext,
-) -> Result<Uploaded, LibraryError> {
-    let mut news = MetadataMerger::default();
-    news.note(known.id, String::new(), change, &[]);
-    let united = ingest.read(move |view| news.edits(view, context));
-    let united = united.await?.value;
-    let mut uploaded = Uploaded {
-        completed: united.completed > 0,
-        differing: united.differing.into_iter().flat_map(|one| one.1).collect(),
-        ..known
-    };
-    if !united.edits.is_empty() {
-        let sent = send(ingest, united.edits).await?;
-        (uploaded.settled, uploaded.height) = (sent.settled, sent.height);
-    }
-    Ok(uploaded)
-}
-
-/// The result for bytes that already exist. `None` if they are new.
-async fn known(
-    ingest: &Ingest,
-    id: PhotoId,
-    repaired: bool,
-) -> Result<Option<Uploaded>, LibraryError> {
-    let known =
-        ingest.read(move |view| Ok((view.contains_unpurged(&id)?, view.is_pending_photo(&id)?)));
-    let known = known.await?;
-    let (true, is_pending) = known.value else {
-        return Ok(None);
-    };
-    let met = arrival::added_again(ingest, id, repaired).await?;
-    let settled = if is_pending {
-        CommitState::Pending
-    } else {
-        CommitState::Committed
-    };
-    Ok(Some(Uploaded {
-        trashed: met.trashed,
-        returned: met.returned,
-        repaired,
-        settled,
-        ..Uploaded::known(id, known.height)
-    }))
-}
-
-/// The claim on an original while it is recorded. Released when dropped, however the upload ends.
-struct Claim<'a> {
-    ingest: &'a Ingest,
-    id: PhotoId,
-}
-
-impl Drop for Claim<'_> {
-    fn drop(&mut self) {
-        self.ingest.claims().release([self.id]);
-    }
 }
 
 /// The error at the end of a stream that is too large.
@@ -415,7 +307,7 @@ pub(crate) fn notes(
     photo: PhotoId,
     sha1: Option<Sha1>,
 ) -> Result<Vec<UploadNote>, LibraryError> {
-    let Some(sender) = upload.sender else {
+    let Some(sender) = upload.origin.sender() else {
         return Ok(Vec::new());
     };
     let (view, mut notes) = (ingest.shown().view(), Vec::new());

@@ -168,7 +168,7 @@ pub(crate) async fn upload(
         zone: params.zone,
         beside: Vec::new(),
         import: params.import,
-        guest: None,
+
         ..Upload::default()
     };
     let stored = match boundary {

@@ -105,7 +105,7 @@ pub(crate) async fn create_upload(
     let id = resumable::create(
         app.library.ingest(),
         Upload {
-            sender,
+            origin: sender.into(),
             ..about(&headers)?
         },
         number(&headers, LENGTH)?,

@@ -2,26 +2,23 @@
 
 mod waiting;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
+use std::mem::take;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use kinfolio_catalog::{EditContext, PhotoId, View};
+use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{Code, LibraryError};
-use kinfolio_core::photo::is_stored;
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::send;
-use kinfolio_core::{features, items, wrong_clock};
+use kinfolio_core::wrong_clock;
 use kinfolio_messages::Message;
-use kinfolio_photos::{Cancel, Described, ImportError, Outcome, Prepared, Summary};
+use kinfolio_photos::{Cancel, ImportError, Outcome, Summary};
 use tokio::sync::{mpsc, watch};
 
-use super::batch::Batch;
 use super::journal::{self, Plan};
 use super::{Job, JobState, WARNED_MAX};
-use crate::arrival::{self, ImportSource};
+use crate::admission::{Admission, File, Verdict, Written};
 use crate::error::IngestError;
-use crate::merge::{MergedEdits, MetadataMerger, change_of, together};
+use crate::origin::Origin;
 use crate::{Ingest, messages};
 use waiting::{Waited, needs_backup};
 
@@ -46,18 +43,22 @@ pub(super) async fn run(
     resumed: bool,
 ) {
     let begun = Instant::now();
+    let origin = if plan.is_automatic {
+        Origin::WatchedFolder
+    } else {
+        Origin::Person
+    };
+    let mut admission = Admission::new(&ingest, plan.id, &origin);
+    (admission.tags, admission.albums) = (plan.tags.clone(), plan.albums.clone());
     let mut import = Import {
         ingest: &ingest,
         plan: &plan,
         publisher,
         cancel,
         resumed,
-        batch: Batch::default(),
-        unite: MetadataMerger::default(),
+        admission,
         met: HashSet::new(),
-        added: Vec::new(),
         left_out: Vec::new(),
-        undefined: BTreeSet::new(),
         begun,
         told: begun,
     };
@@ -116,36 +117,20 @@ struct Import<'a> {
     cancel: Cancel,
     /// Whether an earlier process started it, or this one had to wait before it could continue.
     resumed: bool,
-    batch: Batch,
-    unite: MetadataMerger,
+    admission: Admission,
     /// Photos that this run has already handled, if the import was resumed.
     met: HashSet<PhotoId>,
-    added: Vec<PhotoId>,
     /// Paths that existed before but were missing when this run began.
     left_out: Vec<PathBuf>,
-    /// Custom fields that the files have values for, but that the household has not defined.
-    undefined: BTreeSet<String>,
     begun: Instant,
     told: Instant,
-}
-
-/// Whatever ends an import, others that add the same bytes must not wait for it.
-impl Drop for Import<'_> {
-    fn drop(&mut self) {
-        self.ingest.claims().release(self.batch.take().0);
-    }
 }
 
 impl Import<'_> {
     /// Prepares files on worker threads and records them as they arrive.
     async fn work(&mut self) -> Result<Summary, LibraryError> {
         let (sink, mut outcomes) = mpsc::channel(OUTCOMES_WAITING);
-        let mut pipeline = arrival::pipeline(self.ingest, None);
-        if self.plan.is_automatic {
-            let here = self.ingest.clone();
-            pipeline =
-                pipeline.without(std::sync::Arc::new(move |id| arrival::is_purged(&here, id)));
-        }
+        let pipeline = self.admission.pipeline(None);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
         if self.resumed {
             let gone = self.look().await.into_iter();
@@ -155,6 +140,7 @@ impl Import<'_> {
         let stop = cancel.clone();
         let threads = tokio::task::spawn_blocking(move || pipeline.run(paths, sink, &cancel));
         let recorded = self.record(&mut outcomes).await;
+        self.count_written();
         // Once the receiver is dropped, no worker can block on sending.
         drop(outcomes);
         if recorded.is_err() {
@@ -172,7 +158,10 @@ impl Import<'_> {
     async fn record(&mut self, outcomes: &mut mpsc::Receiver<Outcome>) -> Result<(), LibraryError> {
         let closing = self.ingest.closing();
         loop {
-            let deadline = self.batch.deadline().map(tokio::time::Instant::from_std);
+            let deadline = self
+                .admission
+                .deadline()
+                .map(tokio::time::Instant::from_std);
             let due = async {
                 match deadline {
                     Some(deadline) => tokio::time::sleep_until(deadline).await,
@@ -184,26 +173,21 @@ impl Import<'_> {
                 () = due => {}
                 outcome = outcomes.recv() => match outcome {
                     Some(outcome) => self.take(outcome).await?,
-                    None => {
-                        self.write_united().await?;
-                        self.share_labels().await?;
-                        return self.write_united().await;
-                    }
+                    None => return self.admission.finish(None).await,
                 },
             }
-            if self.batch.is_due(Instant::now(), outcomes.is_empty()) {
-                self.flush().await?;
-            }
-            if self.unite.is_due() {
-                self.write_united().await?;
-            }
+            self.admission.write_due(outcomes.is_empty()).await?;
+            self.count_written();
             self.tell(false);
         }
     }
 
     async fn take(&mut self, outcome: Outcome) -> Result<(), LibraryError> {
         match outcome {
-            Outcome::Ready(prepared) => self.ready(*prepared).await?,
+            Outcome::Ready(prepared) => {
+                let path = prepared.path.display().to_string();
+                self.admit(prepared.id, path, File::Read(prepared)).await?;
+            }
             Outcome::Duplicate {
                 path,
                 id,
@@ -211,22 +195,22 @@ impl Import<'_> {
                 repaired,
                 ..
             } => {
-                let described = *described.unwrap_or_default();
+                let described = described.unwrap_or_default();
                 self.warn(&path, &described.warnings);
-                self.note(id, path, described);
                 self.change(|job| job.repaired += u64::from(repaired));
-                if self.resumed && self.met.insert(id) && self.is_mine(id).await? {
-                    // The killed process had added it. In the import's result it counts as added.
-                    self.added.push(id);
-                    self.change(|job| job.added += 1);
-                } else {
-                    self.duplicate(id, repaired).await?;
-                }
+                self.admit(
+                    id,
+                    path.clone(),
+                    File::Known {
+                        id,
+                        path,
+                        described,
+                        repaired,
+                    },
+                )
+                .await?;
             }
-            Outcome::Rejected { path, reason } => self.change(|job| {
-                job.rejected_count += 1;
-                job.rejected.push((path, reason));
-            }),
+            Outcome::Rejected { path, reason } => self.reject(path, reason),
             Outcome::Progress(progress) => self.change(|job| {
                 job.found = progress.found;
                 job.bytes = progress.bytes;
@@ -239,59 +223,46 @@ impl Import<'_> {
         Ok(())
     }
 
-    async fn ready(&mut self, prepared: Prepared) -> Result<(), LibraryError> {
-        let id = prepared.id;
-        let claims = self.ingest.claims();
-        while !claims.take(id) {
-            // Release our own claims before waiting, so that two imports cannot deadlock.
-            self.flush().await?;
-            claims.wait(id).await;
+    async fn admit(&mut self, id: PhotoId, path: String, file: File) -> Result<(), LibraryError> {
+        let is_first = self.resumed && self.met.insert(id);
+        match self.admission.admit(file).await? {
+            Verdict::New(warnings) => self.warn(&path, &warnings),
+            // The killed process had added it. In the import's result it counts as added.
+            Verdict::Duplicate(_) if is_first && self.is_mine(id).await? => {
+                self.admission.written.added.push(id)
+            }
+            Verdict::Duplicate(photo) => self.change(|job| {
+                job.duplicate += 1;
+                job.trashed += u64::from(photo.trashed);
+                job.returned += u64::from(photo.returned);
+            }),
+            Verdict::Vanished => self.reject(path, messages::PURGED.into()),
         }
-        if self
-            .ingest
-            .read(move |catalog| Ok(catalog.contains_unpurged(&id)?))
-            .await?
-            .value
-        {
-            claims.release([id]);
-            let path = prepared.path.display().to_string();
-            self.note(id, path, prepared.believed());
-            return self.duplicate(id, false).await;
-        }
-        if !is_stored(self.ingest, id) {
-            // The file was here when it was read, and was then deleted by a purge.
-            claims.release([id]);
-            let reason = messages::PURGED.into();
-            let path = prepared.path.display().to_string();
-            self.change(|job| {
-                job.rejected_count += 1;
-                job.rejected.push((path, reason));
-            });
-            return Ok(());
-        }
-        self.note_undefined(&prepared.described);
-        let origin = ImportSource {
-            import: self.plan.id,
-            name: prepared.name,
-            folder: prepared.folder,
-            tags: &self.plan.tags,
-            albums: &self.plan.albums,
-            fields: &settings(self.ingest).fields,
-            level: features::level(self.ingest)?,
-        };
-        let path = prepared.path.display().to_string();
-        self.warn(&path, &prepared.metadata.warnings);
-        let edit = arrival::added(
-            prepared.id,
-            prepared.size,
-            prepared.metadata,
-            prepared.described,
-            origin,
-        );
-        self.met.insert(id);
-        let payload = edit.encode_on(self.context());
-        self.batch.push(id, payload, Instant::now());
         Ok(())
+    }
+
+    /// Brings the job up to date with what is in the ledger.
+    fn count_written(&mut self) {
+        let written = &mut self.admission.written;
+        let (added, completed, differing) = (
+            written.added.len(),
+            take(&mut written.completed),
+            take(&mut written.differing),
+        );
+        self.change(|job| {
+            job.added = added as u64;
+            job.completed += completed;
+            job.differing_count += differing.len() as u64;
+            let room = WARNED_MAX.saturating_sub(job.differing.len());
+            job.differing.extend(differing.into_iter().take(room));
+        });
+    }
+
+    fn reject(&self, path: String, reason: Message) {
+        self.change(|job| {
+            job.rejected_count += 1;
+            job.rejected.push((path, reason));
+        });
     }
 
     fn warn(&self, path: &str, warnings: &[Message]) {
@@ -303,85 +274,6 @@ impl Import<'_> {
                 }
             });
         }
-    }
-
-    /// Counts a file whose photo already exists.
-    async fn duplicate(&self, id: PhotoId, repaired: bool) -> Result<(), LibraryError> {
-        let met = arrival::added_again(self.ingest, id, repaired).await?;
-        self.change(|job| {
-            job.duplicate += 1;
-            job.trashed += u64::from(met.trashed);
-            job.returned += u64::from(met.returned);
-        });
-        Ok(())
-    }
-
-    fn context(&self) -> EditContext {
-        arrival::context_of(self.plan.id, self.plan.is_automatic)
-    }
-
-    /// Remembers what a file says about an existing photo.
-    fn note(&mut self, id: PhotoId, path: String, described: Described) {
-        self.note_undefined(&described);
-        let change = change_of(self.ingest, described);
-        self.unite.note(id, path, change, &self.plan.albums);
-    }
-
-    fn note_undefined(&mut self, described: &Described) {
-        if !described.fields.is_empty() {
-            let names = described.fields.iter().map(|(name, _)| name);
-            let defined = settings(self.ingest).fields;
-            self.undefined.extend(arrival::undefined(&defined, names));
-        }
-    }
-
-    /// Writes what files say about existing photos, including photos that were added just now.
-    async fn write_united(&mut self) -> Result<(), LibraryError> {
-        self.flush().await?;
-        while !self.unite.is_empty() {
-            let (united, context) = (self.unite.take(), self.context());
-            let united = self.ingest.read(move |view| united.edits(view, context));
-            let MergedEdits {
-                edits,
-                completed,
-                differing,
-            } = united.await?.value;
-            for edits in together(edits) {
-                send(self.ingest, edits).await?;
-            }
-            self.change(|job| {
-                job.completed += completed;
-                job.differing_count += differing.len() as u64;
-                let room = WARNED_MAX.saturating_sub(job.differing.len());
-                job.differing.extend(differing.into_iter().take(room));
-            });
-        }
-        Ok(())
-    }
-
-    /// Gives the labels of a photo to the files that came for it, such as its RAW file, and the other way round.
-    async fn share_labels(&mut self) -> Result<(), LibraryError> {
-        let added = self.added.clone();
-        let missing = move |view: &View| items::missing_labels(view, &added);
-        for (id, change) in self.ingest.read(missing).await?.value {
-            self.unite.note(id, String::new(), change, &[]);
-        }
-        Ok(())
-    }
-
-    /// Writes the waiting records to the ledger. Afterwards the catalogue shows them.
-    async fn flush(&mut self) -> Result<(), LibraryError> {
-        if self.batch.is_empty() {
-            return Ok(());
-        }
-        let (ids, payloads) = self.batch.take();
-        let count = ids.len() as u64;
-        let sent = send(self.ingest, payloads).await;
-        self.ingest.claims().release(ids.iter().copied());
-        sent?;
-        self.added.extend(ids);
-        self.change(|job| job.added += count);
-        Ok(())
     }
 
     /// Whether this import added the photo before its process ended.
@@ -418,8 +310,11 @@ impl Import<'_> {
         if found.is_err() {
             tracing::warn!("the search index is behind; searches will find the new photos soon");
         }
-        let ids = std::mem::take(&mut self.added);
-        let undefined = std::mem::take(&mut self.undefined);
+        let Written {
+            added: ids,
+            undefined,
+            ..
+        } = take(&mut self.admission.written);
         let undefined: Vec<_> = undefined.into_iter().collect();
         let undefined = (!undefined.is_empty())
             .then(|| messages::UNDEFINED_FIELDS.with("fields", undefined.join(", ")));

@@ -149,7 +149,7 @@ pub async fn create(
             .zone
             .and_then(|zone| zone.iana_name().map(str::to_owned)),
         import: about.import,
-        sender: about.sender,
+        sender: about.origin.sender(),
     };
     turn.save(&progress).await?;
     Ok(turn.id)
@@ -355,7 +355,7 @@ impl Turn {
                 .as_deref()
                 .and_then(|name| TimeZone::get(name).ok()),
             import: progress.import,
-            sender: progress.sender,
+            origin: progress.sender.into(),
             ..Upload::default()
         };
         let bytes = ReaderStream::with_capacity(file, PIECE_BYTES);

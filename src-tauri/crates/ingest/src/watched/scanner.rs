@@ -46,7 +46,7 @@ struct Waiting {
 pub(super) struct Scanner {
     root: PathBuf,
     /// The library's own folder, canonical.
-    ingest: PathBuf,
+    library: PathBuf,
     seen_file: PathBuf,
     /// Files that were imported or are no photos; `None` before the first look.
     seen: Option<HashSet<Fingerprint>>,
@@ -59,10 +59,10 @@ pub(super) struct Scanner {
 }
 
 impl Scanner {
-    pub(super) fn new(root: PathBuf, ingest: PathBuf, seen_file: PathBuf) -> Self {
+    pub(super) fn new(root: PathBuf, library: PathBuf, seen_file: PathBuf) -> Self {
         Self {
             root,
-            ingest,
+            library,
             seen_file,
             seen: None,
             folders: HashMap::new(),
@@ -156,7 +156,7 @@ impl Scanner {
                 continue;
             }
             if kind.is_dir() {
-                let is_library = fs::canonicalize(&path).is_ok_and(|real| real == self.ingest);
+                let is_library = fs::canonicalize(&path).is_ok_and(|real| real == self.library);
                 new.extend(
                     (!is_library && !is_passed_over(&path, true, Path::exists)).then_some(path),
                 );

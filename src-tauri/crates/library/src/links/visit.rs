@@ -12,8 +12,8 @@ use kinfolio_core::error::LibraryError;
 use kinfolio_core::photo;
 use kinfolio_core::query::Found;
 use kinfolio_core::submit::{edit_context, payloads, send};
-use kinfolio_ingest::IngestError;
 use kinfolio_ingest::upload::{self, Upload};
+use kinfolio_ingest::{Guest, IngestError, Origin};
 use kinfolio_photos::sniff::sniff;
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
@@ -200,7 +200,7 @@ impl Visit {
         }
         let about = Upload {
             import: Some(self.import()),
-            guest: Some(upload::Guest {
+            origin: Origin::Guest(Guest {
                 album: self.listed.album.clone(),
                 bytes_max: room,
             }),

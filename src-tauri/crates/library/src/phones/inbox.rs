@@ -15,8 +15,8 @@ use kinfolio_common::files::ignore_missing;
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::send;
-use kinfolio_ingest::unfinished;
 use kinfolio_ingest::upload::{self, Upload};
+use kinfolio_ingest::{Origin, unfinished};
 use kinfolio_photos::arriving::{self, Arrival};
 use tokio_util::io::ReaderStream;
 
@@ -276,7 +276,7 @@ impl Inbox {
         }
         let about = Upload {
             modified: Some(modified),
-            sender: Some(self.sender),
+            origin: Origin::Sender(self.sender),
             inbox_path: Some(path.to_owned()),
             ..Upload::named(path)
         };

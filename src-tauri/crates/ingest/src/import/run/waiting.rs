@@ -146,7 +146,7 @@ impl Import<'_> {
     pub(super) fn restart(&mut self) {
         self.resumed = true;
         self.met.clear();
-        self.added.clear();
+        self.admission.written.added.clear();
         self.change(|job| {
             job.state = JobState::Scanning;
             (job.found, job.bytes) = (0, 0);

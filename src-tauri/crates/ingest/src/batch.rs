@@ -20,7 +20,7 @@ const WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// Records that wait to be sent together.
 #[derive(Debug, Default)]
-pub(super) struct Batch {
+pub(crate) struct Batch {
     ids: Vec<PhotoId>,
     payloads: Vec<Bytes>,
     bytes: usize,
@@ -32,7 +32,7 @@ pub(super) struct Batch {
 
 impl Batch {
     /// Adds a record.
-    pub(super) fn push(&mut self, id: PhotoId, payload: Bytes, now: Instant) {
+    pub(crate) fn push(&mut self, id: PhotoId, payload: Bytes, now: Instant) {
         self.begun.get_or_insert(now);
         self.bytes += payload.len();
         self.ids.push(id);
@@ -40,7 +40,7 @@ impl Batch {
     }
 
     /// Whether the batch must be sent now. `idle`: no further record is waiting to be added.
-    pub(super) fn is_due(&self, now: Instant, idle: bool) -> bool {
+    pub(crate) fn is_due(&self, now: Instant, idle: bool) -> bool {
         !self.ids.is_empty()
             && (self.ids.len() >= RECORDS_MAX
                 || self.bytes >= BYTES_MAX
@@ -49,24 +49,34 @@ impl Batch {
     }
 
     /// The latest time to send the batch.
-    pub(super) fn deadline(&self) -> Option<Instant> {
+    pub(crate) fn deadline(&self) -> Option<Instant> {
         self.begun.map(|begun| begun + WAIT_MAX)
     }
 
-    /// Removes and returns all records.
-    pub(super) fn take(&mut self) -> (Vec<PhotoId>, Vec<Bytes>) {
-        self.begun = None;
-        self.bytes = 0;
-        self.sent += self.ids.len() as u64;
-        (
-            std::mem::take(&mut self.ids),
-            std::mem::take(&mut self.payloads),
+    /// Empties it, and returns the photos.
+    pub(crate) fn take(&mut self) -> Vec<PhotoId> {
+        let sent = self.sent + self.ids.len() as u64;
+        std::mem::replace(
+            self,
+            Self {
+                sent,
+                ..Self::default()
+            },
         )
+        .ids
     }
 
-    /// Whether there are no records.
-    pub(super) fn is_empty(&self) -> bool {
-        self.ids.is_empty()
+    /// Adds an edit that is sent with the records.
+    pub(crate) fn attach(&mut self, payload: Bytes) {
+        self.payloads.push(payload);
+    }
+
+    pub(crate) fn ids(&self) -> &[PhotoId] {
+        &self.ids
+    }
+
+    pub(crate) fn payloads(&self) -> &[Bytes] {
+        &self.payloads
     }
 }
 
@@ -102,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_go_at_once_and_the_rest_in_company() {
+    fn the_first_records_are_sent_at_once_and_later_ones_in_batches() {
         let begun = Instant::now();
         let check = |sent, records, bytes_each, after_ms, idle, due: bool| {
             let batch = filled(sent, records, bytes_each, begun);

@@ -1,0 +1,344 @@
+//! The one way into a library. Imports and uploads only get a file stored and read. Everything that the ledger then
+//! records about it is decided here, by the rights of its [`Origin`].
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Instant;
+
+use bytes::Bytes;
+use jiff::tz::TimeZone;
+use kinfolio_catalog::{ActionId, EditContext, ImportId, PhotoId};
+use kinfolio_core::error::LibraryError;
+use kinfolio_core::photo::is_stored;
+use kinfolio_core::settings::{self, settings};
+use kinfolio_core::submit::{Sent, edit_context, send};
+use kinfolio_core::{features, items};
+use kinfolio_messages::Message;
+use kinfolio_photos::{Described, Pipeline, PipelineOptions, Prepared};
+
+use crate::Ingest;
+use crate::batch::Batch;
+use crate::merge::{MetadataMerger, change_of, together};
+use crate::origin::{Origin, Rights};
+use crate::record::{self, ImportSource};
+use crate::takeout_parts::TakeoutParts;
+
+/// A file whose bytes are durably stored.
+pub(crate) enum File {
+    /// Its bytes were unknown, so it was read completely.
+    Read(Box<Prepared>),
+    /// Its bytes were known, so only its description was read.
+    Known {
+        id: PhotoId,
+        path: String,
+        described: Box<Described>,
+        /// Whether this device's copy was damaged, and is good again.
+        repaired: bool,
+    },
+}
+
+/// What became of a file.
+pub(crate) enum Verdict {
+    /// Its record is written with the next batch. The warnings say what could not be read.
+    New(Vec<Message>),
+    /// Its photo exists.
+    Duplicate(Duplicate),
+    /// A purge deleted its bytes after they were stored.
+    Vanished,
+}
+
+/// The photo of a file that came again.
+pub(crate) struct Duplicate {
+    /// Whether it is in the trash. It stays there.
+    pub(crate) trashed: bool,
+    /// Whether no device was known to hold its original any more.
+    pub(crate) returned: bool,
+    /// Whether its record waits for a majority.
+    pub(crate) is_pending: bool,
+}
+
+/// What was written so far.
+#[derive(Default)]
+pub(crate) struct Written {
+    pub(crate) added: Vec<PhotoId>,
+    /// The number of photos where a file filled in a missing or estimated value.
+    pub(crate) completed: u64,
+    /// Files that say something else than their photo, with the differences.
+    pub(crate) differing: Vec<(String, Vec<Message>)>,
+    /// Custom fields that the files have values for, but that the household has not defined.
+    pub(crate) undefined: BTreeSet<String>,
+    /// The last edits.
+    pub(crate) last: Option<Sent>,
+}
+
+/// Admits the files of one import or upload.
+pub(crate) struct Admission {
+    ingest: Ingest,
+    import: ImportId,
+    rights: Rights,
+    /// Tags for new photos, in normal form.
+    pub(crate) tags: Vec<String>,
+    /// Albums for the photo of every file, in normal form.
+    pub(crate) albums: Vec<String>,
+    batch: Batch,
+    merger: MetadataMerger,
+    pub(crate) written: Written,
+}
+
+/// However it ends, others that add the same bytes must not wait for it.
+impl Drop for Admission {
+    fn drop(&mut self) {
+        self.ingest
+            .claims()
+            .release(self.batch.ids().iter().copied());
+    }
+}
+
+impl Admission {
+    pub(crate) fn new(ingest: &Ingest, import: ImportId, origin: &Origin) -> Self {
+        Self {
+            ingest: ingest.clone(),
+            import,
+            rights: origin.rights(),
+            tags: Vec::new(),
+            albums: match origin {
+                Origin::Guest(guest) => vec![guest.album.clone()],
+                _ => Vec::new(),
+            },
+            batch: Batch::default(),
+            merger: MetadataMerger::default(),
+            written: Written::default(),
+        }
+    }
+
+    /// Says which bytes must not even be stored: those that were deleted for good, unless a person brings them.
+    pub(crate) fn refusal(&self) -> impl Fn(&PhotoId) -> bool + use<> {
+        let (ingest, rights) = (self.ingest.clone(), self.rights);
+        move |id| {
+            let view = ingest.shown().view();
+            !rights.restores_purged
+                && matches!(
+                    (view.contains(id), view.contains_unpurged(id)),
+                    (Ok(true), Ok(false))
+                )
+        }
+    }
+
+    /// The pipeline that stores and reads the files. `zone` is the time zone of the device that sends them.
+    pub(crate) fn pipeline(&self, zone: Option<TimeZone>) -> Pipeline {
+        let (ingest, here) = (&self.ingest, self.ingest.clone());
+        // If the catalogue fails here, the error is reported when the record is written.
+        let known = move |id: &PhotoId| here.shown().view().contains_unpurged(id).unwrap_or(false);
+        let mut options = PipelineOptions::default();
+        let threads = ingest.settings().limits.import_threads;
+        if threads > 0 {
+            options.workers = threads;
+        }
+        options.zone = settings::zone(ingest, zone);
+        options.scratch = ingest.layout().scratch();
+        Pipeline::new(
+            ingest.originals().clone(),
+            ingest.previews().clone(),
+            Arc::new(known),
+            options,
+        )
+        .with_earlier_parts(Arc::new(TakeoutParts::new(ingest.clone())))
+        .without(Arc::new(self.refusal()))
+    }
+
+    /// Decides about a file. Its edits are written by [`Admission::write_due`] or [`Admission::finish`].
+    pub(crate) async fn admit(&mut self, file: File) -> Result<Verdict, LibraryError> {
+        let prepared = match file {
+            File::Known {
+                id,
+                path,
+                described,
+                repaired,
+            } => return self.duplicate(id, path, *described, repaired).await,
+            File::Read(prepared) => *prepared,
+        };
+        let (ingest, id) = (self.ingest.clone(), prepared.id);
+        while !ingest.claims().take(id) {
+            // Our own claims are released first, so that two imports cannot deadlock.
+            self.write_records().await?;
+            ingest.claims().wait(id).await;
+        }
+        let claim = Claim {
+            ingest: &ingest,
+            id,
+        };
+        if ingest
+            .read(move |view| Ok(view.contains_unpurged(&id)?))
+            .await?
+            .value
+        {
+            drop(claim);
+            let path = prepared.path.display().to_string();
+            return self.duplicate(id, path, prepared.believed(), false).await;
+        }
+        if !is_stored(&ingest, id) {
+            return Ok(Verdict::Vanished);
+        }
+        let described = match self.rights.has_labels {
+            true => prepared.described,
+            false => Described::default(),
+        };
+        self.note_undefined(&described);
+        let source = ImportSource {
+            import: self.import,
+            name: prepared.name,
+            folder: prepared.folder,
+            tags: &self.tags,
+            albums: &self.albums,
+            fields: &settings(&ingest).fields,
+            level: features::level(&ingest)?,
+        };
+        let warnings = prepared.metadata.warnings.clone();
+        let edit = record::added(id, prepared.size, prepared.metadata, described, source);
+        self.batch
+            .push(id, edit.encode_on(self.context()), Instant::now());
+        // The batch has the claim now.
+        std::mem::forget(claim);
+        Ok(Verdict::New(warnings))
+    }
+
+    async fn duplicate(
+        &mut self,
+        id: PhotoId,
+        path: String,
+        described: Described,
+        repaired: bool,
+    ) -> Result<Verdict, LibraryError> {
+        if self.rights.has_labels {
+            self.note_undefined(&described);
+            self.merger
+                .note(id, path, change_of(&self.ingest, described), &self.albums);
+        }
+        let here = self.ingest.device();
+        let look = self.ingest.read(move |view| {
+            let copies = view.copy_locations(&[id], here)?;
+            Ok(Duplicate {
+                trashed: view.photo(&id)?.is_some_and(|photo| photo.trashed),
+                returned: copies
+                    .iter()
+                    .any(|(_, known)| !known.held && !known.held_elsewhere),
+                is_pending: view.is_pending_photo(&id)?,
+            })
+        });
+        let duplicate = look.await?.value;
+        if duplicate.returned || repaired {
+            // The check records that this device holds it.
+            self.ingest.suspect_copies().here(id);
+        }
+        Ok(Verdict::Duplicate(duplicate))
+    }
+
+    /// When [`Admission::write_due`] must be called at the latest.
+    pub(crate) fn deadline(&self) -> Option<Instant> {
+        self.batch.deadline()
+    }
+
+    /// Writes the edits that have waited long enough. `is_idle` says that no further file is ready.
+    pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<(), LibraryError> {
+        if self.batch.is_due(Instant::now(), is_idle) {
+            self.write_records().await?;
+        }
+        if self.merger.is_due() {
+            self.write_merged().await?;
+        }
+        Ok(())
+    }
+
+    /// Writes all edits, and shares labels among the files of each new photo. A `note` about the files is written with
+    /// their records, or last if there are none.
+    pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<(), LibraryError> {
+        if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
+            self.batch.attach(note);
+        }
+        self.write_merged().await?;
+        if self.rights.has_labels {
+            let added = self.written.added.clone();
+            for (id, change) in self
+                .ingest
+                .read(move |view| items::missing_labels(view, &added))
+                .await?
+                .value
+            {
+                self.merger.note(id, String::new(), change, &[]);
+            }
+            self.write_merged().await?;
+        }
+        if let Some(note) = note {
+            self.send(vec![note]).await?;
+        }
+        Ok(())
+    }
+
+    /// Writes the records of new photos. Afterwards the catalogue shows them.
+    async fn write_records(&mut self) -> Result<(), LibraryError> {
+        if self.batch.ids().is_empty() {
+            return Ok(());
+        }
+        // They stay in the batch meanwhile, so that their claims are released if the caller leaves.
+        let sent = self.send(self.batch.payloads().to_vec()).await;
+        let ids = self.batch.take();
+        self.ingest.claims().release(ids.iter().copied());
+        sent.map(|()| self.written.added.extend(ids))
+    }
+
+    /// Writes what files say about existing photos, including photos that were added just now.
+    async fn write_merged(&mut self) -> Result<(), LibraryError> {
+        self.write_records().await?;
+        while !self.merger.is_empty() {
+            let (waiting, context) = (self.merger.take(), self.context());
+            let merged = self
+                .ingest
+                .read(move |view| waiting.edits(view, context))
+                .await?
+                .value;
+            for edits in together(merged.edits) {
+                self.send(edits).await?;
+            }
+            self.written.completed += merged.completed;
+            self.written.differing.extend(merged.differing);
+        }
+        Ok(())
+    }
+
+    async fn send(&mut self, edits: Vec<Bytes>) -> Result<(), LibraryError> {
+        self.written.last = Some(send(&self.ingest, edits).await?);
+        Ok(())
+    }
+
+    /// All edits of an import are undone together.
+    fn context(&self) -> EditContext {
+        EditContext {
+            action: self.rights.is_undoable.then_some(ActionId(self.import.0)),
+            ..edit_context()
+        }
+    }
+
+    fn note_undefined(&mut self, described: &Described) {
+        if !described.fields.is_empty() {
+            let names = described.fields.iter().map(|(name, _)| name);
+            self.written
+                .undefined
+                .extend(record::undefined(&settings(&self.ingest).fields, names));
+        }
+    }
+}
+
+/// The claim on an original while it is looked at. Released when dropped.
+struct Claim<'a> {
+    ingest: &'a Ingest,
+    id: PhotoId,
+}
+
+impl Drop for Claim<'_> {
+    fn drop(&mut self) {
+        self.ingest.claims().release([self.id]);
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,315 @@
+//! Every way in, against every rule of admission. Each way calls what its protocol calls.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures_util::stream;
+use harness::disk::{Disk, fill};
+use harness::library::{flip, ran};
+use harness::pictures::small;
+use harness::prng::Prng;
+use kinfolio_catalog::{Change, LibraryEdit, Photo, PhotoId, SenderId};
+use kinfolio_core::Core;
+use kinfolio_core::founding::{Founding, found};
+use kinfolio_core::submit::send;
+use sha2::{Digest, Sha256};
+use tempfile::TempDir;
+
+use crate::import::{self, Download, Request};
+use crate::upload::{self, Received, Upload, resumable};
+use crate::{Guest, Ingest, Origin};
+
+#[derive(Clone, Copy, Debug)]
+enum Way {
+    Import,
+    Browser,
+    MovingIn,
+    WatchedFolder,
+    Tus,
+    WebDav,
+    Immich,
+    Guest,
+}
+
+/// Each way, and whether it: can be undone, brings back what was deleted for good, shares labels, reads sidecars.
+const WAYS: [(Way, [bool; 4]); 8] = [
+    (Way::Import, [true, true, true, true]),
+    (Way::Browser, [true, true, true, true]),
+    (Way::MovingIn, [true, true, true, true]),
+    (Way::WatchedFolder, [false, false, true, true]),
+    (Way::Tus, [false, false, true, false]),
+    (Way::WebDav, [false, false, true, false]),
+    (Way::Immich, [false, false, true, true]),
+    (Way::Guest, [false, false, false, false]),
+];
+
+const SIDECAR: &str = r#"<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+<rdf:Description xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmp:Rating="4"/></rdf:RDF></x:xmpmeta>"#;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn every_way_in_follows_every_rule() {
+    let files = TempDir::new().unwrap();
+    let mut prng = Prng::new(1);
+    let mut picture = |name: &str| {
+        let path = files.path().join(name);
+        fs::write(&path, small(&mut prng)).unwrap();
+        path
+    };
+    let (plain, described, late, last) = (
+        picture("plain.png"),
+        picture("described.png"),
+        picture("late.png"),
+        picture("last.png"),
+    );
+    fs::write(sidecar(&described), SIDECAR).unwrap();
+    let (still, video) = live_photo(files.path());
+
+    for (way, [is_undoable, restores_purged, shares_labels, reads_sidecars]) in WAYS {
+        let folder = TempDir::new().unwrap();
+        let disk = Disk::mount(&folder.path().join("disk"), "32m");
+        let ingest = &open(&folder.path().join("disk/library")).await;
+        let bring = async |path: &Path| {
+            way.bring(ingest, path).await.unwrap();
+            photo(ingest, path).unwrap()
+        };
+
+        let id = bring(&plain).await.id;
+        let action = ingest.shown().view().last_action(ingest.device()).unwrap();
+        assert_eq!(action.is_some(), is_undoable, "{way:?}: undo");
+
+        bring(&plain).await;
+        assert_eq!(
+            ingest.shown().view().history(&id).unwrap().len(),
+            1,
+            "{way:?}: duplicate"
+        );
+
+        let stored = ingest.originals().path(&id);
+        flip(&stored);
+        bring(&plain).await;
+        assert!(
+            fs::read(&stored).unwrap() == fs::read(&plain).unwrap(),
+            "{way:?}: damaged copy"
+        );
+
+        let change = Change {
+            trash: Some(true),
+            ..Change::default()
+        };
+        send(
+            ingest,
+            vec![
+                LibraryEdit::Change {
+                    photos: vec![id],
+                    change,
+                }
+                .encode(),
+            ],
+        )
+        .await
+        .unwrap();
+        assert!(bring(&plain).await.trashed, "{way:?}: trashed");
+
+        send(
+            ingest,
+            vec![LibraryEdit::Purged { photos: vec![id] }.encode()],
+        )
+        .await
+        .unwrap();
+        ingest.originals().remove(&id).unwrap();
+        let is_back = [!bring(&plain).await.purged, stored.exists()];
+        assert_eq!(is_back, [restores_purged; 2], "{way:?}: deleted for good");
+
+        Way::Import.bring(ingest, &still).await.unwrap();
+        let part = bring(&video).await;
+        assert_eq!(
+            ingest.shown().view().item(&part.id).unwrap().len(),
+            2,
+            "{way:?}: Live Photo"
+        );
+        assert_eq!(
+            part.tags == ["holiday"],
+            shares_labels,
+            "{way:?}: labels of a Live Photo"
+        );
+        assert_eq!(
+            photo(ingest, &still).unwrap().albums,
+            [""; 0],
+            "{way:?}: a private photo must stay out of a guest's album"
+        );
+
+        assert_eq!(
+            bring(&described).await.rating == 4,
+            reads_sidecars,
+            "{way:?}: sidecar"
+        );
+        bring(&late).await;
+        fs::write(sidecar(&late), SIDECAR).unwrap();
+        assert_eq!(
+            bring(&late).await.rating == 4,
+            reads_sidecars,
+            "{way:?}: sidecar of a duplicate"
+        );
+        fs::remove_file(sidecar(&late)).unwrap();
+
+        if let Some(disk) = &disk {
+            // The index would free some space when it has caught up.
+            ingest.wait_until_indexed().await.unwrap();
+            fs::File::options()
+                .append(true)
+                .open(&last)
+                .unwrap()
+                .set_len(4 << 20)
+                .unwrap();
+            fill(&disk.at().join("films"), 1 << 20);
+            assert_eq!(way.bring(ingest, &last).await, Err("disk_full"), "{way:?}");
+            assert!(photo(ingest, &last).is_none(), "{way:?}: full disk");
+            disk.grow("64m");
+            bring(&last).await;
+        }
+        ingest.close().await;
+    }
+}
+
+impl Way {
+    /// Brings a file in, with its sidecar if the protocol has a place for one. An error is its code.
+    async fn bring(self, ingest: &Ingest, path: &Path) -> Result<(), &'static str> {
+        let content = Bytes::from(fs::read(path).unwrap());
+        let (length, bytes) = (content.len() as u64, stream::iter([Ok(content)]));
+        let request = Request {
+            paths: vec![path.to_owned()],
+            tags: Vec::new(),
+            albums: Vec::new(),
+        };
+        let named = Upload::named(path.file_name().unwrap().to_str().unwrap());
+        let described = Upload {
+            beside: fs::read(sidecar(path))
+                .map(Bytes::from)
+                .into_iter()
+                .collect(),
+            ..named.clone()
+        };
+        let origin = Origin::Sender(SenderId([1; 8]));
+        let uploaded = match self {
+            Self::Import => {
+                let id = import::start(ingest, request).await.unwrap().id;
+                let job = ingest
+                    .state
+                    .imports
+                    .find(id)
+                    .unwrap()
+                    .ended()
+                    .await
+                    .unwrap();
+                return job.error_code.map_or(Ok(()), Err);
+            }
+            Self::WatchedFolder => {
+                return import::automatically(ingest, request)
+                    .await
+                    .error_code
+                    .map_or(Ok(()), Err);
+            }
+            Self::Tus => {
+                let id = resumable::create(ingest, Upload { origin, ..named }, length, None)
+                    .await
+                    .map_err(|error| error.code().name())?;
+                return resumable::append(ingest, id, 0, bytes)
+                    .await
+                    .map(drop)
+                    .map_err(|error| error.code().name());
+            }
+            Self::MovingIn => Download::begin(ingest).add(described, bytes).await,
+            Self::Browser => upload::store(ingest, described, bytes).await.map(drop),
+            Self::WebDav => {
+                let inbox_path = Some(named.name.clone());
+                upload::store(
+                    ingest,
+                    Upload {
+                        origin,
+                        inbox_path,
+                        ..named
+                    },
+                    bytes,
+                )
+                .await
+                .map(drop)
+            }
+            Self::Immich => {
+                let received = Received::from_sender(ingest, bytes)
+                    .await
+                    .map_err(|error| error.code().name())?;
+                upload::record(
+                    ingest,
+                    Upload {
+                        origin,
+                        ..described
+                    },
+                    received,
+                )
+                .await
+                .map(drop)
+            }
+            Self::Guest => {
+                let origin = Origin::Guest(Guest {
+                    album: "Party".to_owned(),
+                    bytes_max: u64::MAX,
+                });
+                upload::store(
+                    ingest,
+                    Upload {
+                        origin,
+                        ..described
+                    },
+                    bytes,
+                )
+                .await
+                .map(drop)
+            }
+        };
+        uploaded.map_err(|error| error.code().name())
+    }
+}
+
+async fn open(root: &Path) -> Ingest {
+    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    found(root, &Founding { household, device }).unwrap();
+    Ingest::start(Core::open(root).await.unwrap(), false, Arc::new(drop))
+}
+
+fn photo(ingest: &Ingest, path: &Path) -> Option<Photo> {
+    let id = PhotoId(Sha256::digest(fs::read(path).unwrap()).into());
+    ingest.shown().view().photo(&id).unwrap()
+}
+
+fn sidecar(path: &Path) -> PathBuf {
+    path.with_added_extension("xmp")
+}
+
+/// The two files of a Live Photo. The still picture has the tag "holiday".
+fn live_photo(folder: &Path) -> (PathBuf, PathBuf) {
+    let (still, video) = (folder.join("IMG_0001.JPG"), folder.join("IMG_0001.MOV"));
+    let run = |program: &str, options: &str, path: &Path| {
+        ran(Command::new(program)
+            .args(options.split_whitespace())
+            .arg(path))
+        .succeeded()
+    };
+    run(
+        "ffmpeg",
+        "-nostdin -f lavfi -i testsrc=size=64x48 -frames:v 1",
+        &still,
+    );
+    run(
+        "exiftool",
+        "-overwrite_original -Make=Apple -Model=iPhone -Subject=holiday -DateTimeOriginal=2023-07-14T10:00:00 -OffsetTimeOriginal=+02:00",
+        &still,
+    );
+    let options = "-nostdin -f lavfi -i testsrc=size=64x48:duration=1 -movflags use_metadata_tags
+        -metadata com.apple.quicktime.make=Apple -metadata com.apple.quicktime.model=iPhone
+        -metadata com.apple.quicktime.creationdate=2023-07-14T10:00:01+0200";
+    run("ffmpeg", options, &video);
+    (still, video)
+}
