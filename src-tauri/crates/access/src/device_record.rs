@@ -5,18 +5,18 @@ use std::path::PathBuf;
 
 use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 
 pub(crate) struct DeviceRecord {
-    path: PathBuf,
+    file: StateFile<Content>,
     content: Mutex<Content>,
     /// Locked while the file is written, so that the last one to write has the latest content.
     writing: Mutex<()>,
 }
 
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Content {
     /// When each token was last used, in Unix milliseconds, by its hash in hex.
@@ -36,20 +36,16 @@ impl Content {
 
 impl DeviceRecord {
     pub(crate) fn read(path: PathBuf) -> Self {
-        let content = match std::fs::read(&path) {
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => Some(Content::default()),
-            read => read
-                .ok()
-                .and_then(|bytes| serde_json::from_slice(&bytes).ok()),
-        };
-        let content = content.unwrap_or_else(|| {
-            tracing::warn!(path = %path.display(), "the file is damaged, so all browsers are signed out");
+        let file = StateFile::json(path);
+        let content = file.read().map(Option::unwrap_or_default);
+        let content = content.unwrap_or_else(|error| {
+            tracing::warn!(%error, "all browsers are signed out");
             let mut content = Content::default();
             content.end_all_sessions();
             content
         });
         Self {
-            path,
+            file,
             content: Mutex::new(content),
             writing: Mutex::new(()),
         }
@@ -62,11 +58,11 @@ impl DeviceRecord {
     /// Blocks until the content is on disk.
     pub(crate) fn save(&self) -> Result<(), LibraryError> {
         let _writing = self.writing.lock();
-        let bytes = {
+        let content = {
             let (mut content, now) = (self.content(), now_ms());
             content.signed_out.retain(|_, end_ms| *end_ms > now);
-            serde_json::to_vec(&*content).unwrap_or_default()
+            content.clone()
         };
-        write_durably(&self.path, &bytes)
+        self.file.write(&content)
     }
 }

@@ -5,7 +5,6 @@
 //! records that something has changed.
 
 use std::collections::BTreeMap;
-use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -16,7 +15,7 @@ use kinfolio_common::{now_ms, random};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::LibraryError;
 use kinfolio_core::features;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::record_settings;
 use kinfolio_node::{DeviceId, FileKind, FileRef, OpenedFile, Role};
@@ -59,7 +58,7 @@ type Entries = BTreeMap<String, Entry>;
 
 /// This device's copy.
 pub struct Secrets {
-    path: PathBuf,
+    file: StateFile<Entries>,
     entries: Mutex<Entries>,
     /// Locked while the file is written.
     writing: Mutex<()>,
@@ -69,16 +68,10 @@ pub struct Secrets {
 impl Secrets {
     /// A damaged file counts as empty: the other devices have its content.
     pub fn read(path: PathBuf) -> Result<Self, LibraryError> {
-        let entries = match std::fs::read(&path) {
-            Ok(bytes) => serde_json::from_slice(&bytes).unwrap_or_else(|_| {
-                tracing::warn!(path = %path.display(), "the household's secrets are damaged on this device");
-                Entries::new()
-            }),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Entries::new(),
-            Err(source) => return Err(LibraryError::io("read", &path, source)),
-        };
+        let file = StateFile::json(path);
+        let entries = file.read_if_intact()?.unwrap_or_default();
         Ok(Self {
-            path,
+            file,
             entries: Mutex::new(entries),
             writing: Mutex::new(()),
             changes: watch::Sender::new(()),
@@ -100,7 +93,7 @@ impl Secrets {
         let mut entries = self.entries.lock().clone();
         change(&mut entries);
         if entries != *self.entries.lock() {
-            write_durably(&self.path, &encode(&entries))?;
+            self.file.write(&entries)?;
             *self.entries.lock() = entries;
             self.changes.send_replace(());
         }

@@ -2,12 +2,12 @@
 //! Entered ones are in a private file of the library, which goes to no other device and into no backup.
 
 use std::collections::BTreeMap;
+use std::env;
 use std::path::Path;
-use std::{env, fs, io};
 
 use kinfolio_bucket::{Address, Bucket, BucketError};
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use parking_lot::Mutex;
 
@@ -68,18 +68,14 @@ pub(crate) fn save(
     let _turn = WRITING.lock();
     let mut all = read(root)?;
     all.insert(address.to_string(), credentials);
-    let path = Layout::new(root).backup_credentials();
-    let json =
-        serde_json::to_vec(&all).map_err(|error| LibraryError::io("write", &path, error.into()))?;
-    write_durably(&path, &json)
+    file(root).write(&all)
 }
 
 /// A damaged file counts as empty, so that the device asks for the credentials again.
 fn read(root: &Path) -> Result<BTreeMap<String, Credentials>, LibraryError> {
-    let path = Layout::new(root).backup_credentials();
-    match fs::read(&path) {
-        Ok(bytes) => Ok(serde_json::from_slice(&bytes).unwrap_or_default()),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(BTreeMap::new()),
-        Err(error) => Err(LibraryError::io("read", &path, error)),
-    }
+    Ok(file(root).read_if_intact()?.unwrap_or_default())
+}
+
+fn file(root: &Path) -> StateFile<BTreeMap<String, Credentials>> {
+    StateFile::json(Layout::new(root).backup_credentials())
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use kinfolio_common::platform::mounted_disks;
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
 
 /// The file and its contents.
 pub(crate) struct LocalFile {
-    path: PathBuf,
+    file: StateFile<Local>,
     local: Mutex<Local>,
 }
 
@@ -44,12 +44,10 @@ pub(crate) struct FoundFolder {
 impl LocalFile {
     /// A file that cannot be read counts as empty: all of it can be found out or asked again.
     pub(crate) fn read(root: &Path) -> Self {
-        let path = root.join("backup.json");
-        let local = std::fs::read(&path)
-            .ok()
-            .and_then(|bytes| serde_json::from_slice(&bytes).ok());
+        let file = StateFile::json(root.join("backup.json"));
+        let local = file.read_cache();
         Self {
-            path,
+            file,
             local: Mutex::new(local.unwrap_or_default()),
         }
     }
@@ -65,11 +63,7 @@ impl LocalFile {
         if *local == before {
             return Ok(());
         }
-        let json = serde_json::to_vec_pretty(&*local);
-        write_durably(
-            &self.path,
-            &json.map_err(|error| LibraryError::io("write", &self.path, error.into()))?,
-        )
+        self.file.write(&local)
     }
 }
 

@@ -2,12 +2,12 @@
 //! whichever bucket the household uses: it may be a second copy, or this device may not have the
 //! credentials for the household's bucket.
 
+use std::io;
 use std::path::{Path, PathBuf};
-use std::{fs, io};
 
 use kinfolio_bucket::{Bucket, BucketError, Contents};
 use kinfolio_core::error::{LibraryError, node_error};
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{Height, recovery_key};
 use tokio::sync::OnceCell;
@@ -33,16 +33,14 @@ impl Noted {
     pub(crate) fn write(&self, layout: &Layout) -> Result<(), LibraryError> {
         let name = self.name.as_deref().unwrap_or_default();
         let text = format!("{}\n{}\n{}\n{name}\n", self.bucket, self.told, self.height);
-        write_durably(&layout.restored_from(), text.as_bytes())
+        StateFile::text(layout.restored_from()).write(&text)
     }
 
     /// The data saved in the library at `layout`. `None` if it was not restored.
     pub(crate) fn read(layout: &Layout) -> Result<Option<Self>, LibraryError> {
         let path = layout.restored_from();
-        let text = match fs::read_to_string(&path) {
-            Ok(text) => text,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-            Err(source) => return Err(LibraryError::io("read", &path, source)),
+        let Some(text) = StateFile::text(path.clone()).read()? else {
+            return Ok(None);
         };
         let mut lines = text.lines();
         let mut noted = || {

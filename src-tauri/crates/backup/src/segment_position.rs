@@ -5,6 +5,7 @@ use std::time::UNIX_EPOCH;
 
 use kinfolio_bucket::Bucket;
 use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_node::{BlockHash, EpochId, Height};
@@ -94,7 +95,7 @@ pub(crate) fn noted_line(backup: &Backup, bucket: &Bucket) -> Option<EpochId> {
 
 fn read_note(backup: &Backup, bucket: &Bucket) -> Option<Noted> {
     let name = bucket.to_string();
-    let text = fs::read_to_string(of_disk(&backup.layout().bucket_ledger(), &name)).ok()?;
+    let text = StateFile::text(of_disk(&backup.layout().bucket_ledger(), &name)).read_cache()?;
     let mut lines = text.lines();
     let address = lines.next()?;
     let line = lines.next()?.to_owned();
@@ -106,7 +107,9 @@ fn read_note(backup: &Backup, bucket: &Bucket) -> Option<Noted> {
 
 /// Whether there is saved progress for a backup at this address.
 pub(crate) fn is_noted(layout: &Layout, address: &str) -> bool {
-    let text = fs::read_to_string(layout.bucket_ledger()).unwrap_or_default();
+    let text = StateFile::text(layout.bucket_ledger())
+        .read_cache()
+        .unwrap_or_default();
     text.lines().next() == Some(address)
 }
 
@@ -142,12 +145,8 @@ pub(crate) fn note(backup: &Backup, part: &Part, at: Place) {
         return;
     };
     let path = of_disk(&backup.layout().bucket_ledger(), &address);
-    let draft = path.with_extension("new");
     let text = format!("{address}\n{}\n{}\n{}\n", part.name(), at.number, at.next);
-    let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, &path));
-    if let Err(error) = written {
-        tracing::warn!(%error, path = %path.display(), "cannot save the ledger's progress in the bucket");
-    }
+    StateFile::text(path).write_cache(&text);
 }
 
 /// Where to continue after a missing segment: at the end of the segments before it. Everything from

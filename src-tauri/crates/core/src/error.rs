@@ -258,6 +258,14 @@ pub enum LibraryError {
     /// An error that only one feature has.
     #[error(transparent)]
     Feature(Box<dyn FeatureError>),
+    /// A file of this device has no usable content.
+    #[error(
+        "{path} is damaged, or from a later version: update Kinfolio, or delete the file and enter again what it held"
+    )]
+    DamagedFile {
+        /// The file.
+        path: PathBuf,
+    },
     /// A file operation failed.
     #[error("cannot {doing} {path}: {source}")]
     Io {

@@ -1,6 +1,10 @@
-//! Writes the small files of a library.
+//! The small files of a library, and its lock.
 
-use std::fs::{File, TryLockError};
+mod append_log;
+mod state_file;
+
+use std::fs::{self, File, TryLockError};
+use std::io;
 use std::path::Path;
 
 use kinfolio_common::{files, platform};
@@ -8,6 +12,9 @@ use kinfolio_common::{files, platform};
 use crate::error::LibraryError;
 use crate::folder_access;
 use crate::layout::Layout;
+
+pub use append_log::{AppendLog, Cursor};
+pub use state_file::StateFile;
 
 /// Replaces a file durably.
 pub fn write_durably(path: &Path, bytes: &[u8]) -> Result<(), LibraryError> {
@@ -39,3 +46,23 @@ pub fn lock(layout: &Layout) -> Result<File, LibraryError> {
         Err(TryLockError::Error(source)) => Err(LibraryError::io("lock", &path, source)),
     }
 }
+
+fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, LibraryError> {
+    match fs::read(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        read => read
+            .map(Some)
+            .map_err(|source| LibraryError::io("read", path, source)),
+    }
+}
+
+/// Creates only the last folder of the path, if it is missing.
+fn create_parent(path: &Path) -> io::Result<()> {
+    match path.parent().map(fs::create_dir) {
+        Some(Err(error)) if error.kind() != io::ErrorKind::AlreadyExists => Err(error),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests;

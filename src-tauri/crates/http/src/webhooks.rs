@@ -12,8 +12,8 @@ use axum::http::{StatusCode, header};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use hmac::{Hmac, Mac};
 use jiff::Timestamp;
-use kinfolio_common::{files, random};
-use kinfolio_library::{Library, LibraryError, changes, secrets};
+use kinfolio_common::random;
+use kinfolio_library::{Library, LibraryError, StateFile, changes, secrets};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -173,10 +173,9 @@ fn is_allowed(url: &str) -> bool {
 
 /// Calls this device's webhooks until the library closes.
 pub async fn deliver(library: Library) {
-    let path = library.layout().webhooks();
+    let file = StateFile::json(library.layout().webhooks());
     // Without the file, changes are delivered again.
-    let saved = tokio::fs::read(&path).await.unwrap_or_default();
-    let mut saved: BTreeMap<String, u64> = serde_json::from_slice(&saved).unwrap_or_default();
+    let mut saved: BTreeMap<String, u64> = file.read_cache().unwrap_or_default();
     let device = library.device().to_string();
     let mut secrets = secrets::watch(library.access());
     let work = async {
@@ -205,11 +204,7 @@ pub async fn deliver(library: Library) {
                 continue;
             }
             saved = heights;
-            if let Err(error) =
-                files::replace(&path, &serde_json::to_vec(&saved).unwrap_or_default())
-            {
-                tracing::warn!(%error, "some changes will be sent to webhooks again after a restart");
-            }
+            file.write_cache(&saved);
         }
     };
     library.closing().run_until_cancelled(work).await;

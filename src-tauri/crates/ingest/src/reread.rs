@@ -71,7 +71,7 @@ impl Worker<Ingest> for Rereading {
                 continue;
             }
             match read(ingest, id).await? {
-                Some(edit) => journal.add(id, &edit)?,
+                Some(edit) => tokio::task::block_in_place(|| journal.add(id, &edit))?,
                 None => drop(self.unreadable.insert(id)),
             }
         }
@@ -170,7 +170,7 @@ fn zone(ingest: &Ingest) -> TimeZone {
 
 /// Writes all results of the journal into the ledger, and then deletes it.
 async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<(), LibraryError> {
-    let edits = journal.read()?;
+    let (edits, action) = journal.read()?;
     // An earlier attempt may have written some of them.
     let edits = ingest.read(move |view| {
         let mut left = Vec::with_capacity(edits.len());
@@ -186,7 +186,7 @@ async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<(), LibraryErro
     });
     let (mut same, mut better) = (Vec::new(), Vec::new());
     let context = EditContext {
-        action: Some(journal.action()),
+        action: Some(action),
         ..undoable_context()
     };
     for (id, edit) in edits.await?.value {

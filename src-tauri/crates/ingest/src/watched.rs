@@ -2,17 +2,18 @@
 //! because paths mean nothing on others.
 
 mod scanner;
+mod seen;
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};
-use std::{fs, io};
 
 use kinfolio_catalog::{LabelKind, labels};
 use kinfolio_common::now_ms;
 use kinfolio_core::error::{Code, LibraryError};
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -21,6 +22,7 @@ use tokio_util::sync::CancellationToken;
 use crate::import::{self, JobState, Request};
 use crate::{Ingest, unfinished};
 use scanner::Scanner;
+use seen::Seen;
 
 const FOLDERS_MAX: usize = 100;
 
@@ -91,8 +93,8 @@ pub(crate) struct State {
     changing: Mutex<()>,
 }
 
-fn list_file(ingest: &Ingest) -> PathBuf {
-    ingest.layout().watched().join("folders.json")
+fn list_file(ingest: &Ingest) -> StateFile<Vec<Folder>> {
+    StateFile::json(ingest.layout().watched().join("folders.json"))
 }
 
 /// The file with the fingerprints of what was seen in a folder.
@@ -105,11 +107,7 @@ fn seen_file(ingest: &Ingest, folder: &Path) -> PathBuf {
 }
 
 fn folders(ingest: &Ingest) -> Result<Vec<Folder>, LibraryError> {
-    let path = list_file(ingest);
-    match fs::read(&path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?)) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-        read => read.map_err(|source| LibraryError::io("read", &path, source)),
-    }
+    Ok(list_file(ingest).read()?.unwrap_or_default())
 }
 
 /// The watched folders. They have no status if this process does not watch.
@@ -175,21 +173,14 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
                 max: FOLDERS_MAX,
             });
         }
-        let folder = here.layout().watched();
-        fs::create_dir_all(&folder)
-            .map_err(|source| LibraryError::io("create", &folder, source))?;
-        write_durably(
-            &list_file(&here),
-            &serde_json::to_vec_pretty(&all).unwrap_or_default(),
-        )?;
+        list_file(&here).write(&all)?;
         if let Some((stop, _)) = here.state.watched.running.lock().remove(&path) {
             stop.cancel();
         }
         match with {
             Some(folder) if here.state.watched.started.get().is_some() => spawn(&here, folder),
             Some(_) => {}
-            // At worst, it takes a little room.
-            None => drop(fs::remove_file(seen_file(&here, &path))),
+            None => Seen::delete(&seen_file(&here, &path)),
         }
         Ok(())
     };

@@ -54,6 +54,7 @@ pub use kinfolio_core::device_settings::{DeviceSettings, Limits};
 pub use kinfolio_core::error::{Code, LibraryError};
 pub use kinfolio_core::event::PHOTOS_NAMED_MAX;
 pub use kinfolio_core::features::Features;
+pub use kinfolio_core::files::StateFile;
 pub use kinfolio_core::folder_access::FolderError;
 pub use kinfolio_core::founding::{self, Founding};
 pub use kinfolio_core::layout::{self, device_name};

@@ -7,19 +7,20 @@
 //! findings that nobody has copied.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_catalog::View;
-use kinfolio_common::{files, random};
+use kinfolio_common::random;
 use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::{Cursor, StateFile};
 use kinfolio_node::{DeviceId, FileKind, FileRef, FileRefused, OpenedFile, Role};
 use kinfolio_vision::{Job, ModelId};
 use serde::{Deserialize, Serialize};
 
-use crate::store::{self, Cursor};
-use crate::{Recognizer, State};
+use crate::{Recognizer, State, store};
 
 /// Bytes of findings in one answer.
 const PIECE_BYTES: u64 = 4 << 20;
@@ -146,9 +147,8 @@ impl Peers {
         let saved = match self.cursors.clone() {
             // The store deletes the file when it has lost records.
             Some(cursors) if path.exists() => cursors,
-            _ => std::fs::read(&path)
-                .ok()
-                .and_then(|bytes| postcard::from_bytes(&bytes).ok())
+            _ => StateFile::binary(path.clone())
+                .read_cache()
                 .unwrap_or_default(),
         };
         let mut cursors = saved.clone();
@@ -189,7 +189,9 @@ impl Peers {
         }
         if cursors != saved {
             // Without the file everything is copied once more. Its folder exists as soon as there are findings.
-            let _ = files::replace(&path, &postcard::to_stdvec(&cursors).unwrap_or_default());
+            if path.parent().is_some_and(Path::exists) {
+                StateFile::binary(path).write_cache(&cursors);
+            }
         }
         self.cursors = Some(cursors);
         Ok(is_complete)

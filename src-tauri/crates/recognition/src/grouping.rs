@@ -8,9 +8,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{FaceMark, LabelKind, PeopleInPhoto, PhotoId, Verdict, View};
-use kinfolio_common::files;
 use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::LibraryError;
+use kinfolio_core::files::StateFile;
 use kinfolio_core::past::Past;
 use kinfolio_photos::described::{face_regions, kept};
 use kinfolio_vision::groups::{Groups, PhotoFaces};
@@ -168,10 +168,9 @@ impl Clustering {
                 .map(|face| (record.photo, face.embedding.clone()))
         });
         let (faces, path): (Vec<_>, _) = (faces.collect(), recognizer.state.store.path("clusters"));
+        let file = StateFile::<Vec<_>>::binary(path.clone());
         if self.version.is_none() {
-            let saved = std::fs::read(&path)
-                .ok()
-                .and_then(|bytes| postcard::from_bytes::<Vec<_>>(&bytes).ok());
+            let saved = file.read_cache();
             self.saved_faces = saved.as_ref().map_or(0, Vec::len);
             self.clusters.resume(&saved.unwrap_or_default(), &faces);
         }
@@ -180,10 +179,7 @@ impl Clustering {
             || (faces.len() >= SAVED_EVERY && !path.exists())
         {
             // Without the file the next start only takes longer.
-            let _ = files::replace(
-                &path,
-                &postcard::to_stdvec(&self.clusters.progress()).unwrap_or_default(),
-            );
+            file.write_cache(&self.clusters.progress());
             self.saved_faces = faces.len();
         }
         clusters

@@ -1,26 +1,20 @@
-//! The findings of all devices: in memory, and in a file that only grows.
-//!
-//! The file has eight random bytes, its generation, and then frames: length, CRC-32C and a [`Record`]. Other devices
-//! copy it from where they stopped. To delete records it is written again, with a new generation. It is read when it
-//! is first needed.
+//! The findings of all devices: in memory, and in a log of [`Record`]s. Other devices copy the log from where they
+//! stopped. It is read when it is first needed.
 
 use std::collections::{BTreeMap, HashSet};
-use std::fs::{self, File};
-use std::io;
+use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use kinfolio_catalog::PhotoId;
-use kinfolio_common::{files, platform, random};
+use kinfolio_common::files;
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::{AppendLog, Cursor};
 use kinfolio_search::Searchable;
 use kinfolio_vision::{Findings, Job, ModelId};
 use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
-
-const HEAD_BYTES: usize = 8;
 
 /// The result of one model for one photo.
 #[derive(Debug, Serialize, Deserialize)]
@@ -46,18 +40,11 @@ pub(crate) struct Results {
     first_ms: Option<i64>,
 }
 
-/// A position in a device's file.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Cursor {
-    pub(crate) generation: [u8; HEAD_BYTES],
-    pub(crate) offset: u64,
-}
-
 /// All records on this device.
 #[derive(Debug, Default)]
 pub(crate) struct Contents {
     results: BTreeMap<(Job, ModelId), Results>,
-    end: Cursor,
+
     /// The jobs whose records are accepted; `None` until the household's switches are known.
     jobs: Option<Vec<Job>>,
     /// Counts the changes of records about faces.
@@ -119,7 +106,9 @@ impl Contents {
 /// The findings of this device.
 pub(crate) struct Store {
     folder: PathBuf,
+    /// `None` until the log is read, and after a write has failed.
     contents: Mutex<Option<Contents>>,
+    log: Mutex<Option<AppendLog>>,
     /// Held while the file changes. Readers do not wait for the disk.
     writing: Mutex<()>,
     changes: watch::Sender<()>,
@@ -130,6 +119,7 @@ impl Store {
         Self {
             folder,
             contents: Mutex::default(),
+            log: Mutex::default(),
             writing: Mutex::default(),
             changes: watch::Sender::new(()),
         }
@@ -157,45 +147,31 @@ impl Store {
     }
 
     fn read(&self) -> Result<Contents, LibraryError> {
-        let bytes = match fs::read(self.log()) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
-            read => read.map_err(|source| LibraryError::io("read", &self.log(), source))?,
-        };
         let mut contents = Contents::default();
-        let Some((&generation, frames)) = bytes.split_first_chunk() else {
-            self.remove("cursors")?;
-            return Ok(contents);
+        let take = |bytes: &[u8]| {
+            if let Some(record) = decode_one(bytes) {
+                contents.insert(Arc::new(record));
+            }
         };
-        let (records, used) = decode(frames);
-        records
-            .into_iter()
-            .for_each(|record| contents.insert(Arc::new(record)));
-        contents.end = Cursor {
-            generation,
-            offset: bytes.len() as u64,
-        };
-        if used < frames.len() {
-            tracing::warn!("some findings are damaged; they are copied or computed again");
-            self.remove("cursors")?;
-            contents.end = self.write_again(contents.all())?;
-        }
+        // What is lost here must be copied from the other devices again.
+        *self.log.lock() = Some(AppendLog::open(self.log(), take, || {
+            self.remove("cursors")
+        })?);
         Ok(contents)
     }
 
-    fn write_again<'a>(
+    /// Works with the log. After an error, the next use reads what is really there.
+    fn with_log<T>(
         &self,
-        records: impl Iterator<Item = &'a Arc<Record>>,
-    ) -> Result<Cursor, LibraryError> {
-        let generation: [u8; HEAD_BYTES] = random();
-        let mut bytes = generation.to_vec();
-        records.for_each(|record| encode(record, &mut bytes));
-        fs::create_dir_all(&self.folder)
-            .map_err(|source| LibraryError::io("create", &self.folder, source))?;
-        write_durably(&self.log(), &bytes)?;
-        Ok(Cursor {
-            generation,
-            offset: bytes.len() as u64,
-        })
+        work: impl FnOnce(&mut AppendLog) -> Result<T, LibraryError>,
+    ) -> Result<T, LibraryError> {
+        drop(self.contents()?);
+        let done = self
+            .log
+            .lock()
+            .as_mut()
+            .map_or(Err(LibraryError::Closing), work);
+        done.inspect_err(|_| *self.contents.lock() = None)
     }
 
     fn remove(&self, name: &str) -> Result<(), LibraryError> {
@@ -207,34 +183,14 @@ impl Store {
     /// Stores those of the records that are new, durably.
     pub(crate) fn add(&self, mut records: Vec<Record>) -> Result<(), LibraryError> {
         let _writing = self.writing.lock();
-        let mut end = {
-            let contents = self.contents()?;
-            records.retain(|record| contents.wants(record));
-            contents.end
-        };
+        let contents = self.contents()?;
+        records.retain(|record| contents.wants(record));
+        drop(contents);
         if records.is_empty() {
             return Ok(());
         }
-        if end.offset == 0 {
-            end = self.write_again(std::iter::empty())?;
-        }
-        let mut bytes = Vec::new();
-        records.iter().for_each(|record| encode(record, &mut bytes));
-        let append = || {
-            let file = File::options().write(true).open(self.log())?;
-            platform::write_all_at(&file, &bytes, end.offset)?;
-            file.sync_data()
-        };
-        if let Err(source) = append() {
-            // The next use reads what is really there.
-            *self.contents.lock() = None;
-            return Err(LibraryError::io("write", &self.log(), source));
-        }
+        self.with_log(|log| log.append(records.iter().map(encode)))?;
         let mut contents = self.contents()?;
-        contents.end = Cursor {
-            offset: end.offset + bytes.len() as u64,
-            ..end
-        };
         records
             .into_iter()
             .for_each(|record| contents.insert(Arc::new(record)));
@@ -269,62 +225,39 @@ impl Store {
             .for_each(|one| kept.insert(Arc::clone(one)));
         drop(contents);
         self.remove("clusters")?;
-        kept.end = self.write_again(kept.all())?;
+        self.with_log(|log| log.replace(kept.all().map(|record| encode(record))))?;
         *self.contents.lock() = Some(kept);
         self.changes.send_replace(());
         Ok(())
     }
 
-    /// Up to `limit` bytes of frames after a cursor, or from the start if it is not one of this file. Also returns
-    /// where they begin, and whether more follow.
+    /// See [`AppendLog::after`].
     pub(crate) fn after(
         &self,
         cursor: Cursor,
         limit: u64,
     ) -> Result<(Cursor, Vec<u8>, bool), LibraryError> {
         let _writing = self.writing.lock();
-        let end = self.contents()?.end;
-        let is_known = cursor.generation == end.generation && cursor.offset <= end.offset;
-        let offset = if is_known { cursor.offset } else { 0 }
-            .max(HEAD_BYTES as u64)
-            .min(end.offset);
-        let mut bytes = vec![0; (end.offset - offset).min(limit) as usize];
-        if !bytes.is_empty() {
-            let read = File::open(self.log())
-                .and_then(|file| platform::read_exact_at(&file, &mut bytes, offset));
-            read.map_err(|source| LibraryError::io("read", &self.log(), source))?;
-        }
-        Ok((Cursor { offset, ..end }, bytes, end.offset - offset > limit))
+        self.with_log(|log| log.after(cursor, limit))
     }
 }
 
-fn encode(record: &Record, bytes: &mut Vec<u8>) {
+fn encode(record: &Record) -> Vec<u8> {
     // Plain values can always be encoded.
-    let body = postcard::to_stdvec(record).unwrap_or_default();
-    bytes.extend((body.len() as u32).to_le_bytes());
-    bytes.extend(crc32c::crc32c(&body).to_le_bytes());
-    bytes.extend(body);
+    postcard::to_stdvec(record).unwrap_or_default()
+}
+
+/// `None` for a job of a later version.
+fn decode_one(bytes: &[u8]) -> Option<Record> {
+    let mut record: Record = postcard::from_bytes(bytes).ok()?;
+    record.text = Searchable::new(&record.findings.text);
+    Some(record)
 }
 
 /// The records in the intact frames at the start of `bytes`, and the length of these frames.
 pub(crate) fn decode(bytes: &[u8]) -> (Vec<Record>, usize) {
-    fn frame(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
-        let (length, bytes) = bytes.split_first_chunk()?;
-        let (checksum, bytes) = bytes.split_first_chunk()?;
-        let (body, rest) = bytes.split_at_checked(u32::from_le_bytes(*length) as usize)?;
-        (!body.is_empty() && crc32c::crc32c(body) == u32::from_le_bytes(*checksum))
-            .then_some((body, rest))
-    }
-    let (mut records, mut rest) = (Vec::new(), bytes);
-    while let Some((body, after)) = frame(rest) {
-        // A later version may have other jobs.
-        if let Ok(mut record) = postcard::from_bytes::<Record>(body) {
-            record.text = Searchable::new(&record.findings.text);
-            records.push(record);
-        }
-        rest = after;
-    }
-    (records, bytes.len() - rest.len())
+    let (records, used) = AppendLog::records(bytes);
+    (records.into_iter().filter_map(decode_one).collect(), used)
 }
 
 #[cfg(test)]

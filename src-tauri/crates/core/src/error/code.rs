@@ -128,6 +128,7 @@ impl LibraryError {
             | Self::Index(_)
             | Self::Blob(_)
             | Self::Thumb(_)
+            | Self::DamagedFile { .. }
             | Self::Io { .. } => Code::Internal,
         }
     }

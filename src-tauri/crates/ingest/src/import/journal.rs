@@ -7,7 +7,7 @@ use std::{fs, io};
 use kinfolio_catalog::ImportId;
 use kinfolio_common::files::ignore_missing;
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use serde::{Deserialize, Serialize};
 
 use super::path_text;
@@ -45,7 +45,6 @@ struct Written {
 
 /// Writes `plan` to disk durably.
 pub(super) fn write(folder: &Path, plan: &Plan) -> Result<(), LibraryError> {
-    fs::create_dir_all(folder).map_err(|source| LibraryError::io("create", folder, source))?;
     let paths = plan
         .paths
         .iter()
@@ -57,10 +56,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<(), LibraryError> {
         albums: plan.albums.clone(),
         seen: plan.seen.written(),
     };
-    let path = file(folder, plan.id);
-    let bytes = serde_json::to_vec_pretty(&written)
-        .map_err(|error| LibraryError::io("write", &path, io::Error::other(error)))?;
-    write_durably(&path, &bytes)
+    StateFile::json(file(folder, plan.id)).write(&written)
 }
 
 /// Deletes the plan of a finished import.
@@ -102,7 +98,7 @@ pub(super) fn read_all(folder: &Path) -> Result<Vec<Plan>, LibraryError> {
 
 fn read(path: &Path) -> Option<Plan> {
     let id = path.file_stem()?.to_str()?.parse().ok()?;
-    let written: Written = serde_json::from_slice(&fs::read(path).ok()?).ok()?;
+    let written: Written = StateFile::json(path.to_owned()).read().ok()??;
     let paths = written
         .paths
         .iter()

@@ -17,6 +17,7 @@ use kinfolio_catalog::{ImportId, SenderId};
 use kinfolio_common::{files, random};
 use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::fs::{self, File, OpenOptions};
@@ -255,23 +256,16 @@ impl Turn {
     }
 
     async fn load(&self) -> Result<Progress, ResumeError> {
-        match fs::read(self.path("json")).await {
-            Ok(bytes) => serde_json::from_slice(&bytes).map_err(|_| ResumeError::Unknown(self.id)),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                Err(ResumeError::Unknown(self.id))
-            }
-            Err(error) => Err(self.failed(error).into()),
-        }
+        let file = StateFile::json(self.path("json"));
+        self.ingest
+            .blocking(move || file.read_if_intact())
+            .await?
+            .ok_or(ResumeError::Unknown(self.id))
     }
 
     async fn save(&self, progress: &Progress) -> Result<(), LibraryError> {
-        let (path, bytes) = (
-            self.path("json"),
-            serde_json::to_vec(progress).unwrap_or_default(),
-        );
-        let write = move || Ok(files::replace_durably(&path, &bytes));
-        let written = self.ingest.blocking(write).await?;
-        written.map_err(|error| self.failed(error))
+        let (file, progress) = (StateFile::json(self.path("json")), progress.clone());
+        self.ingest.blocking(move || file.write(&progress)).await
     }
 
     async fn delete(&self) -> Result<(), LibraryError> {

@@ -4,17 +4,18 @@
 //! and lists only those that have changed. From time to time it lists all, because a file can change without its
 //! folder. It never compares the times of files with this device's clock: a share has a clock of its own.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
-use std::fs::{self, OpenOptions};
-use std::io::{self, Write};
+use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant, SystemTime};
+use std::{fs, io};
 
 use kinfolio_messages::Message;
 use kinfolio_photos::arriving::{self, Arrival};
 use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::pipeline::is_passed_over;
 use sha2::{Digest, Sha256};
+
+use super::seen::{Fingerprint, Seen};
 
 /// A file is imported when it has not changed for this long. Some file systems count time in steps of two seconds.
 const SETTLED: Duration = Duration::from_secs(3);
@@ -31,9 +32,6 @@ const FULL_LOOK: (Duration, u32) = (Duration::from_secs(30), 1000);
 /// Files in one import.
 const BATCH: usize = 500;
 
-/// The hash of a file's path, size and time.
-type Fingerprint = [u8; 16];
-
 struct Waiting {
     fingerprint: Fingerprint,
     /// Since when it has this fingerprint.
@@ -49,7 +47,7 @@ pub(super) struct Scanner {
     library: PathBuf,
     seen_file: PathBuf,
     /// Files that were imported or are no photos; `None` before the first look.
-    seen: Option<HashSet<Fingerprint>>,
+    seen: Option<Seen>,
     /// The time of each folder, and until when it is listed although that stays the same.
     folders: HashMap<PathBuf, (Option<SystemTime>, Option<Instant>)>,
     unreadable: BTreeMap<PathBuf, String>,
@@ -209,7 +207,7 @@ impl Scanner {
             }
             self.waiting.insert(path, file);
         }
-        self.remember(&others);
+        self.seen().add(&others);
         ready
     }
 
@@ -229,7 +227,7 @@ impl Scanner {
                 _ => done.extend(self.waiting.remove(path).map(|file| file.fingerprint)),
             }
         }
-        self.remember(&done);
+        self.seen().add(&done);
     }
 
     /// `None` if it is not a regular file any more.
@@ -252,37 +250,8 @@ impl Scanner {
         hash.finalize().first_chunk().copied()
     }
 
-    fn seen(&mut self) -> &mut HashSet<Fingerprint> {
-        let file = &self.seen_file;
-        self.seen.get_or_insert_with(|| {
-            fs::read(file)
-                .unwrap_or_default()
-                .as_chunks()
-                .0
-                .iter()
-                .copied()
-                .collect()
-        })
-    }
-
-    /// If the file is lost, the photos are hashed again after a restart, and found to be known.
-    fn remember(&mut self, fingerprints: &[Fingerprint]) {
-        if fingerprints.is_empty() {
-            return;
-        }
-        self.seen().extend(fingerprints);
-        let append = || {
-            let mut file = OpenOptions::new()
-                .create(true)
-                .append(true)
-                .open(&self.seen_file)?;
-            // A crash can leave a part of a fingerprint.
-            let padding = file.metadata()?.len().wrapping_neg() as usize % size_of::<Fingerprint>();
-            file.write_all(&[&vec![0; padding], fingerprints.as_flattened()].concat())
-        };
-        if let Err(error) = append() {
-            tracing::warn!(%error, "the files of a watched folder will be read again after a restart");
-        }
+    fn seen(&mut self) -> &mut Seen {
+        self.seen.get_or_insert_with(|| Seen::read(&self.seen_file))
     }
 }
 

@@ -1,8 +1,8 @@
 //! Saves up to which block nothing is missing.
 
-use std::fs;
 use std::path::PathBuf;
 
+use kinfolio_core::files::StateFile;
 use kinfolio_node::{BlockHash, Height};
 
 use super::DownloadKind;
@@ -14,7 +14,9 @@ pub(super) fn read_mark(
     replication: &Replication,
     what: DownloadKind,
 ) -> (Height, Option<BlockHash>) {
-    let text = fs::read_to_string(path(replication, what)).unwrap_or_default();
+    let text = StateFile::text(path(replication, what))
+        .read_cache()
+        .unwrap_or_default();
     let noted = text.trim().split_once(' ').and_then(|(height, hash)| {
         let noted = (height.parse().ok()?, hash.parse().ok()?);
         Some((noted.0, Some(noted.1)))
@@ -38,13 +40,9 @@ pub(super) fn write_mark(
     hash: Option<BlockHash>,
 ) {
     let path = path(replication, what);
-    let draft = path.with_extension("new");
     let hash = hash.map_or_else(String::new, |hash| hash.to_string());
     let text = format!("{mark} {hash}\n");
-    let written = fs::write(&draft, text).and_then(|()| fs::rename(&draft, &path));
-    if let Err(error) = written {
-        tracing::warn!(%error, path = %path.display(), "cannot save the download progress");
-    }
+    StateFile::text(path).write_cache(&text);
 }
 
 fn path(replication: &Replication, what: DownloadKind) -> PathBuf {

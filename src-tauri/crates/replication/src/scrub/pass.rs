@@ -1,12 +1,11 @@
 //! The progress of a scrub pass, saved in a file so that it continues after a restart.
 
 use std::collections::BTreeSet;
-use std::fs;
 
 use kinfolio_catalog::{Height, PhotoId, Span};
 use kinfolio_common::now_ms;
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::files::write_durably;
+use kinfolio_core::files::StateFile;
 use serde::{Deserialize, Serialize};
 
 use crate::Replication;
@@ -52,8 +51,7 @@ impl Pass {
     /// Reads the progress that the last run of the program saved. A new library has just hashed
     /// everything that it holds, so it starts with the wait.
     pub(super) fn read(replication: &Replication) -> Self {
-        let text = fs::read(replication.layout().scrub()).unwrap_or_default();
-        let kept = serde_json::from_slice(&text).ok();
+        let kept = StateFile::json(replication.layout().scrub()).read_cache();
         kept.unwrap_or_else(|| Self {
             since_ms: now_ms(),
             ..Self::default()
@@ -62,8 +60,7 @@ impl Pass {
 
     /// Saves and publishes the progress.
     pub(super) fn keep(&self, replication: &Replication) -> Result<(), LibraryError> {
-        let text = serde_json::to_vec(self).unwrap_or_default();
-        let saved = write_durably(&replication.layout().scrub(), &text);
+        let saved = StateFile::json(replication.layout().scrub()).write(self);
         replication.state.scrub.send_replace(self.status());
         saved
     }

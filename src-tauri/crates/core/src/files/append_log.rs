@@ -1,0 +1,160 @@
+//! A file of records that only grows.
+//!
+//! It has eight random bytes, its generation, and then frames: the length and the CRC-32C of a record in four bytes
+//! each, little-endian, and the record. Whatever follows a damaged frame is dropped. Whenever records go, the file is
+//! written again with a new generation, so a reader never mistakes another record for one that it has.
+
+use std::fs::File;
+use std::path::PathBuf;
+
+use kinfolio_common::{platform, random};
+use serde::{Deserialize, Serialize};
+
+use super::{create_parent, read_if_present, write_durably};
+use crate::error::LibraryError;
+
+const HEAD_BYTES: usize = 8;
+
+/// An open log. Only one may exist for a file.
+#[derive(Debug)]
+pub struct AppendLog {
+    path: PathBuf,
+    end: Cursor,
+}
+
+/// A position in a log.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cursor {
+    /// The generation of the file.
+    pub generation: [u8; HEAD_BYTES],
+    /// The bytes before it.
+    pub offset: u64,
+}
+
+impl AppendLog {
+    /// Passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called before it is changed.
+    ///
+    /// # Errors
+    /// It cannot be read, or it is damaged and cannot be written again.
+    pub fn open(
+        path: PathBuf,
+        take: impl FnMut(&[u8]),
+        on_loss: impl FnOnce() -> Result<(), LibraryError>,
+    ) -> Result<Self, LibraryError> {
+        let bytes = read_if_present(&path)?.unwrap_or_default();
+        let mut log = Self {
+            path,
+            end: Cursor::default(),
+        };
+        let Some((&generation, frames)) = bytes.split_first_chunk() else {
+            return on_loss().map(|()| log);
+        };
+        log.end = Cursor {
+            generation,
+            offset: bytes.len() as u64,
+        };
+        let (records, used) = Self::records(frames);
+        if used < frames.len() {
+            tracing::warn!(path = %log.path.display(), "the end of the file cannot be read, so that work is done again");
+            on_loss()?;
+            log.replace(&records)?;
+        }
+        records.into_iter().for_each(take);
+        Ok(log)
+    }
+
+    /// Appends records durably. None of them may be empty.
+    ///
+    /// # Errors
+    /// They cannot be written. The next records take their place.
+    pub fn append(
+        &mut self,
+        records: impl IntoIterator<Item: AsRef<[u8]>>,
+    ) -> Result<(), LibraryError> {
+        if self.end.offset == 0 {
+            return self.replace(records);
+        }
+        let bytes = framed(Vec::new(), records);
+        let append = || {
+            let file = File::options().write(true).open(&self.path)?;
+            // This removes what a failed attempt has left.
+            file.set_len(self.end.offset)?;
+            platform::write_all_at(&file, &bytes, self.end.offset)?;
+            file.sync_data()
+        };
+        append().map_err(|source| LibraryError::io("write", &self.path, source))?;
+        self.end.offset += bytes.len() as u64;
+        Ok(())
+    }
+
+    /// Replaces all records durably.
+    ///
+    /// # Errors
+    /// They cannot be written.
+    pub fn replace(
+        &mut self,
+        records: impl IntoIterator<Item: AsRef<[u8]>>,
+    ) -> Result<(), LibraryError> {
+        let generation: [u8; HEAD_BYTES] = random();
+        let bytes = framed(generation.into(), records);
+        create_parent(&self.path)
+            .map_err(|source| LibraryError::io("write", &self.path, source))?;
+        write_durably(&self.path, &bytes)?;
+        self.end = Cursor {
+            generation,
+            offset: bytes.len() as u64,
+        };
+        Ok(())
+    }
+
+    /// Up to `limit` bytes of frames after a cursor, or from the start if it is not one of this file. Also returns
+    /// where they begin, and whether more follow.
+    ///
+    /// # Errors
+    /// The file cannot be read.
+    pub fn after(
+        &self,
+        cursor: Cursor,
+        limit: u64,
+    ) -> Result<(Cursor, Vec<u8>, bool), LibraryError> {
+        let end = self.end;
+        let is_known = cursor.generation == end.generation && cursor.offset <= end.offset;
+        let offset = if is_known { cursor.offset } else { 0 };
+        let offset = offset.max(HEAD_BYTES as u64).min(end.offset);
+        let mut bytes = vec![0; (end.offset - offset).min(limit) as usize];
+        if !bytes.is_empty() {
+            let read = File::open(&self.path)
+                .and_then(|file| platform::read_exact_at(&file, &mut bytes, offset));
+            read.map_err(|source| LibraryError::io("read", &self.path, source))?;
+        }
+        Ok((Cursor { offset, ..end }, bytes, end.offset - offset > limit))
+    }
+
+    /// The records in the intact frames at the start of `frames`, and the length of these frames.
+    pub fn records(frames: &[u8]) -> (Vec<&[u8]>, usize) {
+        let (mut records, mut rest) = (Vec::new(), frames);
+        while let Some((record, after)) = first_record(rest) {
+            records.push(record);
+            rest = after;
+        }
+        (records, frames.len() - rest.len())
+    }
+}
+
+fn framed(mut bytes: Vec<u8>, records: impl IntoIterator<Item: AsRef<[u8]>>) -> Vec<u8> {
+    for record in records {
+        let record = record.as_ref();
+        bytes.extend((record.len() as u32).to_le_bytes());
+        bytes.extend(crc32c::crc32c(record).to_le_bytes());
+        bytes.extend(record);
+    }
+    bytes
+}
+
+fn first_record(frames: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (length, frames) = frames.split_first_chunk()?;
+    let (checksum, frames) = frames.split_first_chunk()?;
+    let (record, rest) = frames.split_at_checked(u32::from_le_bytes(*length) as usize)?;
+    (!record.is_empty() && crc32c::crc32c(record) == u32::from_le_bytes(*checksum))
+        .then_some((record, rest))
+}
