@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use ed25519_dalek::SigningKey;
 use harness::library::{Household, Node, eventually};
-use kinfolio_node::{FileKind, FileRef, Invitation, Newcomer};
+use kinfolio_node::{FileRef, Invitation, Newcomer};
 use kinfolio_transport::{FetchError, FileClient, Identity};
 use serde_json::Value;
 
@@ -112,10 +112,7 @@ fn fetched(key: &SigningKey, home: &Household, node: &Node, id: &str) -> Result<
     let device = device.as_str().unwrap().parse().unwrap();
     let mut hash = [0; 32];
     hex::decode_to_slice(id, &mut hash).unwrap();
-    let wanted = FileRef {
-        kind: FileKind::Original,
-        id: hash,
-    };
+    let wanted = FileRef { kind: 1, id: hash };
     let identity = Identity::new(key).unwrap();
     let runtime = tokio::runtime::Runtime::new().unwrap();
     runtime.block_on(async {

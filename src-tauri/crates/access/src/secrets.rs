@@ -16,9 +16,10 @@ use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::LibraryError;
 use kinfolio_core::features;
 use kinfolio_core::files::StateFile;
+use kinfolio_core::peers::FileKind;
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::record_settings;
-use kinfolio_node::{DeviceId, FileKind, FileRef, OpenedFile, Role};
+use kinfolio_node::{DeviceId, OpenedFile, Role};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -217,7 +218,7 @@ impl Worker<Access> for Fetching {
 
 async fn fetch(access: &Access, device: DeviceId) -> Option<Entries> {
     let (kind, id) = (FileKind::Secrets, [0; 32]);
-    let opened = access.node().fetch(device, FileRef { kind, id }, 0).await;
+    let opened = access.node().fetch(device, kind.file(id), 0).await;
     let (mut pieces, mut bytes) = (opened.ok()?.pieces, Vec::new());
     while let Some(piece) = pieces.try_next().await.ok()? {
         bytes.extend(piece);

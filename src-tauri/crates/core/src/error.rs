@@ -18,7 +18,7 @@ use kinfolio_photos::OriginalError;
 use kinfolio_photos::preview_store::PreviewError;
 use kinfolio_search::{IndexError, QueryError};
 
-use words::{beginning, copy_locations, end};
+use words::{beginning, copy_locations, end, node_advice, submit_advice};
 
 pub use code::Code;
 pub use conversion::{node_error, original_error, preview_error};
@@ -238,10 +238,10 @@ pub enum LibraryError {
     #[error("the library is closing: try again when Kinfolio is running")]
     Closing,
     /// The ledger node failed.
-    #[error(transparent)]
+    #[error("{}{}", .0, node_advice(.0))]
     Node(NodeError),
     /// The ledger rejected an edit.
-    #[error(transparent)]
+    #[error("{}{}", .0, submit_advice(.0))]
     Submit(SubmitError),
     /// The catalogue failed.
     #[error(transparent)]

@@ -4,18 +4,59 @@ use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
-use kinfolio_catalog::PhotoId;
 use kinfolio_node::engine::VotingStatus;
-use kinfolio_node::{DeviceId, FileKind, FileRef, MemberStatus, OpenedFile, Role};
+use kinfolio_node::{DeviceId, FileRef, MemberStatus, OpenedFile, Role};
 
 use crate::Core;
 
 /// Timeout for the next piece of a file.
 pub const PIECE_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// How another device is asked for a file of a photo.
-pub fn file(kind: FileKind, id: PhotoId) -> FileRef {
-    FileRef { kind, id: id.0 }
+/// The files that devices ask each other for, with their numbers in the protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub enum FileKind {
+    /// The original bytes from the camera.
+    Original = 1,
+    /// A preview whose longest edge has 256 pixels.
+    Preview256 = 2,
+    /// A preview whose longest edge has 1080 pixels.
+    Preview1080 = 3,
+    /// A version of a video that every browser plays.
+    Video = 4,
+    /// The household's secrets, which belong to no photo.
+    Secrets = 5,
+    /// What was recognised in all photos.
+    Findings = 6,
+    /// The ranges of the pending edits that the device has.
+    BundleList = 7,
+    /// Pending edits. The id is their author, and the offset is the number of the first.
+    Bundle = 8,
+}
+
+impl FileKind {
+    /// The kind of a requested file. `None` if only a later version knows it.
+    pub fn of(file: FileRef) -> Option<Self> {
+        [
+            Self::Original,
+            Self::Preview256,
+            Self::Preview1080,
+            Self::Video,
+            Self::Secrets,
+            Self::Findings,
+            Self::BundleList,
+            Self::Bundle,
+        ]
+        .into_iter()
+        .find(|kind| *kind as u32 == file.kind)
+    }
+
+    /// The file of this kind with this id.
+    pub fn file(self, id: [u8; 32]) -> FileRef {
+        FileRef {
+            kind: self as u32,
+            id,
+        }
+    }
 }
 
 /// The household's other devices.

@@ -14,11 +14,12 @@ use kinfolio_core::error::LibraryError;
 use kinfolio_core::event::Listener;
 use kinfolio_core::layout::Layout;
 use kinfolio_core::opening::{Parts, Stores};
+use kinfolio_core::peers::FileKind;
 use kinfolio_core::query::Searcher;
 use kinfolio_core::rebuilding::Reporter;
 use kinfolio_export::Exporter;
 use kinfolio_ingest::Ingest;
-use kinfolio_node::{FileKind, FileOptions, FileRefused, NetworkOptions};
+use kinfolio_node::{FileOptions, FileRefused, NetworkOptions};
 use kinfolio_recognition::Recognizer;
 use kinfolio_replication::{FileProvider, Replication};
 use tokio::runtime::Handle;
@@ -100,13 +101,16 @@ impl Opened {
         if let Some(options) = &mut options {
             let (secrets, findings) = (secrets.clone(), findings.clone());
             let files =
-                FileProvider::new(stores.served.clone(), move |file, offset| match file.kind {
-                    FileKind::Findings => {
-                        kinfolio_recognition::serve(findings.clone(), file.id, offset).boxed()
-                    }
-                    FileKind::Secrets => ready(Ok(secrets.serve())).boxed(),
-                    _ => ready(Err(FileRefused::NotHere)).boxed(),
-                });
+                FileProvider::new(
+                    stores.served.clone(),
+                    move |file, offset| match FileKind::of(file) {
+                        Some(FileKind::Findings) => {
+                            kinfolio_recognition::serve(findings.clone(), file.id, offset).boxed()
+                        }
+                        Some(FileKind::Secrets) => ready(Ok(secrets.serve())).boxed(),
+                        _ => ready(Err(FileRefused::NotHere)).boxed(),
+                    },
+                );
             options.files = Some(FileOptions {
                 files: Arc::new(files),
                 runtime: Handle::current(),

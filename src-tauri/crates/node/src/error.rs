@@ -43,8 +43,7 @@ pub enum NodeError {
         why: String,
     },
     /// The household's recovery key is missing here or unreadable.
-    #[error("the household's recovery key in {path} cannot be used: {why}. Run `kinfolio recovery-key` on \
-    another device of the household, and write its output into this file", path = path.display())]
+    #[error("the household's recovery key in {path} cannot be used: {why}", path = path.display())]
     RecoveryKey {
         /// The file.
         path: PathBuf,
@@ -52,9 +51,7 @@ pub enum NodeError {
         why: String,
     },
     /// The recovery key differs from the one that the founding block names.
-    #[error(
-        "this is not the recovery key of the household “{household}”. Run `kinfolio recovery-key` on one of its devices to see it"
-    )]
+    #[error("this is not the recovery key of the household “{household}”")]
     OtherRecoveryKey {
         /// The household's name.
         household: String,
@@ -74,9 +71,7 @@ pub enum NodeError {
     #[error(transparent)]
     Fetch(#[from] FetchError),
     /// An invitation needs a device that listens.
-    #[error(
-        "this device does not listen for others, so no device could join. Start it with `kinfolio serve` or in the app"
-    )]
+    #[error("this device does not listen for others, so no device could join")]
     NotListening,
     /// More invitations than this device can store.
     #[error("{max} invitations are open already. Withdraw one, or wait until some have expired")]
@@ -85,7 +80,7 @@ pub enum NodeError {
         max: usize,
     },
     /// This device did not create the invitation, or no longer stores it.
-    #[error("this device has no invitation {id}. Run `kinfolio devices` to list the open ones")]
+    #[error("this device has no invitation {id}")]
     NoInvitation {
         /// Its id.
         id: InvitationId,
@@ -269,10 +264,7 @@ pub enum SubmitError {
     #[error("the change was not saved: {0}")]
     NotTaken(Arc<NodeError>),
     /// A majority of the voters is within reach, so no epoch is needed.
-    #[error(
-        "enough of the household's devices are within reach, so there is nothing to recover. Remove lost \
-        devices with `kinfolio devices remove`"
-    )]
+    #[error("enough of the household's devices are within reach, so there is nothing to recover")]
     HasQuorum,
     /// A restored device may not continue with the household.
     #[error(transparent)]
@@ -281,14 +273,10 @@ pub enum SubmitError {
     #[error("this device is being recovered already. Wait a few seconds")]
     Recovering,
     /// This device has no network, so it cannot follow another one.
-    #[error(
-        "this device is not connected to the others now. Start the app or `kinfolio serve`, and try again"
-    )]
+    #[error("this device is not connected to the others now")]
     Alone,
     /// The device to follow is not another member of the household.
-    #[error(
-        "device {device} is not another member of the household. Run `kinfolio devices` to list the members"
-    )]
+    #[error("device {device} is not another member of the household")]
     NoMember {
         /// The device.
         device: DeviceId,

@@ -46,9 +46,9 @@ pub use kinfolio_chain::{
 };
 pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,
-    EntryRefused, EntrySender, EntryStreamError, FetchError, FileKind, FileOptions, FileRef,
-    FileRefused, Files, INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile,
-    ParseAddressError, Token as EntryToken,
+    EntryRefused, EntrySender, EntryStreamError, FetchError, FileOptions, FileRef, FileRefused,
+    Files, INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile, ParseAddressError,
+    Token as EntryToken,
 };
 pub use mempool::{EditState, Positions, Receipt, Ticket};
 pub use network::NetworkOptions;

@@ -123,7 +123,7 @@ pub(crate) fn check_folder_state(
             library = %root.display(),
             "the library's folder is not the one that ran here last: it was restored from a backup, copied or \
             moved. This device votes again once it has reached more than half of the other voters. If there are \
-            no others, run `kinfolio devices recover` to continue. If the original folder is still in use, \
+            no others, recover the household on this device. If the original folder is still in use, \
             remove one of the two"
         );
         if !stays {

@@ -16,7 +16,8 @@ use kinfolio_catalog::View;
 use kinfolio_common::random;
 use kinfolio_core::error::LibraryError;
 use kinfolio_core::files::{Cursor, StateFile};
-use kinfolio_node::{DeviceId, FileKind, FileRef, FileRefused, OpenedFile, Role};
+use kinfolio_core::peers::FileKind;
+use kinfolio_node::{DeviceId, FileRefused, OpenedFile, Role};
 use kinfolio_vision::{Job, ModelId};
 use serde::{Deserialize, Serialize};
 
@@ -251,10 +252,7 @@ impl Peers {
             &self.number.to_be_bytes(),
         ]
         .concat();
-        let file = FileRef {
-            kind: FileKind::Findings,
-            id: id.try_into().ok()?,
-        };
+        let file = FileKind::Findings.file(id.try_into().ok()?);
         let (mut pieces, mut bytes) = (
             recognizer
                 .node()

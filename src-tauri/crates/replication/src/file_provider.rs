@@ -11,7 +11,8 @@ use futures_util::stream::{self, BoxStream};
 use futures_util::{FutureExt, StreamExt, TryStreamExt};
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::opening::Served;
-use kinfolio_node::{Checkpoint, FileKind, FileRef, FileRefused, Files, Inspected, OpenedFile};
+use kinfolio_core::peers::FileKind;
+use kinfolio_node::{Checkpoint, FileRef, FileRefused, Files, Inspected, OpenedFile};
 use kinfolio_photos::preview_store::{PreviewError, PreviewSize};
 use kinfolio_photos::{OriginalError, original_check};
 use tokio::io::AsyncSeekExt;
@@ -53,7 +54,11 @@ impl Files for FileProvider {
         offset: u64,
     ) -> BoxFuture<'static, Result<OpenedFile, FileRefused>> {
         let (provider, id) = (self.clone(), PhotoId(file.id));
-        match file.kind {
+        let Some(kind) = FileKind::of(file) else {
+            let why = "this version does not know that kind of file".to_owned();
+            return std::future::ready(Err(FileRefused::Unreadable(why))).boxed();
+        };
+        match kind {
             FileKind::Original => provider.original(id, offset).boxed(),
             FileKind::Preview256 => provider.preview(id, PreviewSize::Small, offset).boxed(),
             FileKind::Preview1080 => provider.preview(id, PreviewSize::Large, offset).boxed(),

@@ -16,8 +16,8 @@ use futures_util::stream::{self, BoxStream, FuturesUnordered};
 use futures_util::{FutureExt, Stream, StreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::peers::{PIECE_TIME_MAX, file, out_of_reach, within_reach};
-use kinfolio_node::{DeviceId, FetchError, FileKind};
+use kinfolio_core::peers::{FileKind, PIECE_TIME_MAX, out_of_reach, within_reach};
+use kinfolio_node::{DeviceId, FetchError};
 use parking_lot::Mutex;
 
 use crate::Replication;
@@ -241,7 +241,7 @@ async fn ask_device(
     size: u64,
     offset: u64,
 ) -> Answer {
-    let wanted = file(FileKind::Original, id);
+    let wanted = FileKind::Original.file(id.0);
     let reason = match replication.node().fetch(device, wanted, offset).await {
         Ok(opened) if opened.size == size => return Ok(Some(opened.pieces)),
         Ok(opened) => format!("the copy there has {} bytes instead of {size}", opened.size),

@@ -4,9 +4,9 @@
 use bytes::Bytes;
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{LibraryError, preview_error};
-use kinfolio_core::peers::{file, others, read_whole, within_reach};
+use kinfolio_core::peers::{FileKind, others, read_whole, within_reach};
 use kinfolio_core::photo::is_stored;
-use kinfolio_node::{DeviceId, FetchError, FileKind};
+use kinfolio_node::{DeviceId, FetchError};
 use kinfolio_photos::PreviewSize;
 
 use crate::Replication;
@@ -89,7 +89,7 @@ async fn fetch_from_devices(
     let devices = within_reach(replication, added_by);
     let mut asked = 0;
     for &device in &devices {
-        let opened = replication.node().fetch(device, file(kind, id), 0).await;
+        let opened = replication.node().fetch(device, kind.file(id.0), 0).await;
         let jpeg = match opened {
             Ok(opened) => read_whole(opened, PREVIEW_BYTES_MAX).await,
             Err(FetchError::NotThere) => {

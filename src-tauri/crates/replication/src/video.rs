@@ -1,8 +1,8 @@
 //! Asks the household's other devices for a converted video, so that each video is converted only once.
 
 use kinfolio_catalog::Photo;
-use kinfolio_core::peers::{file, within_reach};
-use kinfolio_node::{FetchError, FileKind, OpenedFile};
+use kinfolio_core::peers::{FileKind, within_reach};
+use kinfolio_node::{FetchError, OpenedFile};
 
 use crate::Replication;
 
@@ -12,7 +12,7 @@ pub async fn fetch(replication: &Replication, photo: &Photo) -> Option<OpenedFil
     for device in within_reach(replication, Some(photo.added_by)) {
         let opened = replication
             .node()
-            .fetch(device, file(FileKind::Video, id), 0);
+            .fetch(device, FileKind::Video.file(id.0), 0);
         match opened.await {
             Ok(opened) => return Some(opened),
             Err(FetchError::NotThere) => {}

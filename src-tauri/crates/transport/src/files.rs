@@ -1,4 +1,4 @@
-//! Originals, previews and checkpoints between devices, on their own connections.
+//! Files and checkpoints between devices, on their own connections.
 //!
 //! This module knows how a file is sent, and that only members get one. Which files exist and what
 //! they contain is defined by [`Files`].
@@ -17,31 +17,10 @@ use futures_util::stream::BoxStream;
 /// Identifies a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct FileRef {
-    /// The kind of file.
-    pub kind: FileKind,
-    /// The SHA-256 of the original.
+    /// The kind of file, as the application numbers them.
+    pub kind: u32,
+    /// Which file of that kind, usually a SHA-256.
     pub id: [u8; 32],
-}
-
-/// The files that a device may have for a photo.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub enum FileKind {
-    /// The original bytes from the camera.
-    Original,
-    /// A preview whose longest edge has 256 pixels.
-    Preview256,
-    /// A preview whose longest edge has 1080 pixels.
-    Preview1080,
-    /// A version of a video that every browser plays.
-    Video,
-    /// The household's secrets, which belong to no photo.
-    Secrets,
-    /// What was recognised in all photos.
-    Findings,
-    /// The ranges of the pending edits that the device has.
-    BundleList,
-    /// Pending edits. The id is their author, and the offset is the number of the first.
-    Bundle,
 }
 
 /// An open file at some offset.

@@ -34,8 +34,7 @@ pub use entry::{
 };
 pub use files::client::{FetchError, FileClient};
 pub use files::{
-    Checkpoint, FileKind, FileOptions, FileRef, FileRefused, Files, INSPECTED_MAX, Inspected,
-    OpenedFile,
+    Checkpoint, FileOptions, FileRef, FileRefused, Files, INSPECTED_MAX, Inspected, OpenedFile,
 };
 pub use link::{LinkEvent, LinkId, RejectReason};
 pub use links::Links;

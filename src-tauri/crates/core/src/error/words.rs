@@ -1,5 +1,7 @@
 //! Parts of error messages that depend on what is known.
 
+use kinfolio_node::{NodeError, SubmitError};
+
 use super::LibraryError;
 use crate::backup_name::disk_of;
 
@@ -70,5 +72,31 @@ pub fn end(recorded: Option<bool>) -> &'static str {
     match recorded {
         Some(true) => "; do not repeat the change",
         Some(false) | None => "; try again",
+    }
+}
+
+/// The command that helps with an error of the ledger, which knows no commands itself.
+pub(super) fn node_advice(error: &NodeError) -> &'static str {
+    match error {
+        NodeError::RecoveryKey { .. } => {
+            ". Run `kinfolio recovery-key` on another device of the household, and write its output into this file"
+        }
+        NodeError::OtherRecoveryKey { .. } => {
+            ". Run `kinfolio recovery-key` on one of its devices to see it"
+        }
+        NodeError::NotListening => ". Start it with `kinfolio serve` or in the app",
+        NodeError::NoInvitation { .. } => ". Run `kinfolio devices` to list the open ones",
+        _ => "",
+    }
+}
+
+/// The same for a refused request.
+pub(super) fn submit_advice(error: &SubmitError) -> &'static str {
+    match error {
+        SubmitError::HasQuorum => ". Remove lost devices with `kinfolio devices remove`",
+        SubmitError::Alone => ". Start the app or `kinfolio serve`, and try again",
+        SubmitError::NoMember { .. } => ". Run `kinfolio devices` to list the members",
+        SubmitError::Ledger(error) | SubmitError::NotTaken(error) => node_advice(error),
+        _ => "",
     }
 }

@@ -7,14 +7,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
 use kinfolio_node::{
-    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileKind, FileRef, FileRefused, Height, Holding, Intake,
-    Node, OpenedFile,
+    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileRef, FileRefused, Height, Holding, Intake, Node,
+    OpenedFile,
 };
 
 use super::{Finding, Source, encode, outdated_voter, take};
 use crate::background::{Change, Errors, Next, Worker};
 use crate::error::LibraryError;
-use crate::peers::{read_whole, within_reach};
+use crate::peers::{FileKind, read_whole, within_reach};
 use crate::{Core, shown};
 
 /// Time between two questions to a device.
@@ -54,7 +54,7 @@ impl Offer {
             .bundles(|_| true)
             .await
             .map_err(|_| FileRefused::NotHere)?;
-        let bytes = if file.kind == FileKind::BundleList {
+        let bytes = if FileKind::of(file) == Some(FileKind::BundleList) {
             let ranges = plans.iter().flat_map(|plan| plan.range.to_bytes());
             node.tip()
                 .height
@@ -81,10 +81,7 @@ impl Offer {
 }
 
 fn file_of(range: EditRange) -> FileRef {
-    FileRef {
-        kind: FileKind::Bundle,
-        id: range.to_bytes().first_chunk().copied().unwrap_or_default(),
-    }
+    FileKind::Bundle.file(range.to_bytes().first_chunk().copied().unwrap_or_default())
 }
 
 /// Another device as a source.
@@ -93,15 +90,7 @@ struct Device<'a>(&'a Node, DeviceId);
 impl Device<'_> {
     /// The height of its chain, and the edits that it has beyond that.
     async fn list(&self) -> Option<(Height, Vec<EditRange>)> {
-        let list = self
-            .fetch(
-                FileRef {
-                    kind: FileKind::BundleList,
-                    id: [0; 32],
-                },
-                0,
-            )
-            .await?;
+        let list = self.fetch(FileKind::BundleList.file([0; 32]), 0).await?;
         let (height, ranges) = list.split_first_chunk()?;
         Some((
             Height::from_be_bytes(*height),

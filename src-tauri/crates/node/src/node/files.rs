@@ -1,4 +1,4 @@
-//! Originals and previews of other devices. They use their own connections, which are made when a
+//! Files of other devices. They use their own connections, which are made when a
 //! file is first requested, and closed when they are no longer used: an open one is checked every second.
 
 use std::collections::BTreeMap;

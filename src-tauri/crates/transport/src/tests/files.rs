@@ -11,14 +11,19 @@ use futures_util::{FutureExt, StreamExt, TryStreamExt, stream};
 
 use super::{Listening, id, identity};
 use crate::{
-    Checkpoint, FetchError, FileClient, FileKind, FileOptions, FileRef, FileRefused, Files,
-    INSPECTED_MAX, Inspected, OpenedFile,
+    Checkpoint, FetchError, FileClient, FileOptions, FileRef, FileRefused, Files, INSPECTED_MAX,
+    Inspected, OpenedFile,
 };
+
+/// The kinds of files in these tests.
+const WHOLE: u32 = 1;
+const TORN: u32 = 2;
+const UNREADABLE: u32 = 3;
 
 const SIZE: usize = 3_000_000;
 
 const ORIGINAL: FileRef = FileRef {
-    kind: FileKind::Original,
+    kind: WHOLE,
     id: [5; 32],
 };
 
@@ -48,19 +53,14 @@ impl Files for Shelf {
             let whole = content.chunks(64 << 10).map(Bytes::copy_from_slice).map(Ok);
             let whole: Vec<_> = whole.collect();
             let pieces = match file.kind {
-                FileKind::Original => stream::iter(whole).boxed(),
-                FileKind::Preview256 => {
+                WHOLE => stream::iter(whole).boxed(),
+                TORN => {
                     let torn = Err(io::Error::other("the disk has a scratch"));
                     stream::iter(whole.into_iter().take(3))
                         .chain(stream::iter([torn]))
                         .boxed()
                 }
-                FileKind::Preview1080
-                | FileKind::Video
-                | FileKind::Secrets
-                | FileKind::BundleList
-                | FileKind::Bundle
-                | FileKind::Findings => {
+                _ => {
                     return Err(FileRefused::Unreadable("a scratch".to_owned()));
                 }
             };
@@ -131,10 +131,10 @@ async fn members_get_files_from_any_byte_on_and_strangers_none() {
     let missing = client.fetch(unknown, 0).await.unwrap_err();
     assert!(matches!(missing, FetchError::NotThere), "{missing}");
     let of = |kind| FileRef { kind, ..ORIGINAL };
-    let torn = client.fetch(of(FileKind::Preview256), 0).await.unwrap();
+    let torn = client.fetch(of(TORN), 0).await.unwrap();
     let error = all(torn).await.unwrap_err().to_string();
     assert!(error.contains("scratch"), "{error}");
-    let error = client.fetch(of(FileKind::Preview1080), 0).await;
+    let error = client.fetch(of(UNREADABLE), 0).await;
     assert!(matches!(error, Err(FetchError::Broken(why)) if why.contains("scratch")));
 
     let pieces = client.checkpoint().await.unwrap();
