@@ -4,7 +4,6 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::LazyLock;
 
-use keshvar::{Country, CountryIterator};
 use reverse_geocoder::{Record, ReverseGeocoder};
 
 use crate::islands;
@@ -17,29 +16,19 @@ const NAMED_WITHIN_KM: f64 = 30.0;
 /// to this distance from each point. In kilometres.
 const NEIGHBOURS_KM: f64 = 4.0;
 
-/// Number of names that a country can be found by. The first ones are English, German, French and
-/// Spanish.
-const LANGUAGES: usize = 5;
-
 /// The Earth's mean radius in kilometres.
 const EARTH_KM: f64 = 6371.0088;
 
 static GEOCODER: LazyLock<ReverseGeocoder> = LazyLock::new(ReverseGeocoder::new);
 
-/// Country names by country code. The data set returns a country with all its details, which takes
-/// longer than finding the town.
-static COUNTRIES: LazyLock<HashMap<String, Names>> = LazyLock::new(|| {
-    let countries = CountryIterator::new();
-    countries
-        .map(|country| (country.alpha2().to_string(), Names::of(&country)))
+/// The names of each country by its code, the everyday English one first. `scripts/place-names.py` writes the table.
+static COUNTRIES: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
+    let rows = include_str!("../data/countries.tsv")
+        .lines()
+        .filter_map(|line| line.split_once('\t'));
+    rows.map(|(code, names)| (code, names.split('\t').collect()))
         .collect()
 });
-
-/// The names of a country.
-struct Names {
-    spoken: String,
-    others: Vec<&'static str>,
-}
 
 /// A named place.
 #[derive(Clone, Copy, Debug)]
@@ -74,7 +63,7 @@ impl Place {
         match self.record.cc.as_str() {
             // Not a country in ISO 3166.
             "XK" => "Kosovo",
-            code => COUNTRIES.get(code).map_or("", |names| &names.spoken),
+            code => COUNTRIES.get(code).map_or("", |names| names[0]),
         }
     }
 
@@ -103,8 +92,8 @@ impl Place {
     /// Other search terms for the place: its district, its island, the country in some other
     /// languages, and its neighbours' names.
     pub fn aliases(&self) -> Vec<String> {
-        let names = COUNTRIES.get(&self.record.cc);
-        let names = names.iter().flat_map(|names| &names.others);
+        let names = COUNTRIES.get(self.record.cc.as_str());
+        let names = names.iter().flat_map(|names| &names[1..]);
         let names = names.map(|&name| name.to_owned());
         let district = Some(self.record.admin2.clone());
         let district = district.filter(|district| !district.is_empty());
@@ -136,30 +125,6 @@ impl fmt::Display for Place {
         }
         Ok(())
     }
-}
-
-impl Names {
-    fn of(country: &Country) -> Names {
-        // Edinburgh is not in England.
-        let others = country
-            .unofficial_name_list()
-            .iter()
-            .filter(|name| **name != "England");
-        Names {
-            spoken: spoken(country),
-            others: others.take(LANGUAGES).copied().collect(),
-        }
-    }
-}
-
-/// A country's everyday name: not "Korea (Republic of)".
-fn spoken(country: &Country) -> String {
-    let plain = |name: &str| !name.contains(['(', ',']) && !name.contains(" of ");
-    let official = country.iso_short_name();
-    let names = country.unofficial_name_list().iter().copied();
-    let mut names = [official].into_iter().chain(names);
-    let found = names.find(|name| plain(name)).unwrap_or(official);
-    found.to_owned()
 }
 
 #[cfg(test)]
