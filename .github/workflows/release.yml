@@ -13,6 +13,15 @@ env:
   RUSTUP_TOOLCHAIN: "1.95"
 
 jobs:
+  advisories:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - run: cargo install --locked cargo-audit
+      - run: cargo audit
+      - run: npm --prefix ui audit --audit-level=high
+
   linux:
     # The packages run on systems whose C library is at least as new as this one's.
     runs-on: ubuntu-22.04
@@ -84,7 +93,7 @@ jobs:
 
   draft:
     if: github.ref_type == 'tag'
-    needs: [linux, other]
+    needs: [advisories, linux, other]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
