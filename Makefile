@@ -1,6 +1,7 @@
-.PHONY: run test soak bench check package test-packages
+.PHONY: run quick test soak bench check package test-packages
 
 run:   ; @scripts/run
+quick: ; @scripts/quick
 test:  ; @scripts/test
 soak:  ; @scripts/soak
 bench: ; @scripts/bench

@@ -7,21 +7,21 @@ use std::time::Duration;
 
 use harness::desktop::{Desktop, Failure, Page, run, wait_for};
 use harness::ledger;
+use harness::library::TIMEOUT;
 use serde_json::{Value, json};
 
 /// The title is the household's once there is one.
 const WINDOW: &str = "(.+ – )?Kinfolio";
-const LIMIT: Duration = Duration::from_secs(20);
 
 #[test]
 fn a_second_start_raises_the_first_window_and_ends() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("library");
     let first = desktop.start_plain(&library)?;
-    desktop.wait_for_window(WINDOW, LIMIT)?;
+    desktop.wait_for_window(WINDOW, TIMEOUT)?;
 
     let second = desktop.start_plain(&library)?;
-    let (code, said) = second.end(LIMIT)?;
+    let (code, said) = second.end(TIMEOUT)?;
     assert_eq!(code, Some(0), "{said}");
 
     // Another library is another app.
@@ -29,7 +29,7 @@ fn a_second_start_raises_the_first_window_and_ends() -> Result<(), Failure> {
     std::thread::sleep(Duration::from_secs(2));
     for running in [other, first] {
         running.terminate()?;
-        let (code, said) = running.end(LIMIT)?;
+        let (code, said) = running.end(TIMEOUT)?;
         assert_eq!(code, Some(0), "{said}");
     }
     Ok(())
@@ -76,9 +76,9 @@ fn a_library_of_a_newer_version_asks_for_an_update_and_opens_after_it() -> Resul
     // This version is the newer one now.
     fs::write(&log, &sound).unwrap();
     let app = desktop.start_plain(&library)?;
-    desktop.wait_for_window("Home – Kinfolio", LIMIT)?;
+    desktop.wait_for_window("Home – Kinfolio", TIMEOUT)?;
     app.terminate()?;
-    let (code, said) = app.end(LIMIT)?;
+    let (code, said) = app.end(TIMEOUT)?;
     assert_eq!(code, Some(0), "{said}");
     Ok(())
 }
@@ -106,7 +106,7 @@ fn files_are_handed_over_and_imported() -> Result<(), Failure> {
     let first = photos[0].clone();
     let app = desktop.open_with(&library, &[first.as_os_str()])?;
     let page = &app.page;
-    desktop.wait_for_window("Home – Kinfolio", LIMIT)?;
+    desktop.wait_for_window("Home – Kinfolio", TIMEOUT)?;
     receipt(page, 1)?;
     page.click(&page.wait("[data-testid=import-close]")?)?;
 
@@ -213,7 +213,7 @@ fn the_tray_keeps_it_and_notifications_tell_what_happens() -> Result<(), Failure
         let choices = ["Show Kinfolio", "Import files…", "Quit"];
         lines == [&["All changes saved"][..], &choices].concat()
     })?;
-    desktop.wait_for_no_window(WINDOW, LIMIT)?;
+    desktop.wait_for_no_window(WINDOW, TIMEOUT)?;
 
     // Nobody looks: a notification tells of the import.
     let mut second = desktop.program("kinfolio-desktop")?;
@@ -222,11 +222,11 @@ fn the_tray_keeps_it_and_notifications_tell_what_happens() -> Result<(), Failure
     let (title, text) = panel.notification()?;
     assert_eq!(title, "Import finished");
     assert_eq!(text, "2 photos added");
-    desktop.wait_for_no_window(WINDOW, LIMIT)?;
+    desktop.wait_for_no_window(WINDOW, TIMEOUT)?;
     panel.choose("Show Kinfolio")?;
-    desktop.wait_for_window(window, LIMIT)?;
+    desktop.wait_for_window(window, TIMEOUT)?;
     panel.choose("Quit")?;
-    let (code, said) = app.end(LIMIT)?;
+    let (code, said) = app.end(TIMEOUT)?;
     assert_eq!(code, Some(0), "{said}");
     Ok(())
 }
@@ -238,19 +238,19 @@ fn a_window_that_is_closed_stays_in_the_tray_as_chosen() -> Result<(), Failure> 
     let library = made(&desktop)?;
     let window = "Home – Kinfolio";
     let app = desktop.open(&library)?;
-    desktop.wait_for_window(window, LIMIT)?;
+    desktop.wait_for_window(window, TIMEOUT)?;
     panel.tray(|lines| lines.contains(&"All changes saved"))?;
     assert_eq!(shell(&app.page, r#"{"keep_in_tray":true}"#)?["tray"], true);
     desktop.close_window(window)?;
     let lock = File::open(library.join("lock"))?;
     assert!(lock.try_lock().is_err(), "the library is still open");
     panel.choose("Show Kinfolio")?;
-    desktop.wait_for_window(window, LIMIT)?;
+    desktop.wait_for_window(window, TIMEOUT)?;
 
     // Where nothing shows the tray any more, the window is the way to the app.
     drop(panel);
     desktop.close_window(window)?;
-    wait_for("the end of the app", LIMIT, || {
+    wait_for("the end of the app", TIMEOUT, || {
         Ok(lock.try_lock().is_ok().then_some(()))
     })
 }
@@ -259,9 +259,9 @@ fn a_window_that_is_closed_stays_in_the_tray_as_chosen() -> Result<(), Failure> 
 fn refused(desktop: &Desktop, library: &Path) -> Result<String, Failure> {
     let app = desktop.start_plain(library)?;
     let message = "Kinfolio cannot open this library";
-    desktop.wait_for_window(message, LIMIT)?;
+    desktop.wait_for_window(message, TIMEOUT)?;
     desktop.press(message, "Return")?;
-    let (code, said) = app.end(LIMIT)?;
+    let (code, said) = app.end(TIMEOUT)?;
     assert_eq!(code, Some(1), "{said}");
     Ok(said)
 }

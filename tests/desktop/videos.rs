@@ -4,15 +4,12 @@ use std::ffi::OsStr;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
-use std::time::Duration;
 
 use harness::desktop::{Desktop, ESCAPE, Failure, run, wait_for};
+use harness::library::TIMEOUT;
 use harness::videos::{film, jumps, moves};
 
 const TILE: &str = "[data-testid=timeline] [data-testid=photo-tile]";
-
-/// Time to close a port.
-const LIMIT: Duration = Duration::from_secs(20);
 
 #[test]
 fn a_video_moves_jumps_and_closes_its_port() -> Result<(), Failure> {
@@ -52,7 +49,7 @@ fn a_video_moves_jumps_and_closes_its_port() -> Result<(), Failure> {
     );
 
     page.press(&[ESCAPE])?;
-    wait_for("the end of the port", LIMIT, || {
+    wait_for("the end of the port", TIMEOUT, || {
         Ok(TcpStream::connect(("127.0.0.1", port))
             .is_err()
             .then_some(()))

@@ -12,21 +12,19 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
+use serde_json::json;
 use tempfile::TempDir;
+
+use crate::tools::free_port;
+use display::Display;
+pub(crate) use process::Group;
 
 pub use failure::Failure;
 pub use panel::Panel;
 pub use process::Running;
 pub use webdriver::{CONTROL, DELETE, END, ENTER, ESCAPE, Element, HOME, Page, SHIFT};
-
-pub(crate) use process::Group;
-
-use display::Display;
-use serde_json::json;
-
-use crate::tools::free_port;
 
 /// A desktop on which apps can be started; everything on it ends with it.
 pub struct Desktop {
@@ -235,7 +233,7 @@ pub fn program(name: &str) -> Result<PathBuf, Failure> {
     }
 }
 
-/// Asks again every 50 ms until there is an answer.
+/// Asks until there is an answer.
 ///
 /// # Errors
 /// There is none within `limit`.
@@ -244,19 +242,13 @@ pub fn wait_for<T>(
     limit: Duration,
     mut ask: impl FnMut() -> Result<Option<T>, Failure>,
 ) -> Result<T, Failure> {
-    let began = Instant::now();
-    loop {
-        if let Some(answer) = ask()? {
-            return Ok(answer);
-        }
-        if began.elapsed() > limit {
-            return Err(Failure::TooLate {
-                what: what.to_owned(),
-                limit,
-            });
-        }
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    let too_late = || {
+        Err(Failure::TooLate {
+            what: what.to_owned(),
+            limit,
+        })
+    };
+    crate::poll(limit, || ask().transpose()).unwrap_or_else(too_late)
 }
 
 /// Runs a command to its end.

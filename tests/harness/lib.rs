@@ -17,3 +17,31 @@ pub mod three;
 pub mod tools;
 pub mod videos;
 pub mod vision;
+
+use std::time::{Duration, Instant};
+
+/// The size for `make test`, or the one for `make soak`, which sets `KINFOLIO_SOAK`.
+pub fn size<T>(usual: T, soak: T) -> T {
+    if std::env::var_os("KINFOLIO_SOAK").is_some() {
+        soak
+    } else {
+        usual
+    }
+}
+
+/// Asks until there is an answer. `None` if there is none within `limit`.
+///
+/// A question can cost as much as starting a program. The pauses grow with that cost and with the time that has
+/// passed, so that waiting leaves the processor to the work that is waited for.
+pub fn poll<T>(limit: Duration, mut ask: impl FnMut() -> Option<T>) -> Option<T> {
+    let began = Instant::now();
+    loop {
+        let asked = Instant::now();
+        let answer = ask();
+        if answer.is_some() || asked - began > limit {
+            return answer;
+        }
+        let pause = asked.elapsed() + began.elapsed() / 8;
+        std::thread::sleep(pause.clamp(Duration::from_millis(10), Duration::from_millis(500)));
+    }
+}

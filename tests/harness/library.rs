@@ -11,7 +11,7 @@ use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::OnceLock;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::Value;
 use tempfile::TempDir;
@@ -22,8 +22,8 @@ use crate::program::Program;
 use crate::skip;
 use crate::tools::free_address;
 
-/// Longest that anything here may take.
-pub const TIMEOUT: Duration = Duration::from_secs(60);
+/// How long anything is waited for. It only ends tests that hang, so it is far more than a busy machine needs.
+pub const TIMEOUT: Duration = Duration::from_secs(180);
 
 /// A device of a household, in a folder of its own.
 pub struct Household {
@@ -205,19 +205,25 @@ impl Household {
         file
     }
 
-    /// A folder beside the library with `count` generated photos.
+    /// A folder beside the library with `count` small generated photos.
     #[must_use]
     pub fn sample(&self, name: &str, count: u32) -> PathBuf {
-        let folder = self.folder(name);
-        let count = count.to_string();
-        let to = folder.as_os_str();
-        self.run([
-            OsStr::new("sample"),
-            "--count".as_ref(),
-            count.as_ref(),
-            "--to".as_ref(),
-            to,
-        ])
+        self.sample_of(name, count, 320 * 240)
+    }
+
+    /// The same with two megapixels each, for tests that fill a disk or act while the photos are on their way.
+    #[must_use]
+    pub fn large_sample(&self, name: &str, count: u32) -> PathBuf {
+        self.sample_of(name, count, 1600 * 1200)
+    }
+
+    /// The same with about this number of pixels each.
+    #[must_use]
+    pub fn sample_of(&self, name: &str, count: u32, pixels: u32) -> PathBuf {
+        let (folder, count, pixels) = (self.folder(name), count.to_string(), pixels.to_string());
+        ran(self
+            .command(["sample", "--count", &count, "--pixels", &pixels, "--to"])
+            .arg(&folder))
         .succeeded();
         folder
     }
@@ -478,15 +484,8 @@ pub fn wait(child: &mut Child) -> ExitStatus {
 ///
 /// # Panics
 /// Nothing came.
-pub fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let begun = Instant::now();
-    loop {
-        if let Some(seen) = look() {
-            return seen;
-        }
-        assert!(begun.elapsed() < TIMEOUT, "waited in vain: {what}");
-        std::thread::sleep(Duration::from_millis(10));
-    }
+pub fn eventually<T>(what: &str, look: impl FnMut() -> Option<T>) -> T {
+    crate::poll(TIMEOUT, look).unwrap_or_else(|| panic!("waited in vain: {what}"))
 }
 
 /// Flips a bit in the middle of a file, whatever its permissions.

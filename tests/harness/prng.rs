@@ -14,7 +14,7 @@ impl Prng {
         Self { state: seed }
     }
 
-    /// Seeded by `KINFOLIO_SEED`, or by the clock; the seed is printed.
+    /// Seeded by `KINFOLIO_SEED`, or in `make soak` by the clock; the seed is printed.
     #[must_use]
     pub fn seeded() -> Self {
         let told = std::env::var("KINFOLIO_SEED")
@@ -25,7 +25,7 @@ impl Prng {
                 .duration_since(UNIX_EPOCH)
                 .map_or(1, |now| now.as_secs())
         };
-        let state = told.unwrap_or_else(clock);
+        let state = told.unwrap_or(crate::size(1, clock()));
         eprintln!("KINFOLIO_SEED={state}");
         Self { state }
     }

@@ -11,7 +11,7 @@ use crate::desktop::{Failure, Page, run};
 /// ffmpeg failed.
 pub fn film(path: &Path, codecs: &[&str]) -> Result<(), Failure> {
     let sources = [
-        "testsrc=size=640x360:rate=25:duration=60",
+        "testsrc=size=320x180:rate=10:duration=60",
         "sine=duration=60",
     ];
     let mut ffmpeg = Command::new("ffmpeg");
@@ -23,13 +23,18 @@ pub fn film(path: &Path, codecs: &[&str]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Waits until the video on the page has shown a second's worth of new pictures. Returns where it is, in seconds.
+/// Plays the video on the page until it has shown some new pictures, however slowly, and then pauses it. Returns the
+/// time of the first of them, in seconds.
 ///
 /// # Errors
 /// It does not move.
 pub fn moves(page: &Page) -> Result<f64, Failure> {
+    moves_from(page, 0.0)
+}
+
+fn moves_from(page: &Page, from: f64) -> Result<f64, Failure> {
     page.eval("window.seen = []")?;
-    page.until("a video that moves", || {
+    let moved = page.until("a video that moves", || {
         // The player is replaced when a conversion begins, and when it is finished.
         let seen = page.eval(
             "const video = document.querySelector('video');
@@ -42,15 +47,23 @@ pub fn moves(page: &Page) -> Result<f64, Failure> {
             window.watched = video;
             return window.seen",
         )?;
-        let seen: Vec<f64> = serde_json::from_value(seen).unwrap_or_default();
-        // A jump shows one more picture from before it.
-        let last = seen.last().copied().unwrap_or_default();
-        let near = seen
-            .iter()
-            .filter(|&&at| (last - 1.5..last).contains(&at))
-            .count();
-        Ok((near >= 20).then_some(last))
-    })
+        let mut seen: Vec<f64> = serde_json::from_value(seen).unwrap_or_default();
+        let is_on_the_way = |at: &f64| (from - 10.0..from - 5.0).contains(at);
+        assert!(
+            !seen.iter().any(is_on_the_way),
+            "it has played up to {from} s, and did not jump: {seen:?}"
+        );
+        seen.retain(|at| *at >= from);
+        seen.dedup();
+        Ok((seen.len() >= 5).then(|| seen[0]))
+    });
+    let state = page.eval(
+        "const video = document.querySelector('video');
+        const { currentTime, duration, paused, seeking, readyState, networkState, error } = video ?? {};
+        video?.pause();
+        return { currentTime, duration, paused, seeking, readyState, networkState, error: error?.message, seen }",
+    )?;
+    moved.inspect_err(|_| eprintln!("the player, which should be at {from} s: {state}"))
 }
 
 /// Jumps to this second, and waits until the video moves there.
@@ -64,10 +77,5 @@ pub fn jumps(page: &Page, to: f64) -> Result<(), Failure> {
     page.eval(&format!(
         "document.querySelector('video').currentTime = {to}"
     ))?;
-    let at = moves(page)?;
-    assert!(
-        (to..to + 20.0).contains(&at),
-        "the video jumped to {at} s, not to {to} s"
-    );
-    Ok(())
+    moves_from(page, to).map(drop)
 }

@@ -5,6 +5,7 @@ use std::time::Instant;
 
 use harness::http::Client;
 use harness::library::eventually;
+use harness::size;
 use harness::three::Three;
 use serde_json::{Value, json};
 
@@ -14,7 +15,8 @@ const AT_ONCE: usize = 200;
 /// So many edits by each side, `KINFOLIO_EDITS` of them; every photo's caption is one.
 fn edits() -> usize {
     let told = std::env::var("KINFOLIO_EDITS").ok();
-    told.and_then(|text| text.parse().ok()).unwrap_or(600)
+    told.and_then(|text| text.parse().ok())
+        .unwrap_or(size(200, 600))
 }
 
 /// Does `count` things, some at a time, each by one of `clients`.

@@ -9,7 +9,7 @@ use serde_json::json;
 #[test]
 fn a_clock_in_1970_loses_nothing_and_is_told() {
     let home = Household::found();
-    let (before, during) = (home.sample("before", 3), home.folder("during"));
+    let (before, during) = (home.large_sample("before", 3), home.folder("during"));
     home.run(["import", before.to_str().unwrap()]).succeeded();
     home.run(["edit", "-is:trashed", "--caption", "before"])
         .succeeded();
@@ -37,7 +37,7 @@ fn a_clock_in_1970_loses_nothing_and_is_told() {
     });
 
     // An import that is killed then goes on when the clock is right. Three of its photos are known.
-    let card = home.sample("card", 60);
+    let card = home.large_sample("card", 60);
     let mut import = home.command(["import", card.to_str().unwrap()]);
     let mut import = import
         .stdout(Stdio::null())

@@ -20,7 +20,7 @@ fn the_import_stops_and_the_library_verifies() {
     };
     let root = disk.at().join("library");
     let home = Household::found_in(dir, root);
-    let folder = home.sample("photos", 60);
+    let folder = home.large_sample("photos", 60);
     let import = [OsStr::new("import"), folder.as_os_str()];
     let stopped = home.run(import).exited(1);
     assert!(stopped.stderr.contains("full"), "{}", stopped.stderr);
@@ -65,7 +65,7 @@ fn what_cannot_follow_says_so_and_reading_goes_on() {
     };
     let root = disk.at().join("library");
     let home = Household::found_in(dir, root);
-    let folder = home.sample("photos", 20);
+    let folder = home.large_sample("photos", 20);
     home.json([OsStr::new("import"), folder.as_os_str()]);
     let filling = disk.at().join("filling");
     for left in [200 << 10, 60 << 10, 0] {

@@ -2,35 +2,40 @@
 
 use std::ffi::OsStr;
 use std::process::Stdio;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use harness::library::{Household, eventually};
 use harness::prng::Prng;
+use harness::size;
 use serde_json::json;
 
 const PHOTOS: u32 = 30;
 
 #[test]
-fn an_import_killed_at_twenty_random_moments() {
+fn an_import_killed_at_random_moments() {
     let mut prng = Prng::seeded();
     let first = Household::found();
-    let folder = first.sample("photos", PHOTOS);
-    let begun = Instant::now();
-    first.json([OsStr::new("import"), folder.as_os_str()]);
-    let whole = u64::try_from(begun.elapsed().as_micros()).unwrap();
-    let mut cut_short = 0;
-    for round in 0..20 {
+    let folder = first.large_sample("photos", PHOTOS);
+    let (mut round, mut cut_short) = (0, 0);
+    while cut_short < size(3, 20) {
+        round += 1;
         let home = Household::found();
-        let delay = Duration::from_micros(prng.below(whole));
+        let (stored, delay) = (
+            prng.below(u64::from(PHOTOS) * 2 / 3) as usize,
+            Duration::from_micros(prng.below(50_000)),
+        );
         let mut child = home
             .command([OsStr::new("import"), folder.as_os_str()])
             .stdout(Stdio::null())
             .spawn()
             .unwrap();
+        eventually("some originals are stored", || {
+            (home.root().join("blobs").read_dir().ok()?.count() >= stored).then_some(())
+        });
         std::thread::sleep(delay);
         child.kill().unwrap();
         let finished = child.wait().unwrap().success();
-        let case = format!("round {round}, killed after {delay:?}");
+        let case = format!("round {round}, killed {delay:?} after {stored} originals");
         let verified = home.json(["verify", "--deep"]);
         assert_eq!(verified["ok"], true, "{case}: {verified}");
         // Opening the library decides a block that was accepted but not decided when the process
@@ -57,17 +62,14 @@ fn an_import_killed_at_twenty_random_moments() {
         assert_eq!(home.json(["search", ""])["total"], PHOTOS, "{case}");
         assert_eq!(home.json(["verify", "--deep"])["ok"], true, "{case}");
         cut_short += u32::from(!finished && before < u64::from(PHOTOS));
+        assert!(round < 100, "only {cut_short} imports were cut short");
     }
-    assert!(
-        cut_short >= 5,
-        "only {cut_short} of 20 imports were cut short"
-    );
 }
 
 #[test]
 fn a_node_that_was_killed_takes_its_import_up_again() {
     let home = Household::found();
-    let folder = home.sample("photos", PHOTOS);
+    let folder = home.large_sample("photos", PHOTOS);
     let node = home.serve();
     let mut import = home
         .command([OsStr::new("import"), folder.as_os_str()])

@@ -5,6 +5,7 @@ use std::fs;
 
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, eventually};
+use harness::size;
 use serde_json::{Value, json};
 
 fn upload(client: &Client, text: &str) -> String {
@@ -366,26 +367,27 @@ fn the_map_the_places_and_what_may_be_meant() {
 
 /// Ten thousand photos in one change, undone in one step.
 #[test]
-fn ten_thousand_photos_are_changed_and_undone_at_once() {
+fn many_photos_are_changed_and_undone_at_once() {
+    let count = size(1_000, 10_000);
     let (home, node) = serving();
     let folder = home.folder("many");
     fs::create_dir_all(&folder).unwrap();
-    for n in 0..10_000 {
+    for n in 0..count {
         fs::write(folder.join(format!("{n}.txt")), format!("file {n}")).unwrap();
     }
     home.run(["import", folder.to_str().unwrap()]).succeeded();
     let client = node.client();
-    finds(&client, "type:txt", 10_000);
+    finds(&client, "type:txt", count);
     let (_, before) = blocks_and_edits(&client);
     let change = json!({ "query": "type:txt", "change": { "add_tags": ["all"], "rating": 4 } });
     let done = client.send("POST", "/api/v1/edits", &change).is(200).json();
-    assert_eq!(done["photos"], 10_000);
+    assert_eq!(done["photos"], count);
     assert_eq!(blocks_and_edits(&client).1, before + 1);
-    finds(&client, "tag:all rating:4", 10_000);
+    finds(&client, "tag:all rating:4", count);
     let renamed = client.send("PATCH", "/api/v1/tags/all", &json!({ "name": "every" }));
-    assert_eq!(renamed.is(200).json()["photos"], 10_000);
-    finds(&client, "tag:every", 10_000);
-    for (left, query) in [(10_000, "tag:all"), (0, "tag:all"), (0, "rating:4")] {
+    assert_eq!(renamed.is(200).json()["photos"], count);
+    finds(&client, "tag:every", count);
+    for (left, query) in [(count, "tag:all"), (0, "tag:all"), (0, "rating:4")] {
         if left > 0 || query == "tag:all" {
             ok(client.send("POST", "/api/v1/undo", &json!({})));
         }

@@ -1,15 +1,15 @@
 //! Index and catalogue are thrown away, killed at, cut in half: they come out of the chain again,
 //! equal to the bit, and nothing is missing or there twice.
 
-use std::fs;
 use std::path::Path;
 use std::process::Stdio;
-use std::thread;
 use std::time::Duration;
+use std::{fs, thread};
 
 use harness::http::Answer;
 use harness::library::{Household, Node, eventually, wait};
 use harness::prng::Prng;
+use harness::size;
 use serde_json::{Value, json};
 
 fn total(home: &Household, query: &str) -> u64 {
@@ -124,7 +124,7 @@ fn a_node_that_is_killed_while_it_indexes_catches_up() {
     fs::create_dir_all(&folder).unwrap();
     let mut prng = Prng::seeded();
     let mut files = 0;
-    for round in 0..20_u64 {
+    for round in 0..size(4, 20) {
         let more = 50 + prng.below(400);
         for _ in 0..more {
             fs::write(folder.join(format!("{files}.txt")), format!("file {files}")).unwrap();

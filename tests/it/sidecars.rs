@@ -8,6 +8,7 @@ use std::time::{Duration, SystemTime};
 
 use harness::library::Household;
 use harness::prng::Prng;
+use harness::size;
 use serde_json::{Value, json};
 
 /// As Lightroom writes it, with a face of digiKam.
@@ -307,7 +308,7 @@ fn random_changes_arrive_in_another_library() {
         &["--position", "-35.5,179.9"],
         &["--taken", "1965-08"],
     ];
-    for _ in 0..24 {
+    for _ in 0..size(8, 24) {
         let id = &all[prng.below(all.len() as u64) as usize];
         let change = changes[prng.below(changes.len() as u64) as usize];
         home.run([&["edit", id], change].concat()).succeeded();

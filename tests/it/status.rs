@@ -16,7 +16,7 @@ fn bucket(home: &Household, what: &str, is_so: impl Fn(&Value) -> bool) -> Value
 }
 
 fn import(home: &Household, name: &str, count: u32) {
-    let folder = home.sample(name, count);
+    let folder = home.large_sample(name, count);
     home.json(["import".as_ref(), folder.as_os_str()]);
 }
 

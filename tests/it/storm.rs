@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 use harness::http::Client;
 use harness::library::eventually;
 use harness::prng::Prng;
+use harness::size;
 use harness::three::Three;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -170,7 +171,7 @@ fn files(three: &Three, count: u32) -> Vec<PathBuf> {
 #[test]
 fn photos_come_to_all_devices_at_once_while_all_are_read_from() {
     let three = Three::found();
-    let count = 240;
+    let count = size(72, 240);
     let files = files(&three, count);
     let (took, reads) = storm(&three, &files, 1);
     eprintln!("{count} photos in {} ms, {reads} reads", took.as_millis());

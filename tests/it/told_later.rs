@@ -7,6 +7,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use harness::library::Household;
 use harness::prng::Prng;
+use harness::size;
 use harness::tools::project;
 use serde_json::{Value, json};
 
@@ -182,7 +183,7 @@ fn photos_that_were_there_come_out_as_if_their_description_had_come_first() {
     let (plain, later) = (Household::found(), Household::found());
     let (phone, takeout) = phone_and_takeout(&plain);
     let album = plain.folder("Takeout/Kreta");
-    for n in 0..24 {
+    for n in 0..size(8, 24) {
         let name = format!("{n}.jpg");
         picture(&phone, &name);
         picture(&takeout, &name);
@@ -219,7 +220,7 @@ fn photos_that_were_there_come_out_as_if_their_description_had_come_first() {
     import(&plain, &root);
     import(&later, &phone);
     import(&later, &root);
-    for n in 0..24 {
+    for n in 0..size(8, 24) {
         let told = [&plain, &later].map(|home| {
             let photo = record(home, &format!("{n}.jpg"));
             let told = [

@@ -5,12 +5,11 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::Path;
 use std::process::Stdio;
-use std::time::Duration;
 
 use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
 
-const PHOTOS: u32 = 120;
+const PHOTOS: u32 = 70;
 
 /// The only import that this node has.
 fn job(home: &Household) -> Value {
@@ -56,7 +55,7 @@ fn begun(home: &Household, node: &Node, card: &Path) {
 #[test]
 fn a_killed_import_waits_for_its_card_and_goes_on() {
     let home = Household::found();
-    let (card, away) = (home.sample("card", PHOTOS), home.folder("away"));
+    let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let node = home.serve();
     begun(&home, &node, &card);
     node.kill();
@@ -84,14 +83,13 @@ fn a_killed_import_waits_for_its_card_and_goes_on() {
 #[test]
 fn a_card_that_is_taken_out_in_the_middle_is_waited_for() {
     let home = Household::found();
-    let (card, away) = (home.sample("card", PHOTOS), home.folder("away"));
+    let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let node = home.serve();
     begun(&home, &node, &card);
     fs::rename(&card, &away).unwrap();
     let waiting = waits(&home, &card);
     let safe = waiting["added"].as_u64().unwrap();
     assert!((3..u64::from(PHOTOS)).contains(&safe), "{waiting}");
-    std::thread::sleep(Duration::from_secs(2));
     fs::rename(&away, &card).unwrap();
     done(&home);
 }
@@ -99,7 +97,7 @@ fn a_card_that_is_taken_out_in_the_middle_is_waited_for() {
 #[test]
 fn an_import_that_waits_in_vain_can_be_given_up() {
     let home = Household::found();
-    let card = home.sample("card", PHOTOS);
+    let card = home.large_sample("card", PHOTOS);
     let node = home.serve();
     begun(&home, &node, &card);
     fs::remove_dir_all(&card).unwrap();
@@ -118,7 +116,7 @@ fn an_import_that_waits_in_vain_can_be_given_up() {
     assert_eq!(left(), 0);
 
     // The same of one that an earlier process left, without a node.
-    let card = home.sample("other", PHOTOS);
+    let card = home.large_sample("other", PHOTOS);
     let before = home.json(["status"])["photos"].as_u64().unwrap();
     let mut import = home.command([OsStr::new("import"), card.as_os_str()]);
     let mut import = import
@@ -142,7 +140,7 @@ fn an_import_that_waits_in_vain_can_be_given_up() {
 #[test]
 fn the_command_says_what_happened_and_does_not_hang() {
     let home = Household::found();
-    let (card, away) = (home.sample("card", PHOTOS), home.folder("away"));
+    let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let mut import = home.command([OsStr::new("import"), card.as_os_str(), "--json".as_ref()]);
     let import = import
         .stdout(Stdio::piped())
@@ -169,7 +167,7 @@ fn the_command_says_what_happened_and_does_not_hang() {
 #[test]
 fn another_card_in_its_place_does_not_end_an_import_that_waits() {
     let home = Household::found();
-    let (card, first) = (home.sample("card", PHOTOS), home.folder("first"));
+    let (card, first) = (home.large_sample("card", PHOTOS), home.folder("first"));
     let node = home.serve();
     begun(&home, &node, &card);
     fs::rename(&card, &first).unwrap();
@@ -193,7 +191,10 @@ fn another_card_in_its_place_does_not_end_an_import_that_waits() {
 #[test]
 fn a_card_that_was_read_completely_is_not_waited_for() {
     let home = Household::found();
-    let (small, card) = (home.sample("small", 1), home.sample("card", PHOTOS));
+    let (small, card) = (
+        home.large_sample("small", 1),
+        home.large_sample("card", PHOTOS),
+    );
     let (done_with, away) = (home.folder("done with"), home.folder("away"));
     let node = home.serve();
     let paths = json!({ "paths": [small, card] });

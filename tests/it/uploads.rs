@@ -153,7 +153,7 @@ fn an_upload_continues_after_the_disk_was_full() {
 #[test]
 fn tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
     let home = Household::found();
-    let (photos, node) = (home.sample("photos", 24), home.serve());
+    let (photos, node) = (home.large_sample("photos", 24), home.serve());
     let mut upload = Command::new("node");
     upload
         .arg(project("scripts/upload-with-tus.mjs"))

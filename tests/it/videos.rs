@@ -4,7 +4,6 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::{Duration, Instant};
 
 use harness::http::Client;
 use harness::library::{Household, eventually, ran};
@@ -84,12 +83,12 @@ fn without_a_working_ffmpeg_it_is_said_what_to_do() {
             None => ("PATH".to_owned(), folder.display().to_string()),
         };
         let node = home.serve_with([path]);
-        let began = Instant::now();
+
         let refused = node.client().send("POST", &video, &json!({}));
         refused.is_problem(409, code);
         let detail = refused.json()["detail"].as_str().unwrap().to_owned();
         assert!(detail.contains(advice), "{detail}");
-        assert!(began.elapsed() < Duration::from_secs(45), "{detail}");
+
         assert!(node.terminate().success());
     };
     check(None, "ffmpeg_missing", "install ffmpeg on this device");

@@ -11,6 +11,7 @@ use std::time::Duration;
 use harness::library::{Household, eventually};
 use harness::pictures::small;
 use harness::prng::Prng;
+use harness::size;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
@@ -30,13 +31,13 @@ fn watch(home: &Household, folder: &Path) {
 }
 
 #[test]
-fn five_thousand_files_arrive_once_and_whole_while_the_program_is_killed() {
-    const FILES: usize = 5000;
+fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
+    let files = size(500, 5000);
     let home = Household::found();
     let folder = home.folder("drop");
     fs::create_dir(&folder).unwrap();
     let mut prng = Prng::new(25);
-    let photos: Vec<_> = (0..FILES).map(|_| small(&mut prng)).collect();
+    let photos: Vec<_> = (0..files).map(|_| small(&mut prng)).collect();
     let start = || {
         let mut command = home.command(["import", "--watch", folder.to_str().unwrap()]);
         let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
@@ -78,9 +79,9 @@ fn five_thousand_files_arrive_once_and_whole_while_the_program_is_killed() {
     });
     let node = home.serve();
     let mut count = 0;
-    while count < FILES as u64 {
+    while count < files as u64 {
         count = eventually("more photos arrive", || {
-            Some(total(&home, "")).filter(|now| *now > count || *now >= FILES as u64)
+            Some(total(&home, "")).filter(|now| *now > count || *now >= files as u64)
         });
         sleep(Duration::from_secs(1));
     }

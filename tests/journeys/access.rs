@@ -10,7 +10,9 @@ use crate::steps::{click, named, open_page};
 
 const PASSWORD: &str = "four words are enough";
 
-in_window_and_browser!(password_and_tokens);
+in_window_and_browser! {
+    differs: password_and_tokens;
+}
 
 fn enter(page: &Page, name: &str, text: &str) -> Result<(), Failure> {
     page.type_into(&page.wait(&named(name))?, text)

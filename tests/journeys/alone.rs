@@ -31,7 +31,9 @@ const TRY: &str = "
     document.fonts.load('12px F').catch(() => undefined);
 ";
 
-in_window_and_browser!(nothing_leaves_the_machine);
+in_window_and_browser! {
+    differs: nothing_leaves_the_machine;
+}
 
 fn nothing_leaves_the_machine(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, organised(), Preferences::default())?;

@@ -11,7 +11,10 @@ use crate::in_window_and_browser;
 use crate::looks::faults;
 use crate::steps::{click, library_of, named, until_gone, until_said};
 
-in_window_and_browser!(in_a_folder, in_a_cloud_that_votes, on_the_second_pc);
+in_window_and_browser! {
+    differs: in_a_folder;
+    same: in_a_cloud_that_votes, on_the_second_pc;
+}
 
 const WELL: &str = "[data-testid=bucket-card][data-standing=well]";
 

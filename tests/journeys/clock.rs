@@ -6,7 +6,9 @@ use harness::session::{Kind, Preferences, UiSession};
 use crate::in_window_and_browser;
 use crate::steps::{click, library_of, named, said, until_drawn, until_found};
 
-in_window_and_browser!(a_wrong_clock_is_corrected_after_a_preview);
+in_window_and_browser! {
+    same: a_wrong_clock_is_corrected_after_a_preview;
+}
 
 fn a_wrong_clock_is_corrected_after_a_preview(kind: Kind) -> Result<(), Failure> {
     let household = library_of(5);

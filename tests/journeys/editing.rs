@@ -8,7 +8,10 @@ use crate::in_window_and_browser;
 use crate::looks::look_at_all_sizes;
 use crate::steps::{TILES, click, ids, library_of, named, open_page, until_drawn, until_gone};
 
-in_window_and_browser!(a_photo_is_edited_and_reset, an_album_is_put_in_order);
+in_window_and_browser! {
+    differs: a_photo_is_edited_and_reset;
+    same: an_album_is_put_in_order;
+}
 
 fn open_editor(page: &Page) -> Result<(), Failure> {
     click(page, "viewer-edit")?;

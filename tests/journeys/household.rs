@@ -20,10 +20,10 @@ const PHOTOS: u32 = 6;
 const INVITATION: &str =
     "return document.querySelector('[data-testid=add-device-dialog] textarea')?.value";
 
-in_window_and_browser!(
-    a_device_that_is_away_is_waited_for_and_a_conflict_is_settled,
-    two_devices_pair_tag_and_converge,
-);
+in_window_and_browser! {
+    differs: two_devices_pair_tag_and_converge;
+    same: a_device_that_is_away_is_waited_for_and_a_conflict_is_settled;
+}
 
 fn two_devices_pair_tag_and_converge(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(PHOTOS), Preferences::default())?;

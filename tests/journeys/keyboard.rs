@@ -9,7 +9,9 @@ use crate::steps::{library_of, named, until_attribute, until_drawn, until_found}
 const RIGHT: &str = "\u{e014}";
 const TAB: &str = "\u{e004}";
 
-in_window_and_browser!(see_rate_tag_find_and_undo_by_keys_alone);
+in_window_and_browser! {
+    differs: see_rate_tag_find_and_undo_by_keys_alone;
+}
 
 fn see_rate_tag_find_and_undo_by_keys_alone(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(12), Preferences::default())?;

@@ -22,7 +22,10 @@ const SIZES: [(u32, u32); 2] = [(1440, 900), (1920, 1080)];
 const LIGHT: &str = "rgb(253, 252, 250)";
 const DARK: &str = "rgb(22, 21, 20)";
 
-in_window_and_browser!(german_and_dark, light_or_dark_as_chosen);
+in_window_and_browser! {
+    differs: german_and_dark;
+    same: light_or_dark_as_chosen;
+}
 
 fn german_and_dark(kind: Kind) -> Result<(), Failure> {
     let preferences = Preferences {

@@ -25,22 +25,25 @@ mod uploading;
 mod videos;
 mod words;
 
-/// Runs each journey in the window and in the browser.
-macro_rules! in_window_and_browser {
-    ($($journey:ident),* $(,)?) => {
-        mod window {
+/// Declares a module with a test for each journey.
+macro_rules! tests_at {
+    ($module:ident, $kind:ident, $($journey:ident)+) => {
+        mod $module {
             $(#[test]
             fn $journey() -> Result<(), harness::desktop::Failure> {
-                super::$journey(harness::session::Kind::Window)
-            })*
-        }
-        mod browser {
-            $(#[test]
-            fn $journey() -> Result<(), harness::desktop::Failure> {
-                super::$journey(harness::session::Kind::Browser)
-            })*
+                super::$journey(harness::session::Kind::$kind)
+            })+
         }
     };
 }
 
-pub(crate) use in_window_and_browser;
+/// Runs each journey in the browser, and in the window too: always if it `differs` there, and otherwise in `make soak`.
+macro_rules! in_window_and_browser {
+    ($(differs: $($different:ident),+;)? $(same: $($same:ident),+;)?) => {
+        crate::tests_at!(browser, Browser, $($($different)+)? $($($same)+)?);
+        $(crate::tests_at!(window, Window, $($different)+);)?
+        $(crate::tests_at!(soak_window, Window, $($same)+);)?
+    };
+}
+
+pub(crate) use {in_window_and_browser, tests_at};

@@ -10,7 +10,9 @@ use crate::steps::{
 
 const PHOTOS: u32 = 200;
 
-in_window_and_browser!(select_two_hundred_tag_undo_trash_restore);
+in_window_and_browser! {
+    same: select_two_hundred_tag_undo_trash_restore;
+}
 
 fn select_two_hundred_tag_undo_trash_restore(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(PHOTOS), Preferences::default())?;

@@ -13,7 +13,9 @@ use crate::steps::{click, named, open_page, until_attribute, until_found, until_
 const ANNA: &str = "[data-group='person:Anna']";
 const BEN: &str = "[data-group='person:Ben']";
 
-in_window_and_browser!(people_are_named_merged_and_found_together);
+in_window_and_browser! {
+    same: people_are_named_merged_and_found_together;
+}
 
 fn people_are_named_merged_and_found_together(kind: Kind) -> Result<(), Failure> {
     let session = with_faces(kind, Preferences::default())?;

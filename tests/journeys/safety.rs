@@ -14,10 +14,9 @@ use crate::backup::{fill, look};
 use crate::in_window_and_browser;
 use crate::steps::{click, named, until_attribute, until_found, until_gone, until_said};
 
-in_window_and_browser!(
-    the_status_line_leads_to_a_second_copy,
-    a_pc_is_gone_and_leaves_changes
-);
+in_window_and_browser! {
+    same: the_status_line_leads_to_a_second_copy, a_pc_is_gone_and_leaves_changes;
+}
 
 /// A folder on another file system than the libraries.
 fn other_disk() -> std::io::Result<TempDir> {

@@ -10,7 +10,11 @@ pub(crate) const TILES: &str = "[data-testid=photo-tile]";
 /// A household of one device with `count` generated photos.
 pub(crate) fn library_of(count: u32) -> Household {
     let household = Household::found();
-    let folder = household.sample("photos", count);
+    let folder = household.sample_of(
+        "photos",
+        count,
+        if count > 12 { 400 * 300 } else { 1600 * 1200 },
+    );
     household.json(["import".as_ref(), folder.as_os_str()]);
     household
 }

@@ -10,7 +10,9 @@ use crate::in_window_and_browser;
 use crate::looks::look_at_all_sizes;
 use crate::steps::{click, library_of, named, open_page, until_said};
 
-in_window_and_browser!(a_close_map_shows_towns_or_streets);
+in_window_and_browser! {
+    differs: a_close_map_shows_towns_or_streets;
+}
 
 /// Clicks on the photos, and waits until the map has zoomed in on them.
 fn zoom_in(page: &Page) -> Result<(), Failure> {

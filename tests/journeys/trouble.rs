@@ -13,11 +13,11 @@ use crate::steps::{TILES, click, ids, library_of, named, said, until_attribute, 
 /// Bytes a second that a disk gives that is about to die: a small preview takes half a second.
 const SLOW: u32 = 25_000;
 
-in_window_and_browser!(
-    an_original_that_no_device_within_reach_has_is_waited_for,
-    a_photo_that_vanished_is_told,
-    a_slow_disk_shows_what_is_known_and_the_rest_as_it_comes,
-);
+in_window_and_browser! {
+    same: an_original_that_no_device_within_reach_has_is_waited_for,
+        a_photo_that_vanished_is_told,
+        a_slow_disk_shows_what_is_known_and_the_rest_as_it_comes;
+}
 
 fn an_original_that_no_device_within_reach_has_is_waited_for(kind: Kind) -> Result<(), Failure> {
     let [(here, one), (laptop, other)] = Household::two();

@@ -14,7 +14,7 @@ use crate::steps::{click, named, open_page, until_attribute, until_gone, until_s
 fn a_phone_sends_fifty_photos_although_it_loses_its_connection() -> Result<(), Failure> {
     let [(home, first), (_other, two)] = Household::two();
     first.terminate();
-    let folder = home.sample("phone", 50);
+    let folder = home.large_sample("phone", 50);
     let mut files: Vec<_> = walk(&folder)?;
     files.sort();
     home.json(["import".as_ref(), files[0].as_os_str()]);

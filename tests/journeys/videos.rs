@@ -26,7 +26,9 @@ const CLIPS: [(&str, &str); 3] = [
 /// Length of a video of more than 4 GiB, at the 57 Mbit/s of a phone's 4K.
 const LARGE_SECONDS: u32 = 620;
 
-in_window_and_browser!(videos_play, short_videos_of_photos_play);
+in_window_and_browser! {
+    differs: videos_play, short_videos_of_photos_play;
+}
 
 fn videos_play(kind: Kind) -> Result<(), Failure> {
     let household = Household::found();
@@ -59,7 +61,7 @@ fn videos_play(kind: Kind) -> Result<(), Failure> {
 
 /// One test for window and browser, because making and importing the video takes most of the time.
 #[test]
-fn a_video_of_4_gb_plays() -> Result<(), Failure> {
+fn soak_a_video_of_4_gb_plays() -> Result<(), Failure> {
     let mut household = Household::found();
     let clip = household.folder("clip.mp4");
     large(&clip)?;

@@ -8,7 +8,9 @@ use crate::steps::{
     click, library_of, named, until_attribute, until_drawn, until_found, until_said,
 };
 
-in_window_and_browser!(a_date_in_words_finds_the_days_and_the_text);
+in_window_and_browser! {
+    same: a_date_in_words_finds_the_days_and_the_text;
+}
 
 fn search(page: &Page, words: &str) -> Result<(), Failure> {
     page.type_into(&page.wait(&named("search-input"))?, words)

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, TIMEOUT, ran};
@@ -360,19 +360,17 @@ pub fn text(value: &Value) -> String {
 }
 
 /// A device that was killed keeps its claims on uploads to the backup for two minutes.
-const WAIT_MAX: Duration = TIMEOUT.saturating_mul(3);
+const WAIT_MAX: Duration = TIMEOUT.saturating_add(Duration::from_secs(120));
 
 /// Asks until there is no reason to wait any more.
 ///
 /// # Panics
 /// There is one for too long.
 pub fn until(what: &str, mut reason: impl FnMut() -> Option<String>) {
-    let begun = Instant::now();
-    while let Some(reason) = reason() {
-        assert!(
-            begun.elapsed() < WAIT_MAX,
-            "waited in vain until {what}: {reason}"
-        );
-        std::thread::sleep(Duration::from_millis(20));
-    }
+    let mut last = None;
+    harness::poll(WAIT_MAX, || {
+        last = reason();
+        last.is_none().then_some(())
+    });
+    assert_eq!(last, None, "waited in vain until {what}");
 }

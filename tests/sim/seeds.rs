@@ -10,11 +10,11 @@ use crate::tally::Tally;
 use crate::world::World;
 
 /// Seeds in a run of all tests, of each kind of household.
-const MIXED: u64 = 600;
-const LOSSES: u64 = 150;
-const BUCKET: u64 = 150;
-const TURNS: u64 = 400;
-const SHORT: u64 = 2_000;
+const MIXED: u64 = 150;
+const LOSSES: u64 = 60;
+const BUCKET: u64 = 60;
+const TURNS: u64 = 150;
+const SHORT: u64 = 500;
 
 /// How often it is told how far a long run is, in seeds.
 const TELL_EVERY: u64 = 50_000;

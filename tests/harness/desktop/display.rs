@@ -8,6 +8,7 @@ use std::{env, fs};
 
 use super::Failure;
 use super::process::Group;
+use crate::library::state;
 
 /// An X display of its own; programs started with [`Display::command`] show on it.
 pub struct Display {
@@ -75,6 +76,9 @@ impl Display {
             .env("HOME", &self.home)
             .env("LANG", "C.UTF-8")
             .env("KINFOLIO_PHONES", "127.0.0.1:0")
+            // Otherwise each test would scan GStreamer's plugins and compile the shaders again.
+            .env("GST_REGISTRY", state().join("gstreamer.bin"))
+            .env("MESA_SHADER_CACHE_DIR", state())
             // No screen reader listens here.
             .env("NO_AT_BRIDGE", "1")
             .env("GTK_A11Y", "none");

@@ -13,9 +13,7 @@ use serde_json::Value;
 use super::display::Display;
 use super::process::Group;
 use super::{Failure, run};
-
-/// How long something may take to show.
-const LIMIT: Duration = Duration::from_secs(30);
+use crate::library::TIMEOUT;
 
 /// How often a line is chosen, and how long after the last time.
 const TRIES: usize = 20;
@@ -135,7 +133,7 @@ impl<'a> Panel<'a> {
 
     /// The first thing said that `wanted` takes. What is said of the tray is remembered.
     fn hear<T>(&mut self, what: &str, wanted: impl Fn(&Value) -> Option<T>) -> Result<T, Failure> {
-        self.hear_within(LIMIT, what, wanted)
+        self.hear_within(TIMEOUT, what, wanted)
     }
 
     fn hear_within<T>(

@@ -10,9 +10,7 @@ use std::time::{Duration, Instant};
 use super::display::Display;
 use super::process::Group;
 use super::{Failure, run, wait_for};
-
-/// How long windows may take to come and go.
-const WINDOW_LIMIT: Duration = Duration::from_secs(20);
+use crate::library::TIMEOUT;
 
 /// How long a key may take to have an effect that shows.
 const PRESS_AGAIN: Duration = Duration::from_secs(5);
@@ -52,8 +50,8 @@ pub(super) fn drop_files(display: &Display, files: &[PathBuf], title: &str) -> R
     let said = said(&mut source);
     hear(&said, "ready")?;
 
-    let target = window(display, title, WINDOW_LIMIT)?;
-    let handle = window(display, SOURCE_TITLE, WINDOW_LIMIT)?;
+    let target = window(display, title, TIMEOUT)?;
+    let handle = window(display, SOURCE_TITLE, TIMEOUT)?;
     // The source lies beside the target, wherever that is.
     let to = place(display, &target)?;
     xdotool(display, &["windowactivate", &target])?;
@@ -82,8 +80,8 @@ pub(super) fn drag_out(
     let mut target = Group::spawn(receiver(display).arg("drop").stdout(Stdio::piped()))?;
     let said = said(&mut target);
     let (source, handle) = (
-        window(display, title, WINDOW_LIMIT)?,
-        window(display, RECEIVER_TITLE, WINDOW_LIMIT)?,
+        window(display, title, TIMEOUT)?,
+        window(display, RECEIVER_TITLE, TIMEOUT)?,
     );
     xdotool(display, &["windowmove", &source, "200", "30"])?;
     xdotool(display, &["windowactivate", &source])?;
@@ -97,14 +95,14 @@ pub(super) fn drag_out(
     )?;
     // The files are written first. The receiver notices the drag with the next movement after that.
     let mut jitter = 0;
-    wait_for("a drag over the receiver", WINDOW_LIMIT, || {
+    wait_for("a drag over the receiver", TIMEOUT, || {
         jitter = 1 - jitter;
         point(display, to.0 + jitter, to.1)?;
         Ok(said.try_recv().ok())
     })?;
     sleep(PAUSE * 5);
     xdotool(display, &["mouseup", "1"])?;
-    let lines = std::iter::from_fn(|| said.recv_timeout(WINDOW_LIMIT).ok());
+    let lines = std::iter::from_fn(|| said.recv_timeout(TIMEOUT).ok());
     Ok(lines
         .filter(|line| line != "over")
         .map(PathBuf::from)
@@ -133,7 +131,7 @@ pub(super) fn close_window(display: &Display, title: &str) -> Result<(), Failure
     press(display, title, "alt+F4")?;
     let mut pressed = Instant::now();
     let end = format!("the end of the window {title:?}");
-    wait_for(&end, WINDOW_LIMIT, || {
+    wait_for(&end, TIMEOUT, || {
         let Some(window) = windows(display, title)?.pop() else {
             return Ok(Some(()));
         };
@@ -148,7 +146,7 @@ pub(super) fn close_window(display: &Display, title: &str) -> Result<(), Failure
 }
 
 pub(super) fn press(display: &Display, title: &str, key: &str) -> Result<(), Failure> {
-    let window = window(display, title, WINDOW_LIMIT)?;
+    let window = window(display, title, TIMEOUT)?;
     xdotool(display, &["windowactivate", &window])?;
     sleep(PAUSE * 3);
     xdotool(display, &["key", "--clearmodifiers", key])
@@ -160,7 +158,7 @@ pub(super) fn press_on(display: &Display, key: &str) -> Result<(), Failure> {
 }
 
 pub(super) fn minimise(display: &Display, title: &str) -> Result<(), Failure> {
-    let window = window(display, title, WINDOW_LIMIT)?;
+    let window = window(display, title, TIMEOUT)?;
     xdotool(display, &["windowminimize", &window])
 }
 
@@ -234,13 +232,13 @@ fn said(source: &mut Group) -> Receiver<String> {
 /// Waits until the drag source has said `word`.
 fn hear(said: &Receiver<String>, word: &str) -> Result<(), Failure> {
     loop {
-        match said.recv_timeout(WINDOW_LIMIT) {
+        match said.recv_timeout(TIMEOUT) {
             Ok(line) if line == word => return Ok(()),
             Ok(_) => {}
             Err(_) => {
                 return Err(Failure::TooLate {
                     what: format!("{word:?} of the drag source"),
-                    limit: WINDOW_LIMIT,
+                    limit: TIMEOUT,
                 });
             }
         }

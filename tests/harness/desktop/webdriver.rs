@@ -8,15 +8,10 @@ use base64::prelude::BASE64_STANDARD;
 use serde_json::{Value, json};
 
 use super::{Failure, shots, wait_for};
+use crate::library::TIMEOUT;
 
 /// The key under which an element's reference is sent; WebDriver's own constant.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
-
-/// A driver that has just been started needs a moment.
-const START_LIMIT: Duration = Duration::from_secs(40);
-
-/// How long a page may take to show what a test waits for.
-const SHOW_LIMIT: Duration = Duration::from_secs(60);
 
 /// How long the mouse takes from one point to the next, in milliseconds.
 const MOVE_MS: u64 = 60;
@@ -54,12 +49,12 @@ impl Page {
     ) -> Result<Self, Failure> {
         let config = ureq::Agent::config_builder()
             .http_status_as_error(false)
-            .timeout_global(Some(Duration::from_secs(60)))
+            .timeout_global(Some(TIMEOUT))
             .build();
         let agent = ureq::Agent::new_with_config(config);
         let driver = format!("http://127.0.0.1:{port}");
         let request = json!({ "capabilities": { "alwaysMatch": request } });
-        let started = wait_for("the WebDriver session", START_LIMIT, || {
+        let started = wait_for("the WebDriver session", TIMEOUT, || {
             match call(&agent, "POST", &format!("{driver}/session"), Some(&request)) {
                 Ok(started) => Ok(Some(started)),
                 // It does not listen yet.
@@ -248,7 +243,7 @@ impl Page {
             Err(Failure::Driver { error, .. }) if error == "no such frame" => Ok(None),
             answer => answer,
         };
-        wait_for(what, SHOW_LIMIT, ask).inspect_err(|failure| {
+        wait_for(what, TIMEOUT, ask).inspect_err(|failure| {
             let alerts =
                 "return [...document.querySelectorAll('[role=alert]')].map(one => one.innerText)";
             if let Ok(alerts) = self.eval(alerts) {

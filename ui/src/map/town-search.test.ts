@@ -44,7 +44,7 @@ describe('towns by what is typed', () => {
     expect(townSearch.find('vienna', 1)[0]?.near).toBeNull();
   });
 
-  it('are where they are', () => {
+  it('have the position of their town', () => {
     const [athens] = townSearch.find('athen', 1);
     expect(athens?.position[0]).toBeCloseTo(37.98, 1);
     expect(athens?.position[1]).toBeCloseTo(23.73, 1);

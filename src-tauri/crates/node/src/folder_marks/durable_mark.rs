@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_says_the_greatest_end_and_nothing_where_it_is_not_whole() {
+    fn the_mark_keeps_the_highest_end_and_a_damaged_one_is_ignored() {
         let dir = tempfile::tempdir().unwrap();
         let device = DeviceId([7; 16]);
         let read = || DurableMark::read(dir.path(), device);

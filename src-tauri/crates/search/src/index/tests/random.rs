@@ -589,7 +589,7 @@ fn place(photo: &Photo) -> Option<kinfolio_places::Place> {
 }
 
 proptest! {
-    #![proptest_config(proptest::prelude::ProptestConfig::with_cases(40))]
+    #![proptest_config(proptest::prelude::ProptestConfig::with_cases(harness::size(10, 200)))]
 
     #[test]
     fn the_index_answers_as_the_records_do(
