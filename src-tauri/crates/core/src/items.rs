@@ -1,9 +1,9 @@
 //! Files that belong together, such as a Live Photo and its video. Lists show them as one, and an action on one of them
 //! can apply to all.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 
-use kinfolio_catalog::{Change, Part, Photo, PhotoId, View};
+use kinfolio_catalog::{Part, Photo, PhotoId, View};
 
 use crate::Core;
 use crate::error::LibraryError;
@@ -58,57 +58,4 @@ pub async fn of(core: &Core, photos: Vec<PhotoId>) -> Result<Items, LibraryError
         Ok(Items { files, count })
     };
     Ok(core.read(read).await?.value)
-}
-
-/// The labels, caption and stars that some files lack and others of the same item have, as changes. Only for items
-/// with one of `files`.
-pub fn missing_labels(
-    view: &View,
-    files: &[PhotoId],
-) -> Result<Vec<(PhotoId, Change)>, LibraryError> {
-    let (mut met, mut changes) = (HashSet::new(), Vec::new());
-    for file in files {
-        if met.contains(file) {
-            continue;
-        }
-        let item = view.item(file)?;
-        if item.len() < 2 {
-            continue;
-        }
-        met.extend(item.iter().copied());
-        let photos = view.photos(&item)?;
-        let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
-            photos.iter().flat_map(labels).cloned().collect()
-        };
-        let (tags, albums) = (all(|photo| &photo.tags), all(|photo| &photo.albums));
-        let people = all(|photo| &photo.people);
-        let caption = photos
-            .iter()
-            .map(|photo| &photo.caption)
-            .find(|caption| !caption.is_empty());
-        let rating = photos
-            .iter()
-            .map(|photo| photo.rating)
-            .find(|rating| *rating > 0);
-        let is_favorite = photos.iter().any(|photo| photo.favorite);
-        for photo in photos.iter().filter(|photo| !photo.trashed) {
-            let missing = |all: &BTreeSet<String>, own: &[String]| {
-                let missing = all.iter().filter(|label| !own.contains(label));
-                missing.cloned().collect()
-            };
-            let change = Change {
-                add_tags: missing(&tags, &photo.tags),
-                add_albums: missing(&albums, &photo.albums),
-                add_people: missing(&people, &photo.people),
-                caption: caption.filter(|_| photo.caption.is_empty()).cloned(),
-                rating: rating.filter(|_| photo.rating == 0),
-                favorite: (is_favorite && !photo.favorite).then_some(true),
-                ..Change::default()
-            };
-            if change != Change::default() {
-                changes.push((photo.id, change));
-            }
-        }
-    }
-    Ok(changes)
 }

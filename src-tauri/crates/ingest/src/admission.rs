@@ -9,18 +9,19 @@ use bytes::Bytes;
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{ActionId, EditContext, ImportId, PhotoId};
 use kinfolio_core::error::LibraryError;
+use kinfolio_core::features;
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::{Sent, edit_context, send};
-use kinfolio_core::{features, items};
 use kinfolio_messages::Message;
 use kinfolio_photos::{Described, Pipeline, PipelineOptions, Prepared};
 
 use crate::Ingest;
 use crate::batch::Batch;
 use crate::merge::{MetadataMerger, change_of, together};
-use crate::origin::{Origin, Rights};
+use crate::origin::{Guest, Origin, Rights};
 use crate::record::{self, ImportSource};
+use crate::shared_labels::missing_labels;
 use crate::takeout_parts::TakeoutParts;
 
 /// A file whose bytes are durably stored.
@@ -76,6 +77,8 @@ pub(crate) struct Admission {
     ingest: Ingest,
     import: ImportId,
     rights: Rights,
+    /// The folder of all new photos, instead of their own.
+    folder: Option<&'static str>,
     /// Tags for new photos, in normal form.
     pub(crate) tags: Vec<String>,
     /// Albums for the photo of every file, in normal form.
@@ -100,6 +103,7 @@ impl Admission {
             ingest: ingest.clone(),
             import,
             rights: origin.rights(),
+            folder: matches!(origin, Origin::Guest(_)).then_some(Guest::FOLDER),
             tags: Vec::new(),
             albums: match origin {
                 Origin::Guest(guest) => vec![guest.album.clone()],
@@ -177,6 +181,8 @@ impl Admission {
             return self.duplicate(id, path, prepared.believed(), false).await;
         }
         if !is_stored(&ingest, id) {
+            // Previews that were drawn meanwhile must go too. The next start would also delete them.
+            let _ = ingest.previews().remove(&id);
             return Ok(Verdict::Vanished);
         }
         let described = match self.rights.has_labels {
@@ -187,7 +193,7 @@ impl Admission {
         let source = ImportSource {
             import: self.import,
             name: prepared.name,
-            folder: prepared.folder,
+            folder: self.folder.map_or(prepared.folder, str::to_owned),
             tags: &self.tags,
             albums: &self.albums,
             fields: &settings(&ingest).fields,
@@ -260,7 +266,7 @@ impl Admission {
             let added = self.written.added.clone();
             for (id, change) in self
                 .ingest
-                .read(move |view| items::missing_labels(view, &added))
+                .read(move |view| missing_labels(view, &added))
                 .await?
                 .value
             {

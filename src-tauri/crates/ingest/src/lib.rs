@@ -12,6 +12,7 @@ pub mod messages;
 mod origin;
 mod record;
 mod reread;
+mod shared_labels;
 mod takeout_parts;
 pub mod unfinished;
 pub mod upload;

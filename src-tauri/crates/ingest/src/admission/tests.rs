@@ -174,6 +174,22 @@ async fn every_way_in_follows_every_rule() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_file_of_a_guest_shares_nothing_with_a_photo_that_comes_later() {
+    let files = TempDir::new().unwrap();
+    let (still, video) = live_photo(files.path());
+    for way in [Way::Import, Way::Tus] {
+        let folder = TempDir::new().unwrap();
+        let ingest = &open(folder.path()).await;
+        Way::Guest.bring(ingest, &video).await.unwrap();
+        way.bring(ingest, &still).await.unwrap();
+        let [own, of_guest] = [&still, &video].map(|path| photo(ingest, path).unwrap());
+        assert_eq!(ingest.shown().view().item(&own.id).unwrap().len(), 2);
+        assert_eq!((own.albums, of_guest.tags), (vec![], vec![]), "{way:?}");
+        ingest.close().await;
+    }
+}
+
 impl Way {
     /// Brings a file in, with its sidecar if the protocol has a place for one. An error is its code.
     async fn bring(self, ingest: &Ingest, path: &Path) -> Result<(), &'static str> {

@@ -204,11 +204,7 @@ impl Visit {
                 album: self.listed.album.clone(),
                 bytes_max: room,
             }),
-            // The folder tells the household who has added it.
-            ..Upload::named(&format!(
-                "Guests/{}",
-                name.rsplit(['/', '\\']).next().unwrap_or_default()
-            ))
+            ..Upload::named(name.rsplit(['/', '\\']).next().unwrap_or_default())
         };
         let stored = match upload::store(
             library.ingest(),
