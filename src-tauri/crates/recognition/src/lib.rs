@@ -85,7 +85,7 @@ pub struct Recognizer {
 }
 
 impl Recognizer {
-    /// The work pauses while `is_importing`. `listener` hears when more was recognised, or the state of the work changed.
+    /// The work pauses while `is_importing`. `listener` hears of new findings and of pauses.
     pub fn new(
         core: Core,
         state: Arc<State>,

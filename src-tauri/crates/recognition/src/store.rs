@@ -106,7 +106,7 @@ impl Contents {
 /// The findings of this device.
 pub(crate) struct Store {
     folder: PathBuf,
-    /// `None` until the log is read, and after a write has failed.
+    /// `None` until the log is read.
     contents: Mutex<Option<Contents>>,
     log: Mutex<Option<AppendLog>>,
     /// Held while the file changes. Readers do not wait for the disk.
@@ -160,18 +160,15 @@ impl Store {
         Ok(contents)
     }
 
-    /// Works with the log. After an error, the next use reads what is really there.
     fn with_log<T>(
         &self,
         work: impl FnOnce(&mut AppendLog) -> Result<T, LibraryError>,
     ) -> Result<T, LibraryError> {
         drop(self.contents()?);
-        let done = self
-            .log
+        self.log
             .lock()
             .as_mut()
-            .map_or(Err(LibraryError::Closing), work);
-        done.inspect_err(|_| *self.contents.lock() = None)
+            .map_or(Err(LibraryError::Closing), work)
     }
 
     fn remove(&self, name: &str) -> Result<(), LibraryError> {

@@ -32,7 +32,7 @@ pub struct Cursor {
 }
 
 impl AppendLog {
-    /// Passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called before it is changed.
+    /// Passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called first.
     ///
     /// # Errors
     /// It cannot be read, or it is damaged and cannot be written again.
