@@ -140,14 +140,7 @@ impl Places {
         if device == self.here || !address.starts_with("file:") {
             return is_here == Some(false);
         }
-        match (is_here, self.folders.get(&device.0)) {
-            (Some(true), _) | (Some(false), None) => true,
-            // The folder may have another path there.
-            (Some(false), Some(theirs)) => !theirs.is_on_own_disk,
-            (None, theirs) => {
-                theirs.is_some_and(|theirs| theirs.address == address && !theirs.is_on_own_disk)
-            }
-        }
+        is_apart_from_other(address, is_here, self.folders.get(&device.0))
     }
 
     fn judge(
@@ -242,4 +235,43 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query, LibraryErro
         Ok(query)
     });
     Ok(resolved.await?.value)
+}
+
+/// Whether a folder is known not to be on the disk of another device, by what that device has recorded.
+fn is_apart_from_other(
+    address: &str,
+    is_here: Option<bool>,
+    theirs: Option<&BackupFolder>,
+) -> bool {
+    // If this device knows the folder, it may have another path there.
+    let is_about_it = |theirs: &BackupFolder| is_here.is_some() || theirs.address == address;
+    is_here == Some(true)
+        || theirs.is_some_and(|theirs| is_about_it(theirs) && !theirs.is_on_own_disk)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_may_be_a_share_of_the_other_pc_until_that_pc_says_otherwise() {
+        for (is_here, theirs, expected) in [
+            (Some(true), None, true),
+            (Some(false), None, false),
+            (Some(false), Some(("file:///other", true)), false),
+            (Some(false), Some(("file:///other", false)), true),
+            (None, Some(("file:///other", false)), false),
+            (None, Some(("file:///backup", false)), true),
+        ] {
+            let folder = theirs.map(|(address, is_on_own_disk)| BackupFolder {
+                address: address.to_owned(),
+                is_on_own_disk,
+            });
+            assert_eq!(
+                is_apart_from_other("file:///backup", is_here, folder.as_ref()),
+                expected,
+                "{is_here:?}, {theirs:?}"
+            );
+        }
+    }
 }
