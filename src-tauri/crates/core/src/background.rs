@@ -8,7 +8,6 @@ use futures_util::future::ready;
 use futures_util::stream::{BoxStream, select_all};
 use futures_util::{FutureExt, StreamExt};
 use tokio::sync::watch;
-use tokio::time::sleep;
 use tokio_stream::wrappers::WatchStream;
 
 use crate::Core;
@@ -142,7 +141,7 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
         // If the library is gone, it is closing.
         let _ = core.proving().subscribe().wait_for(Option::is_none).await;
     }
-    sleep(W::DELAY).await;
+    core.clock.sleep(W::DELAY).await;
     let (first, longest) = W::PAUSES;
     let mut pause = Duration::ZERO;
     let mut trouble = Repeated::default();
@@ -178,11 +177,11 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
                     pause = Duration::ZERO;
                 }
                 if !W::COLLECT.is_zero() {
-                    sleep(W::COLLECT).await;
+                    core.clock.sleep(W::COLLECT).await;
                 }
             }
             Ok(()) = recoveries.changed() => {}
-            () = sleep(wait) => {}
+            () = core.clock.sleep(wait) => {}
         }
     }
 }

@@ -9,6 +9,7 @@ pub mod changes;
 pub mod changing;
 pub mod checkpoint;
 pub mod claims;
+pub mod clock;
 pub mod copy_counts;
 pub mod device_settings;
 pub mod download_progress;
@@ -89,6 +90,7 @@ const WORK_TIME: Duration = Duration::from_secs(10);
 #[derive(Clone)]
 pub struct Core {
     inner: Arc<Inner>,
+    clock: clock::Clock,
 }
 
 struct Inner {
@@ -144,6 +146,12 @@ impl Core {
             .await
             .map_err(|_| LibraryError::Closing)??;
         parts.start(Arc::new(NoBackup), Arc::new(drop)).await
+    }
+
+    /// The same library. Workers that are started with the result pause by `clock`.
+    #[must_use]
+    pub fn with_clock(self, clock: clock::Clock) -> Self {
+        Self { clock, ..self }
     }
 
     /// Stops all jobs and background workers, and waits for them.

@@ -17,6 +17,7 @@ use tokio_util::task::TaskTracker;
 
 use crate::checkpoint::{self, CheckpointVerification};
 use crate::claims::AddsInProgress;
+use crate::clock::Clock;
 use crate::device_settings::DeviceSettings;
 use crate::download_progress::DownloadProgress;
 use crate::error::{LibraryError, node_error, original_error, preview_error};
@@ -196,6 +197,7 @@ impl Parts {
         };
         let core = Core {
             inner: Arc::new(inner),
+            clock: Clock::default(),
         };
         // Show the edits that an earlier process left pending before any request is served. Some of
         // them may have been decided since the ledger was opened.

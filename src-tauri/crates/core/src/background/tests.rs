@@ -1,62 +1,71 @@
 //! When a worker's rounds begin.
 
-use std::sync::mpsc::{Receiver, Sender, channel};
-
-use tokio::time::timeout;
+use std::pin::pin;
 
 use super::*;
-use crate::founding::{self, Founding};
+use crate::clock::Clock;
+use crate::founding::{Founding, found};
 
-/// Does what the test says, and tells when each round began.
-struct Scripted {
-    script: std::vec::IntoIter<Result<Next, LibraryError>>,
-    began: Sender<Instant>,
-}
+const HOUR: Duration = Duration::from_secs(3600);
+
+/// Ends each round as the test says.
+struct Scripted(std::vec::IntoIter<Result<Next, LibraryError>>);
 
 impl Worker for Scripted {
     const CHANGES: &'static [Change] = &[Change::Ledger];
-    const PAUSES: (Duration, Duration) = (Duration::from_millis(200), Duration::from_millis(400));
+    const PAUSES: (Duration, Duration) = (HOUR, HOUR.saturating_mul(3));
 
     async fn round(&mut self, _: &Core) -> Result<Next, LibraryError> {
-        self.began.send(Instant::now()).unwrap();
-        self.script.next().unwrap_or(Ok(Next::Done))
+        self.0.next().unwrap_or(Ok(Next::Done))
     }
 }
 
-fn scripted(script: Vec<Result<Next, LibraryError>>) -> (Scripted, Receiver<Instant>) {
-    let (began, rounds) = channel();
-    let script = script.into_iter();
-    (Scripted { script, began }, rounds)
-}
-
 #[tokio::test(flavor = "multi_thread")]
-async fn pauses_grow_after_errors_and_changes_end_others() {
+async fn pauses_grow_after_errors_and_a_change_ends_only_other_pauses() {
     let folder = tempfile::tempdir().unwrap();
-    let founding = Founding {
-        household: "Test".to_owned(),
-        device: "Here".to_owned(),
-    };
-    founding::found(folder.path(), &founding).unwrap();
-    let core = Core::open(folder.path()).await.unwrap();
+    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    found(folder.path(), &Founding { household, device }).unwrap();
+    let (clock, mut pauses) = Clock::manual();
+    let core = Core::open(folder.path()).await.unwrap().with_clock(clock);
     let failed = || Err(LibraryError::OutdatedDevices);
+    let script = vec![
+        failed(),
+        failed(),
+        failed(),
+        Ok(Next::Now),
+        Ok(Next::Change),
+        failed(),
+    ];
+    let mut running = pin!(run(&core, Scripted(script.into_iter())));
+    // Lets the worker do all that it can, and returns the pause that it has begun.
+    let mut next_pause = || {
+        assert!(
+            (&mut running).now_or_never().is_none(),
+            "it is done too early"
+        );
+        pauses.try_recv().ok()
+    };
+    let write_block = async || {
+        let mut tips = core.node().watch();
+        tips.mark_unchanged();
+        core.node().submit(vec!["entry".into()]).await.unwrap();
+        tips.changed().await.unwrap();
+    };
 
-    let script = vec![failed(), failed(), failed(), Ok(Next::Now), failed()];
-    let (worker, rounds) = scripted(script);
-    run(&core, worker).await;
-    let rounds: Vec<_> = rounds.iter().collect();
-    let pauses = rounds.windows(2).map(|two| (two[1] - two[0]).as_millis());
-    let least = [200, 400, 400, 0, 200];
-    assert_eq!(rounds.len(), 1 + least.len());
-    assert!(pauses.zip(least).all(|(pause, least)| pause >= least));
-
-    // Only a change wakes it, and no block ends a pause after an error.
-    let (worker, _rounds) = scripted(vec![Ok(Next::Change), failed()]);
-    let mut running = Box::pin(run(&core, worker));
-    let short = Duration::from_millis(500);
-    assert!(timeout(short, &mut running).await.is_err());
-    let began = Instant::now();
-    core.node().submit(vec!["one".into()]).await.unwrap();
-    timeout(Duration::from_secs(10), running).await.unwrap();
-    assert!(began.elapsed() >= Duration::from_millis(200));
+    for hours in [1, 2, 3] {
+        assert_eq!(next_pause().unwrap().time, HOUR * hours);
+    }
+    let until_a_change = next_pause().unwrap();
+    assert_eq!(until_a_change.time, Duration::MAX);
+    write_block().await;
+    let after_the_error = tokio::select! { () = &mut running => unreachable!(), pause = pauses.recv() => pause.unwrap() };
+    assert_eq!(after_the_error.time, HOUR);
+    write_block().await;
+    assert!(
+        (&mut running).now_or_never().is_none(),
+        "a block has ended the pause after an error"
+    );
+    drop(after_the_error);
+    running.await;
     core.close().await;
 }
