@@ -108,6 +108,7 @@ export default defineConfig({
   },
   test: {
     environment: 'jsdom',
+    maxWorkers: '100%',
     // Ten times what the slowest test takes on an idle machine: busy ones are slow, not wrong.
     testTimeout: 60_000,
     include: ['src/**/*.test.ts'],

@@ -45,3 +45,14 @@ pub fn poll<T>(limit: Duration, mut ask: impl FnMut() -> Option<T>) -> Option<T>
         std::thread::sleep(pause.clamp(Duration::from_millis(10), Duration::from_millis(500)));
     }
 }
+
+/// The choices to combine with one of two variants. `make soak` tries all with both, `make test` each with one.
+pub fn combined<T>(
+    choices: impl IntoIterator<Item = T>,
+    is_second: bool,
+) -> impl Iterator<Item = T> {
+    choices
+        .into_iter()
+        .skip(size(usize::from(is_second), 0))
+        .step_by(size(2, 1))
+}

@@ -178,7 +178,9 @@ fn killed_while_it_uploads_it_goes_on_and_loses_nothing() {
             let node = home.serve_with(with_bucket(&emulator));
             eventually("some more is uploaded", || {
                 let begun = ids.iter().filter(|id| verifies(id) > 0).count();
-                (begun >= kill * 12).then_some(())
+                let is_recorded =
+                    kill < 3 || bucket(&node.client())["originals"].as_u64() > Some(0);
+                (begun >= kill * 12 && is_recorded).then_some(())
             });
             node.kill();
             assert_eq!(home.json(["verify", "--deep"])["ok"], true);

@@ -8,7 +8,7 @@ use insta::assert_snapshot;
 #[test]
 fn what_people_read() {
     let home = Household::found();
-    let folder = home.sample("photos", 4);
+    let folder = home.large_sample("photos", 4);
     let shown = |args: &[&OsStr]| {
         let ran = home.run(args);
         let told = format!(

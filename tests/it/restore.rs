@@ -61,18 +61,22 @@ fn bucket(client: &Client) -> Value {
     client.get("/api/v1/tasks").is(200).json()["bucket"].clone()
 }
 
-/// Waits until the bucket holds every original and every block that is here.
-fn all_is_there(client: &Client) {
-    backed_up_tip(client);
-}
-
-/// The same. Returns the tip of that moment, because background work may add a block afterwards.
-fn backed_up_tip(client: &Client) -> Value {
+/// Waits until the bucket holds every original and every block that is here. Returns the tip of that moment.
+fn all_is_there(client: &Client) -> Value {
     eventually("the bucket holds all", || {
         let told = bucket(client);
         let all = told["waiting"] == 0 && told["blocks_behind"] == 0 && told["trouble"].is_null();
         let ledger = client.get("/api/v1/ledger").json();
         (all && told["blocks"] == ledger["height"].as_u64()? + 1).then(|| ledger["tip"].clone())
+    })
+}
+
+/// The same once all tasks are finished, because the end of a task is one more block.
+fn backed_up_tip(client: &Client) -> Value {
+    eventually("no task is left", || {
+        let last = all_is_there(client);
+        let tasks = client.get("/api/v1/tasks").is(200).json();
+        (tasks["tasks"] == json!([]) && tip(client) == last).then_some(last)
     })
 }
 
@@ -149,8 +153,7 @@ fn goes_on(new: &Household, place: &Place, photos: u32) {
     let members = ledger["members"].as_array().unwrap();
     assert_eq!(members.len(), 1, "{members:?}");
     assert_eq!(members[0]["role"], "voter");
-    all_is_there(&client);
-    let last = tip(&client);
+    let last = backed_up_tip(&client);
     let key = new.recovery_key();
     assert!(node.terminate().success());
     is_whole(new, u64::from(photos), &last);
@@ -183,8 +186,7 @@ fn what_was_purged_stays_away() {
     eventually("it is gone from the bucket", || {
         (!stored.join(id).exists()).then_some(())
     });
-    all_is_there(&client);
-    let (last, key) = (tip(&client), home.recovery_key());
+    let (last, key) = (backed_up_tip(&client), home.recovery_key());
     node.kill();
 
     let new = Household::nowhere();
@@ -232,8 +234,11 @@ fn a_backup_that_has_moved_says_what_the_settings_name() {
 fn a_household_comes_back_from_a_cloud() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
-        comes_back(&Place::emulated(&emulator, "home"));
-        comes_back(&Place::emulated(&emulator, "sealed").encrypted());
+        let places = [
+            Place::emulated(&emulator, "home"),
+            Place::emulated(&emulator, "sealed").encrypted(),
+        ];
+        harness::combined(&places, cloud == Cloud::S3).for_each(comes_back);
     }
 }
 
@@ -268,8 +273,9 @@ fn two_devices_put_one_ledger_there() {
         all_is_there(client);
     }
     assert!(segments(&folder).len() > 2);
-    let last = tip(&clients[0]);
-    assert_eq!(tip(&clients[1]), last);
+    let last = eventually("both have the same tip", || {
+        Some(backed_up_tip(&clients[0])).filter(|last| *last == tip(&clients[1]))
+    });
     // Both have the household's key.
     let key = second.recovery_key();
     let same = first.run(["recovery-key"]).succeeded().stdout;
@@ -297,7 +303,7 @@ fn a_device_on_its_own_takes_from_the_bucket_what_another_one_put_there() {
     // All of this happens while it is off, and nobody is there any more when it comes back.
     import(&first, 5);
     caption(&first, &node.client(), "while you were away");
-    let last = tip(&node.client());
+    let last = backed_up_tip(&node.client());
     let total = node.client().get("/api/v1/search").json()["total"].clone();
     assert!(total.as_u64() > Some(3), "{total}");
     assert!(node.terminate().success());
@@ -315,7 +321,7 @@ fn a_device_on_its_own_takes_from_the_bucket_what_another_one_put_there() {
     // What goes beyond its chain is news, also where it has been there before.
     let node = first.serve_with(place.set());
     caption(&first, &node.client(), "and once more");
-    let last = tip(&node.client());
+    let last = backed_up_tip(&node.client());
     assert!(node.terminate().success());
     let node = second.serve_with(place.set());
     let client = node.client();
@@ -569,8 +575,7 @@ fn stored(folder: &Path, photos: u32) -> (Place, PathBuf, Value, Household) {
     import(&home, photos);
     let node = home.serve_with(place.set());
     let client = node.client();
-    all_is_there(&client);
-    let last = tip(&client);
+    let last = backed_up_tip(&client);
     assert!(node.terminate().success());
     let key = home.recovery_key();
     (place, key, last, home)

@@ -285,14 +285,14 @@ fn davfs2_mounts_the_inbox() {
         .for_each(|name| fs::create_dir(at(name)).unwrap());
     write_private(
         &at("conf"),
-        &format!(
-            "use_proxy 0\ndelay_upload 0\ncache_dir {}\n",
-            at("cache").display()
-        ),
+        &format!("delay_upload 0\ncache_dir {}\n", at("cache").display()),
     );
     fs::write(at("answers"), format!("any\n{token}\n")).unwrap();
     fs::write(at("a.jpg"), gradient(10)).unwrap();
     let mut mount = Command::new("mount");
+    for proxy in ["http_proxy", "https_proxy", "all_proxy"] {
+        mount.env_remove(proxy);
+    }
     mount
         .args([
             "-t",

@@ -114,7 +114,7 @@ fn every_page_by_day_and_by_night() -> Result<(), Failure> {
         let session = UiSession::at(Kind::Browser, organised(), preferences)?;
         let page = &session.page;
         let light = if dark { "dark" } else { "light" };
-        for (width, height) in SIZES {
+        for (width, height) in harness::combined(SIZES, dark) {
             resize(page, width, height)?;
             for_each_page(page, |name| {
                 page.picture(&format!("{name}-{light}-{width}"))?;

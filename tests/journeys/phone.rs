@@ -49,7 +49,7 @@ fn every_page_is_in_reach_of_a_finger() -> Result<(), Failure> {
         )?;
         let page = &session.page;
         let light = if dark { "dark" } else { "light" };
-        for (width, height) in [PHONE, TABLET] {
+        for (width, height) in harness::combined([TABLET, PHONE], dark) {
             touch_screen(page, width, height)?;
             page.wait(&named(if width == PHONE.0 {
                 "more-pages"

@@ -22,7 +22,7 @@ in_window_and_browser! {
 fn an_original_that_no_device_within_reach_has_is_waited_for(kind: Kind) -> Result<(), Failure> {
     let [(here, one), (laptop, other)] = Household::two();
     here.json(["household", "--placement", "Here=on-demand"]);
-    let folder = laptop.sample("photos", 3);
+    let folder = laptop.large_sample("photos", 3);
     laptop.json(["import".as_ref(), folder.as_os_str()]);
     let photos = ids(&laptop);
     let client = one.client();

@@ -66,8 +66,7 @@ fn stored(sealed: bool) -> Stored {
         (stored_by(&home) == 1).then_some(())
     });
     home.json(["edit", "rating:0", "--rating", "5"]);
-    all_is_there(&client);
-    let (key, tip) = (home.recovery_key(), tip(&client));
+    let (key, tip) = (home.recovery_key(), super::backed_up_tip(&client));
     assert!(node.terminate().success());
     for left in ["bucket-checkpoint", "bucket-checkpoint.card"] {
         assert!(!home.root().join(left).exists(), "{left}");

@@ -112,7 +112,7 @@ fn two_devices_write_the_same_segments_without_conditions_and_lose_nothing() {
     });
     home.json(["edit", "rating:0", "--caption", "last"]);
     let last = eventually("both have the same tip in the backup", || {
-        clients.iter().for_each(all_is_there);
+        clients.iter().for_each(|client| drop(all_is_there(client)));
         let [one, other] = [tip(&clients[0]), tip(&clients[1])];
         (one == other).then_some(one)
     });

@@ -1,7 +1,6 @@
 //! Tags, albums and people: lists, creates, renames, merges and removes them.
 //!
-//! Each change is one edit in the ledger, however many photos have the label. [`edit`](crate::edit)
-//! adds labels to photos.
+//! Each change is one edit in the ledger, however many photos have the label.
 
 use std::collections::HashSet;
 

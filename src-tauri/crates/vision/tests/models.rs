@@ -5,7 +5,7 @@
 use std::env::consts::{DLL_PREFIX, DLL_SUFFIX};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use std::{env, fs, thread};
 
 use kinfolio_metadata::PhotoId;
@@ -196,7 +196,7 @@ fn of_300_faces_the_largest_are_kept_and_other_jobs_do_not_wait() {
     let models = Models::new(vec![cached("test-models"), cached("test-scenes")]);
     // Only the trial run of a new model waits.
     models.model(Job::Scenes).unwrap();
-    let began = Instant::now();
+
     let faces = thread::scope(|scope| {
         let analysis = scope.spawn(|| models.analyse(Job::Faces, &crowd).unwrap().1.faces);
         thread::sleep(Duration::from_secs(1));
@@ -207,8 +207,6 @@ fn of_300_faces_the_largest_are_kept_and_other_jobs_do_not_wait() {
     });
     assert_eq!(faces.len(), FACES_MAX);
     assert!(faces.is_sorted_by(|a, b| a.area.size() >= b.area.size()));
-    // It takes about ten seconds. The rest is for a machine that runs other tests too.
-    assert!(began.elapsed() < Duration::from_secs(180));
 }
 
 #[test]

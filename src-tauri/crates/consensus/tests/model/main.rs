@@ -162,12 +162,12 @@ fn check_change(name: &str, voters: u8, leaves: Option<u8>, joins: Option<u8>) {
 }
 
 #[test]
-fn a_fourth_voter_joins() {
+fn soak_a_fourth_voter_joins() {
     check_change("2 heights, a fourth voter joins", 3, None, Some(3));
 }
 
 #[test]
-fn one_of_four_voters_leaves() {
+fn soak_one_of_four_voters_leaves() {
     check_change("2 heights, one of 4 voters leaves", 4, Some(3), None);
 }
 

@@ -229,7 +229,7 @@ impl Import<'_> {
             Verdict::New(warnings) => self.warn(&path, &warnings),
             // The killed process had added it. In the import's result it counts as added.
             Verdict::Duplicate(_) if is_first && self.is_mine(id).await? => {
-                self.admission.written.added.push(id)
+                self.admission.written.added.push(id);
             }
             Verdict::Duplicate(photo) => self.change(|job| {
                 job.duplicate += 1;
