@@ -21,6 +21,7 @@
   const disks = $derived(bucket.disks ?? []);
   /** Not shown as a number, because it includes bookkeeping. */
   const lacksChanges = $derived(Boolean(bucket.changes_behind) || Boolean(bucket.blocks_behind));
+  const isUnchecked = $derived(!lacksChanges && bucket.blocks_behind !== 0);
   const shown = $derived(stands === 'well' && bucket.on_library_disk ? 'same-disk' : stands);
 </script>
 
@@ -63,7 +64,7 @@
     <dl>
       <dt>{t('bucket.changes')}</dt>
       <dd data-testid="bucket-ledger">
-        {#if bucket.blocks === null || bucket.blocks === undefined}
+        {#if bucket.blocks === null || bucket.blocks === undefined || isUnchecked}
           {t('device.unheard')}
         {:else if lacksChanges}
           <span class="behind">{t('bucket.changes.behind')}</span>

@@ -76,6 +76,11 @@ describe('the card of the backup', () => {
     expect(text('risk-remedy')).toContain('Move the backup');
   });
 
+  it('does not call the changes up to date before the backup was checked', async () => {
+    await open(counts(0), { blocks: 5, blocks_behind: null });
+    expect(text('bucket-ledger')).not.toContain('up to date');
+  });
+
   it('tells of changes that it lacks, without a URL', async () => {
     await open(counts(0), { changes_behind: 3, blocks_behind: 1, trouble: 'the backup file:///usb is full' });
     expect(text('bucket-ledger')).toContain('not backed up yet');
