@@ -283,6 +283,7 @@ fn davfs2_mounts_the_inbox() {
     ["mount", "cache"]
         .iter()
         .for_each(|name| fs::create_dir(at(name)).unwrap());
+    fs::set_permissions(at("cache"), fs::Permissions::from_mode(0o777)).unwrap();
     write_private(
         &at("conf"),
         &format!("delay_upload 0\ncache_dir {}\n", at("cache").display()),
