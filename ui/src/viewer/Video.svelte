@@ -69,7 +69,10 @@
 
   /** Remembers the place in a player that is about to be replaced. */
   function remember(video: HTMLVideoElement) {
-    return () => (resume = { at: video.currentTime, playing: !video.paused });
+    return () => {
+      // A player that failed to load has not gone to the earlier place yet.
+      if (resume.at === 0) resume = { at: video.currentTime, playing: !video.paused };
+    };
   }
 </script>
 

@@ -53,7 +53,7 @@ describe('the short video of a photo', () => {
     await waitFor(() => expect(source()).toBe(`http://127.0.0.1:1/${row.id}/motion`));
     await fireEvent.error(screen.getByTestId('motion'));
     await waitFor(() => expect(source()).toBe(`http://127.0.0.1:1/${row.id}/converted`));
-    await fireEvent.error(screen.getByTestId('motion'));
+    for (let tries = 0; tries < 3; tries++) await fireEvent.error(await screen.findByTestId('motion'));
     expect((await screen.findByTestId('motion-fault')).textContent).toContain('cannot be played');
   });
 

@@ -9,6 +9,9 @@ import { codeOf, messageOf, type Backend } from '../backend/backend';
 /** How often to ask whether a conversion is finished. */
 const ASK_MS = 2000;
 
+/** How often the converted version is tried. Now and then, WebKitGTK fails to load a video that it can play. */
+const TRIES = 3;
+
 export class Playback {
   /** Null until the video can be loaded. */
   url = $state<string | null>(null);
@@ -27,6 +30,7 @@ export class Playback {
   private readonly inside: boolean;
   private address: number | null = null;
   private stopped = false;
+  private tries = 0;
   private asking: ReturnType<typeof setTimeout> | undefined;
 
   constructor(backend: Backend, id: string, inside = false) {
@@ -50,11 +54,12 @@ export class Playback {
   async onUnplayable(): Promise<void> {
     if (this.stopped) return;
     this.close();
-    if (this.converted) {
+    if (this.tries === TRIES) {
       this.converting = false;
       this.fault = { code: 'unplayable', reason: '' };
       return;
     }
+    this.tries += 1;
     this.converted = true;
     await this.start();
   }

@@ -378,7 +378,7 @@ describe('trouble in the viewer', () => {
     await open({ desktop: false }, 'video');
     await fireEvent.error(await screen.findByTestId('viewer-video'));
     await waitFor(() => expect(source()).toContain('#converted'));
-    await fireEvent.error(screen.getByTestId('viewer-video'));
+    for (let tries = 0; tries < 3; tries++) await fireEvent.error(await screen.findByTestId('viewer-video'));
     const fault = await screen.findByTestId('video-fault');
     expect(fault.textContent).toContain('This type of video cannot be played here.');
     const save = screen.getByTestId('save-original');
