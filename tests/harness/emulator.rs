@@ -21,6 +21,7 @@ use tempfile::TempDir;
 use ureq::Agent;
 
 use crate::library::eventually;
+use crate::tools::free_port;
 
 /// Azurite's account, and its key, which is public.
 const ACCOUNT: &str = "devstoreaccount1";
@@ -54,10 +55,12 @@ impl Emulator {
     #[must_use]
     pub fn start(cloud: Cloud) -> Self {
         let dir = TempDir::new().expect("a temporary folder");
+        // Tests rely on nothing answering there after the emulator has ended.
+        let port = free_port().to_string();
         let mut command = match cloud {
             Cloud::Azure => {
                 let mut command = installed("azurite-3.35.0/node_modules/.bin/azurite-blob");
-                command.args(["--blobPort", "0", "--skipApiVersionCheck"]);
+                command.args(["--blobPort", &port, "--skipApiVersionCheck"]);
                 command.arg("--disableTelemetry");
                 command.args([OsStr::new("--location"), dir.path().as_os_str()]);
                 command
@@ -65,7 +68,7 @@ impl Emulator {
             Cloud::S3 => {
                 let mut command = installed("moto-5.2.5/bin/python");
                 command.args(["-c", include_str!("atomic-moto.py")]);
-                command.args(["-H", "127.0.0.1", "-p", "0"]);
+                command.args(["-H", "127.0.0.1", "-p", &port]);
                 command
             }
         };

@@ -316,7 +316,8 @@ fn wrong_credentials_and_wrong_buckets_are_told_by_name_without_a_secret() {
     drop(emulator);
     let home = Household::found();
     let node = home.serve_with(set(&url, expired));
-    assert!(trouble(&node.client()).contains("does not answer"));
+    let told = trouble(&node.client());
+    assert!(told.contains("does not answer"), "{told}");
     assert!(!log(&home).contains("sig="));
 
     let home = Household::found();
