@@ -267,8 +267,19 @@ impl Family {
 
     pub(crate) fn restore(&self) -> Household {
         let (new, ran) = self.try_restore();
-        ran.succeeded();
-        assert!(self.photos.keys().all(|id| new.blob(id).exists()));
+        let ran = ran.succeeded();
+        let missing: Vec<_> = self
+            .photos
+            .keys()
+            .filter(|id| !new.blob(id).exists())
+            .collect();
+        assert!(
+            missing.is_empty(),
+            "of {}, {missing:?} are missing: {}{}",
+            self.photos.len(),
+            ran.stdout,
+            ran.stderr
+        );
         new
     }
 

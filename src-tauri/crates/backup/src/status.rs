@@ -9,6 +9,8 @@ use crate::{Backup, disks};
 /// The status of the bucket on this device. `None` if none is set.
 pub fn status(backup: &Backup) -> Option<Status> {
     let status = backup.link().status()?;
+    // Without the choice of this backup, the next restore would go back to an earlier one.
+    let lacks_choice = backup.may_record() && backup.link().restored_from().is_some();
     let blocks = backup.node().tip().height + 1;
     let counts = backup.copy_counts().borrow();
     let name = backup.link().name();
@@ -22,6 +24,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
         .watch_pending()
         .borrow()
         .saturating_sub(backed_up) as u64;
+    let changes_behind = changes_behind + u64::from(lacks_choice);
     let address = status.bucket.as_deref().unwrap_or_default();
     let is_checked =
         status.checked == Some(*backup.link().disk_changes().borrow()) || !backup.may_record();

@@ -51,6 +51,8 @@ pub struct Node {
     is_restored: Arc<AtomicBool>,
     /// Gives permission for that first write.
     permission: Arc<OnceLock<Arc<dyn RestorePermission>>>,
+    /// Held by the write that starts the epoch of a restored device.
+    first_write: Arc<tokio::sync::Mutex<()>>,
     requests: mpsc::Sender<Request>,
     /// Sends the events of the bucket to the event loop.
     pub(crate) words: mpsc::UnboundedSender<BucketEvent>,
@@ -133,6 +135,7 @@ impl Node {
         let node = Self {
             root: root.into(),
             is_restored: Arc::new(AtomicBool::new(identity::is_restored(root))),
+            first_write: Arc::default(),
             permission: Arc::default(),
             requests: sender,
             words,

@@ -126,9 +126,16 @@ impl Node {
         if !self.is_restored() {
             return Ok(());
         }
+        let _alone = self.first_write.lock().await;
+        if !self.is_restored() {
+            return Ok(());
+        }
         let (key, member) = self.restored()?;
         let nonce = kinfolio_common::random();
-        if let Some(permission) = self.permission.get() {
+        // A cancelled write may have started the epoch. Its blocks would look like those of a device still in use.
+        let has_begun = self.status().members.iter().any(|one| one.id == member.id);
+
+        if let Some(permission) = self.permission.get().filter(|_| !has_begun) {
             let epoch = self.restored_epoch(&key, &member, nonce);
             permission.ask(epoch).await?;
         }

@@ -138,12 +138,14 @@ impl Node {
         let (requests, words) = (self.requests.downgrade(), self.words.clone());
         let (published, permission) = (Arc::clone(&self.published), Arc::clone(&self.permission));
         let invitations = Arc::downgrade(&self.invitations);
+        let first_write = Arc::clone(&self.first_write);
         let (file_links, entry_token) = (self.file_links.clone(), self.entry_token.clone());
         move || {
             Some(Self {
                 root: Arc::clone(&root),
                 is_restored: Arc::clone(&is_restored),
                 permission: Arc::clone(&permission),
+                first_write: Arc::clone(&first_write),
                 requests: requests.upgrade()?,
                 words: words.clone(),
                 published: Arc::clone(&published),

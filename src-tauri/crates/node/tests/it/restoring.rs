@@ -1,13 +1,17 @@
-//! Restores a ledger whose last block is only in the vote of the household's bucket.
+//! A restored ledger: its last block, and its first writes.
 
 use std::collections::HashMap;
 use std::convert::Infallible;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use bytes::Bytes;
 use kinfolio_chain::InvitationId;
-use kinfolio_node::{Change, EditState, Registers, Restoring, Voted, new_bucket, recovery_key};
+use kinfolio_node::{
+    Answer, Change, EditState, NewEpoch, Node, Registers, RestorePermission, Restoring, Voted,
+    new_bucket, recovery_key,
+};
 
 use crate::household::Household;
 
@@ -79,4 +83,37 @@ async fn a_block_that_only_the_bucket_s_vote_holds_is_taken_in() {
         Voted::Decided
     );
     assert_eq!(restoring.next(), tip + 1);
+}
+
+/// Permits every epoch, and counts the requests.
+#[derive(Default)]
+struct Counted(AtomicUsize);
+
+impl RestorePermission for Counted {
+    fn ask(&self, _: NewEpoch) -> Answer<'_> {
+        self.0.fetch_add(1, Ordering::Relaxed);
+        Box::pin(async {
+            tokio::task::yield_now().await;
+            Ok(())
+        })
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn concurrent_first_writes_after_a_restore_ask_for_permission_once() {
+    let household = Household::found(1);
+    let folder = tempfile::tempdir().unwrap();
+    let root = folder.path().join("new");
+    let mut restoring =
+        Restoring::begin(&root, recovery_key(&household.roots[0]).unwrap()).unwrap();
+    for block in household.node(0).blocks(0, 1).unwrap() {
+        restoring.take(&Arc::new(block)).unwrap();
+    }
+    restoring.finish("New").unwrap();
+    let (node, permission) = (Node::open(&root).unwrap(), Arc::new(Counted::default()));
+    node.set_restore_permission(permission.clone());
+
+    let write = || node.submit(vec![Bytes::from_static(b"first")]);
+    tokio::try_join!(write(), write(), write()).unwrap();
+    assert_eq!(permission.0.load(Ordering::Relaxed), 1);
 }
