@@ -40,11 +40,13 @@ pub(crate) mod webhooks;
 use std::process::ExitCode;
 
 use clap::Subcommand;
-use labels::{ALBUMS, CAMERAS, PEOPLE, TAGS};
+use kinfolio_library::layout::default_folder;
 
+use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::Output;
 use crate::usage::Usage;
+use labels::{ALBUMS, CAMERAS, PEOPLE, TAGS};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
@@ -131,52 +133,61 @@ pub(crate) enum Command {
 }
 
 pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failure> {
-    let data = usage.data;
+    let root = || {
+        usage
+            .data
+            .clone()
+            .or_else(default_folder)
+            .ok_or(Failure::NoDataFolder)
+    };
+    // Opens the API, calls a command with it, and closes it even after an error.
+    macro_rules! with_api {
+        ($run:path, $($argument:expr),*) => {{
+            let api = Api::open(&root()?).await?;
+            let done = $run(&api, $($argument),*).await;
+            api.close().await;
+            done.map(|()| ExitCode::SUCCESS)
+        }};
+    }
     match usage.command {
-        Command::Init(args) => init::run(&folder(data)?, &args, output),
-        Command::Serve(args) => serve::run(&folder(data)?, &args).await,
-        Command::Invite(args) => invite::run(&folder(data)?, &args, output).await,
-        Command::Join(args) => join::run(&folder(data)?, &args, output).await,
-        Command::RecoveryKey => recovery_key::run(&folder(data)?, output),
-        Command::Restore(args) => restore::run(&folder(data)?, &args, output).await,
-        Command::Devices(args) => devices::run(&folder(data)?, &args, output).await,
-        Command::Household(args) => household::run(&folder(data)?, &args, output).await,
-        Command::Tokens(args) => tokens::run(&folder(data)?, &args, output).await,
-        Command::Password(command) => access::password(&folder(data)?, &command, output).await,
-        Command::SignInCode(args) => access::sign_in_code(&folder(data)?, &args, output).await,
-        Command::SignOut => access::sign_out(&folder(data)?, output).await,
-        Command::Webhooks(args) => webhooks::run(&folder(data)?, &args, output).await,
-        Command::Import(args) => import::run(&folder(data)?, &args, output).await,
-        Command::Search(args) => search::run(&folder(data)?, &args, output).await,
-        Command::Show(args) => show::run(&folder(data)?, &args, output).await,
-        Command::Export(args) => export::run(&folder(data)?, &args, output).await,
-        Command::Edit(args) => edit::run(&folder(data)?, &args, output).await,
-        Command::Alike(args) => alike::run(&folder(data)?, &args, output).await,
-        Command::Tags(args) => labels::run(&folder(data)?, TAGS, &args, output).await,
-        Command::Albums(args) => labels::run(&folder(data)?, ALBUMS, &args, output).await,
-        Command::People(args) => labels::run(&folder(data)?, PEOPLE, &args, output).await,
-        Command::Cameras => labels::list(&folder(data)?, CAMERAS, output).await,
-        Command::Fields(args) => fields::run(&folder(data)?, &args, output).await,
-        Command::Recognition(args) => recognition::run(&folder(data)?, &args, output).await,
-        Command::Phones(args) => phones::run(&folder(data)?, &args, output).await,
-        Command::Links(args) => links::run(&folder(data)?, &args, output).await,
-        Command::Undo(args) => undo::run(&folder(data)?, &args, output).await,
-        Command::Purge(args) => purge::run(&folder(data)?, &args, output).await,
-        Command::Status => status::run(&folder(data)?, output).await,
-        Command::Verify(args) => verify::run(&folder(data)?, &args, output),
-        Command::Reindex => reindex::run(&folder(data)?, output).await,
-        Command::Blocks(args) => blocks::run(&folder(data)?, &args, output).await,
-        Command::Ledger(ledger::Ledger::Dump) => ledger::dump(&folder(data)?),
+        Command::Init(args) => init::run(&root()?, &args, output),
+        Command::Serve(args) => serve::run(&root()?, &args).await,
+        Command::Invite(args) => with_api!(invite::run, &args, output),
+        Command::Join(args) => join::run(&root()?, &args, output).await,
+        Command::RecoveryKey => recovery_key::run(&root()?, output),
+        Command::Restore(args) => restore::run(&root()?, &args, output).await,
+        Command::Devices(args) => devices::run(&root()?, &args, output).await,
+        Command::Household(args) => with_api!(household::run, &root()?, &args, output),
+        Command::Tokens(args) => with_api!(tokens::run, &args, output),
+        Command::Password(command) => access::password(&root()?, &command, output).await,
+        Command::SignInCode(args) => with_api!(access::sign_in_code, &args, output),
+        Command::SignOut => with_api!(access::sign_out, output),
+        Command::Webhooks(args) => with_api!(webhooks::run, &args, output),
+        Command::Import(args) => import::run(&root()?, &args, output).await,
+        Command::Search(args) => with_api!(search::run, &args, output),
+        Command::Show(args) => with_api!(show::run, &args, output),
+        Command::Export(args) => export::run(&root()?, &args, output).await,
+        Command::Edit(args) => with_api!(edit::run, &args, output),
+        Command::Alike(args) => with_api!(alike::run, &args, output),
+        Command::Tags(args) => with_api!(labels::run, TAGS, &args, output),
+        Command::Albums(args) => with_api!(labels::run, ALBUMS, &args, output),
+        Command::People(args) => with_api!(labels::run, PEOPLE, &args, output),
+        Command::Cameras => with_api!(labels::run, CAMERAS, &Default::default(), output),
+        Command::Fields(args) => with_api!(fields::run, &args, output),
+        Command::Recognition(args) => with_api!(recognition::run, &args, output),
+        Command::Phones(args) => with_api!(phones::run, &args, output),
+        Command::Links(args) => with_api!(links::run, &args, output),
+        Command::Undo(args) => with_api!(undo::run, &args, output),
+        Command::Purge(args) => with_api!(purge::run, &args, output),
+        Command::Status => with_api!(status::run, output),
+        Command::Verify(args) => verify::run(&root()?, &args, output),
+        Command::Reindex => reindex::run(&root()?, output).await,
+        Command::Blocks(args) => with_api!(blocks::run, &args, output),
+        Command::Ledger(ledger::Ledger::Dump) => ledger::dump(&root()?),
         Command::Bench(bench::Bench::Ledger(args)) => bench::ledger(&args, output).await,
-        Command::Bench(bench::Bench::Node(args)) => bench::node(&folder(data)?, args).await,
+        Command::Bench(bench::Bench::Node(args)) => bench::node(&root()?, args).await,
         Command::Sample(args) => sample::run(&args, output),
         Command::Completions(args) => manual::completions(&args, output),
         Command::Manual(args) => manual::pages(&args, output),
     }
-}
-
-/// The library folder: as given, or the platform's data folder.
-fn folder(told: Option<std::path::PathBuf>) -> Result<std::path::PathBuf, Failure> {
-    told.or_else(kinfolio_library::layout::default_folder)
-        .ok_or(Failure::NoDataFolder)
 }

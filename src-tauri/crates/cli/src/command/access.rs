@@ -82,38 +82,28 @@ fn read_password() -> Result<String, Failure> {
 }
 
 pub(crate) async fn sign_in_code(
-    root: &Path,
+    api: &Api,
     args: &SignInCodeArgs,
     output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
+) -> Result<(), Failure> {
     let body = NewSignInCode {
         address: Some(args.address.clone()),
     };
-    let made = match api.is_running_node() {
-        true => {
-            api.post::<_, SignInCode>("/api/v1/session/codes", &body)
-                .await
-        }
-        false => Err(Failure::NotServing),
-    };
-    api.close().await;
-    output.print(&made?, |made| {
+    if !api.is_running_node() {
+        return Err(Failure::NotServing);
+    }
+    let made: SignInCode = api.post("/api/v1/session/codes", &body).await?;
+    output.print(&made, |made| {
         let picture = QrCode::new(&made.url).map(|code| code.render::<Dense1x2>().build());
         let advice =
             "Scan the code or open the address. It signs in one browser within five minutes.";
         format!("{}\n{}\n{advice}\n", picture.unwrap_or_default(), made.url)
-    })?;
-    Ok(ExitCode::SUCCESS)
+    })
 }
 
-pub(crate) async fn sign_out(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = api.delete::<()>("/api/v1/sessions").await;
-    api.close().await;
-    done?;
+pub(crate) async fn sign_out(api: &Api, output: &Output) -> Result<(), Failure> {
+    api.delete::<()>("/api/v1/sessions").await?;
     output.print(&json!({ "signed_out": true }), |_| {
         "All browsers are signed out.\n".to_owned()
-    })?;
-    Ok(ExitCode::SUCCESS)
+    })
 }

@@ -1,17 +1,15 @@
 //! `kinfolio alike`: lists photos that look alike, and keeps the best of a group.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_http::dto::alike::{AlikeBody, KeepBody};
 use kinfolio_http::dto::change::EditsDone;
+use kinfolio_library::catalog::PhotoId;
 
 use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, counted, safe};
-use clap::Args;
-use kinfolio_library::catalog::PhotoId;
 
 #[derive(Debug, Args)]
 pub(crate) struct AlikeArgs {
@@ -27,18 +25,7 @@ pub(crate) struct AlikeArgs {
     pub(crate) others: Vec<PhotoId>,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &AlikeArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args, output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, args: &AlikeArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<(), Failure> {
     if let Some(keep) = args.keep {
         let others = args.others.clone();
         let body = KeepBody {

@@ -1,15 +1,13 @@
 //! `kinfolio blocks`: lists the blocks of the chain.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_http::dto::ledger::BlockBody;
 
 use crate::api::{Api, with_parameters};
 use crate::failure::Failure;
 use crate::output::Output;
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct BlocksArgs {
@@ -22,21 +20,14 @@ pub(crate) struct BlocksArgs {
     pub(crate) limit: u32,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &BlocksArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
+pub(crate) async fn run(api: &Api, args: &BlocksArgs, output: &Output) -> Result<(), Failure> {
     let (from, limit) = (args.from.to_string(), args.limit.to_string());
     let path = with_parameters(
         "/api/v1/ledger/blocks",
         &[("from", &from), ("limit", &limit)],
     );
     let blocks = api.get::<Vec<BlockBody>>(&path).await;
-    api.close().await;
-    output.print(&blocks?, |blocks| describe(blocks))?;
-    Ok(ExitCode::SUCCESS)
+    output.print(&blocks?, |blocks| describe(blocks))
 }
 
 fn describe(blocks: &[BlockBody]) -> String {

@@ -1,8 +1,6 @@
 //! `kinfolio edit`: applies one change to all selected photos.
 
-use std::path::Path;
-use std::process::ExitCode;
-
+use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::change::{ChangeBody, EditsBody, EditsDone};
 
@@ -13,7 +11,6 @@ use crate::failure::Failure;
 use crate::output::{Output, PASSED_ON, counted, grouped};
 use crate::progress;
 use crate::usage::{OnOff, query};
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct EditArgs {
@@ -97,16 +94,8 @@ fn position(text: &str) -> Result<[f64; 2], NotAPosition> {
     }
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &EditArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = apply(&api, args, output).await;
-    api.close().await;
-    output.print(&done?, describe)?;
-    Ok(ExitCode::SUCCESS)
+pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<(), Failure> {
+    output.print(&apply(api, args, output).await?, describe)
 }
 
 async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone, Failure> {

@@ -1,16 +1,14 @@
 //! `kinfolio fields`: lists the household's custom fields, and defines or removes one.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::labels::{Defined, FieldBody, FieldKind, Fields};
 
 use crate::api::{Api, encoded};
 use crate::failure::Failure;
 use crate::output::{Output, grouped, safe};
-use clap::{Args, Subcommand};
 
 #[derive(Debug, Args)]
 pub(crate) struct FieldsArgs {
@@ -55,20 +53,9 @@ fn kind(text: &str) -> Result<FieldKind, ParseFieldKindError> {
     }
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &FieldsArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args.command.as_ref(), output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, command: Option<&FieldsCommand>, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &FieldsArgs, output: &Output) -> Result<(), Failure> {
     let path = "/api/v1/fields";
-    let done: Defined = match command {
+    let done: Defined = match &args.command {
         None => {
             let fields: Fields = api.get(path).await?;
             let describe = |all: &Fields| describe_all(all) + &describe_offered(all);

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::Path;
-use std::process::ExitCode;
 
 use clap::Args;
 use kinfolio_http::dto::State;
@@ -79,17 +78,6 @@ fn placement(text: &str) -> Result<(String, String), ParsePlacementError> {
 }
 
 pub(crate) async fn run(
-    root: &Path,
-    args: &HouseholdArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = change_and_list(&api, root, args, output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn change_and_list(
     api: &Api,
     root: &Path,
     args: &HouseholdArgs,

@@ -1,9 +1,8 @@
 //! `kinfolio invite`: prints an invitation as one line, and at a terminal also as a QR code.
 
 use std::io::IsTerminal;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_http::dto::household::{
     InvitationBody, InvitationListed, InvitationMade, InvitationState, LetIn,
 };
@@ -16,7 +15,6 @@ use serde::Serialize;
 use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, counted, print_error, safe};
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct InviteArgs {
@@ -38,32 +36,24 @@ pub(crate) struct InviteArgs {
     pub(crate) withdraw: Option<String>,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &InviteArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(api: &Api, args: &InviteArgs, output: &Output) -> Result<(), Failure> {
     if let Some(text) = &args.withdraw {
-        return withdraw(root, text, output).await;
+        return withdraw(api, text, output).await;
     }
     if let Some(words) = &args.let_in {
-        return let_in(root, words, output).await;
+        return let_in(api, words, output).await;
     }
-    let api = Api::open(root).await?;
     let body = InvitationBody {
         for_minutes: Some(args.for_minutes),
         observer: args.observer,
         confirm: args.confirm,
     };
-    let made = api.post::<_, InvitationMade>("/api/v1/invitations", &body);
-    let made = made.await;
-    api.close().await;
-    let made = made?;
+    let made: InvitationMade = api.post("/api/v1/invitations", &body).await?;
     output.print(&made, |made| format!("{}\n", made.invitation))?;
     if !output.is_json() && std::io::stdout().is_terminal() {
         show(&made, args);
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// What `kinfolio invite --let-in --json` prints.
@@ -74,16 +64,12 @@ struct Admitted {
 }
 
 /// Admits the waiting device that shows these check words.
-async fn let_in(root: &Path, words: &str, output: &Output) -> Result<ExitCode, Failure> {
+async fn let_in(api: &Api, words: &str, output: &Output) -> Result<(), Failure> {
     let check_words = words.split_whitespace().collect::<Vec<_>>().join("-");
-    let api = Api::open(root).await?;
-    let done = let_in_by(&api, &check_words).await;
-    api.close().await;
-    let name = done?;
+    let name = let_in_by(api, &check_words).await?;
     output.print(&Admitted { name, check_words }, |done| {
         format!("{:?} is admitted.\n", safe(&done.name))
-    })?;
-    Ok(ExitCode::SUCCESS)
+    })
 }
 
 async fn let_in_by(api: &Api, check_words: &str) -> Result<String, Failure> {
@@ -112,20 +98,17 @@ struct Withdrawn {
 }
 
 /// Withdraws the invitation given by its text or id.
-async fn withdraw(root: &Path, text: &str, output: &Output) -> Result<ExitCode, Failure> {
+async fn withdraw(api: &Api, text: &str, output: &Output) -> Result<(), Failure> {
     let id = match text.parse::<InvitationId>() {
         Ok(id) => id,
         Err(_) => text.parse::<Invitation>().map_err(LibraryError::from)?.id(),
     };
     let id = id.to_string();
-    let api = Api::open(root).await?;
-    let done: Result<(), Failure> = api.delete(&format!("/api/v1/invitations/{id}")).await;
-    api.close().await;
-    done?;
+    api.delete::<()>(&format!("/api/v1/invitations/{id}"))
+        .await?;
     output.print(&Withdrawn { id }, |_| {
         "The invitation is withdrawn: no device can join with it.\n".to_owned()
-    })?;
-    Ok(ExitCode::SUCCESS)
+    })
 }
 
 /// Prints extra help at a terminal. Programs read only the invitation line.

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::change::EditsDone;
 use kinfolio_http::dto::labels::{Counted, LabelChange, NewLabel};
@@ -13,9 +12,8 @@ use crate::api::{Api, encoded};
 use crate::failure::Failure;
 use crate::output::{Output, PASSED_ON, counted, grouped, safe};
 use crate::progress;
-use clap::{Args, Subcommand};
 
-#[derive(Debug, Args)]
+#[derive(Debug, Default, Args)]
 pub(crate) struct LabelsArgs {
     #[command(subcommand)]
     pub(crate) command: Option<LabelsCommand>,
@@ -56,35 +54,14 @@ pub(crate) const PEOPLE: CountedList = CountedList("people");
 pub(crate) const CAMERAS: CountedList = CountedList("cameras");
 
 pub(crate) async fn run(
-    root: &Path,
-    list: CountedList,
-    args: &LabelsArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, list, args.command.as_ref(), output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-/// Lists the names of one kind, with their numbers of photos.
-pub(crate) async fn list(
-    root: &Path,
-    list: CountedList,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    run(root, list, &LabelsArgs { command: None }, output).await
-}
-
-async fn act(
     api: &Api,
     CountedList(route): CountedList,
-    command: Option<&LabelsCommand>,
+    args: &LabelsArgs,
     output: &Output,
 ) -> Result<(), Failure> {
     let path = format!("/api/v1/{route}");
     let one = |name: &str| format!("{path}/{}", encoded(name));
-    let done: EditsDone = match command {
+    let done: EditsDone = match &args.command {
         None => {
             let listed: BTreeMap<String, Vec<Counted>> = api.get(&path).await?;
             return output.print(&listed, |listed| {

@@ -1,8 +1,6 @@
 //! `kinfolio links`: lists the links to albums, and adds or revokes one.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
@@ -47,24 +45,13 @@ enum LinksCommand {
     },
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &LinksArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args.command.as_ref(), output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, command: Option<&LinksCommand>, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &LinksArgs, output: &Output) -> Result<(), Failure> {
     let warn = |state| {
         if state == State::Pending {
             print_error("Other devices learn of this when a majority of them can be reached.");
         }
     };
-    match command {
+    match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(LinksCommand::Add {
             album,

@@ -2,8 +2,6 @@
 
 use std::fmt::Write;
 use std::io::IsTerminal;
-use std::path::Path;
-use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::labels::Defined;
@@ -43,19 +41,8 @@ enum PhonesCommand {
     },
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &PhonesArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args.command.as_ref(), output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, command: Option<&PhonesCommand>, output: &Output) -> Result<(), Failure> {
-    match command {
+pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result<(), Failure> {
+    match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(switch @ (PhonesCommand::On | PhonesCommand::Off)) => {
             let change = PhonesChange {

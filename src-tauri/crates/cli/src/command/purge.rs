@@ -1,11 +1,10 @@
 //! `kinfolio purge`: permanently deletes the originals of photos in the trash, on all devices and in the bucket.
 
-use std::path::Path;
-use std::process::ExitCode;
-
+use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::change::{EditsDone, PurgeBody};
 use kinfolio_http::dto::foreseen::PurgeForeseen;
+use kinfolio_library::catalog::PhotoId;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
@@ -13,8 +12,6 @@ use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, counted, grouped, print_error, safe};
 use crate::usage::query;
-use clap::Args;
-use kinfolio_library::catalog::PhotoId;
 
 #[derive(Debug, Args)]
 pub(crate) struct PurgeArgs {
@@ -29,16 +26,8 @@ pub(crate) struct PurgeArgs {
     pub(crate) yes: bool,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &PurgeArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = purge(&api, args, output).await;
-    api.close().await;
-    output.print(&done?, describe)?;
-    Ok(ExitCode::SUCCESS)
+pub(crate) async fn run(api: &Api, args: &PurgeArgs, output: &Output) -> Result<(), Failure> {
+    output.print(&purge(api, args, output).await?, describe)
 }
 
 async fn purge(api: &Api, args: &PurgeArgs, output: &Output) -> Result<EditsDone, Failure> {

@@ -1,8 +1,6 @@
 //! `kinfolio recognition`: says how many photos are analysed, and switches faces, things and text on or off.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
 use clap::{Args, ValueEnum};
 use kinfolio_http::dto::labels::Defined;
@@ -35,18 +33,7 @@ enum Switch {
     Off,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &RecognitionArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args, output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, args: &RecognitionArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &RecognitionArgs, output: &Output) -> Result<(), Failure> {
     let [faces, things, text] =
         [args.faces, args.things, args.text].map(|one| one.map(|one| one == Switch::On));
     let change = RecognitionChange {

@@ -2,9 +2,8 @@
 
 use std::fmt::Write;
 use std::io;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_http::dto::export::ListBody;
 use kinfolio_http::dto::ledger::LedgerStatus;
 use kinfolio_http::dto::search::SearchResults;
@@ -14,7 +13,6 @@ use crate::failure::Failure;
 use crate::output::{Output, counted, grouped, print_error, safe};
 use crate::progress;
 use crate::usage::query;
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct SearchArgs {
@@ -35,24 +33,14 @@ pub(crate) struct SearchArgs {
 /// Default number of photos to list.
 const LIMIT: u32 = 100;
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &SearchArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
+pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result<(), Failure> {
     let query = args.query.join(" ");
-    warn_if_behind(&api).await;
+    warn_if_behind(api).await;
     if args.csv {
-        let listed = list(&api, &query, args).await;
-        api.close().await;
-        listed?;
-        return Ok(ExitCode::SUCCESS);
+        return list(api, &query, args).await;
     }
-    let results = find(&api, &query, args.limit.unwrap_or(LIMIT)).await;
-    api.close().await;
-    output.print(&results?, describe)?;
-    Ok(ExitCode::SUCCESS)
+    let results = find(api, &query, args.limit.unwrap_or(LIMIT)).await;
+    output.print(&results?, describe)
 }
 
 /// Warns if a running node's search has not caught up with a large change or import.

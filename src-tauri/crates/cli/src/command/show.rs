@@ -1,9 +1,8 @@
 //! `kinfolio show`: prints the details of one photo.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::photo::{PhotoRecord, TakenPrecision};
 
@@ -11,7 +10,6 @@ use super::history;
 use crate::api::{Api, encoded};
 use crate::failure::Failure;
 use crate::output::{Output, bytes, safe};
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct ShowArgs {
@@ -23,19 +21,12 @@ pub(crate) struct ShowArgs {
     pub(crate) history: bool,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &ShowArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
+pub(crate) async fn run(api: &Api, args: &ShowArgs, output: &Output) -> Result<(), Failure> {
     let path = format!("/api/v1/photos/{}", encoded(args.id.trim()));
-    let shown = match args.history {
-        true => history::show(&api, &path, output).await,
-        false => record(&api, &path, output).await,
-    };
-    api.close().await;
-    shown.map(|()| ExitCode::SUCCESS)
+    match args.history {
+        true => history::show(api, &path, output).await,
+        false => record(api, &path, output).await,
+    }
 }
 
 async fn record(api: &Api, path: &str, output: &Output) -> Result<(), Failure> {

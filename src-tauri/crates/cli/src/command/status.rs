@@ -1,8 +1,6 @@
 //! `kinfolio status`.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
 use kinfolio_http::dto::import::Imports;
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
@@ -12,16 +10,13 @@ use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, counted, grouped, safe};
 
-pub(crate) async fn run(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
+pub(crate) async fn run(api: &Api, output: &Output) -> Result<(), Failure> {
     let status = api.get::<LedgerStatus>("/api/v1/ledger").await;
     let imports = api.get::<Imports>("/api/v1/imports").await;
-    api.close().await;
     let unfinished = imports
         .map(|imports| unfinished(&imports))
         .unwrap_or_default();
-    output.print(&status?, |status| describe(status) + &unfinished)?;
-    Ok(ExitCode::SUCCESS)
+    output.print(&status?, |status| describe(status) + &unfinished)
 }
 
 /// Imports that are not finished. Some wait for a card, disk or folder that was removed.

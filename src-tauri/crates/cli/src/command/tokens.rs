@@ -1,8 +1,6 @@
 //! `kinfolio tokens`: lists the household's named tokens, adds or revokes one, and renews the admin token.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
@@ -48,19 +46,8 @@ enum TokensCommand {
     RenewAdmin,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &TokensArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args.command.as_ref(), output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, command: Option<&TokensCommand>, output: &Output) -> Result<(), Failure> {
-    match command {
+pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result<(), Failure> {
+    match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(TokensCommand::Add {
             name,

@@ -1,8 +1,6 @@
 //! `kinfolio undo`: undoes this device's last change in the whole household.
 
-use std::path::Path;
-use std::process::ExitCode;
-
+use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::change::{UndoDone, UndoneWhat};
 use kinfolio_http::dto::foreseen::UndoForeseen;
@@ -12,7 +10,6 @@ use crate::api::Api;
 use crate::failure::Failure;
 use crate::output::{Output, PASSED_ON, counted, print_error, safe};
 use crate::progress;
-use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct UndoArgs {
@@ -21,16 +18,8 @@ pub(crate) struct UndoArgs {
     pub(crate) yes: bool,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &UndoArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = undo(&api, args, output).await;
-    api.close().await;
-    output.print(&done?, describe)?;
-    Ok(ExitCode::SUCCESS)
+pub(crate) async fn run(api: &Api, args: &UndoArgs, output: &Output) -> Result<(), Failure> {
+    output.print(&undo(api, args, output).await?, describe)
 }
 
 async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone, Failure> {

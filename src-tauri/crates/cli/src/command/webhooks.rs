@@ -1,8 +1,6 @@
 //! `kinfolio webhooks`: lists the household's webhooks, and adds or removes one.
 
 use std::fmt::Write;
-use std::path::Path;
-use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::access::{NewWebhook, WebhookCreated, Webhooks};
@@ -39,19 +37,8 @@ enum WebhooksCommand {
     },
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &WebhooksArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
-    let api = Api::open(root).await?;
-    let done = act(&api, args.command.as_ref(), output).await;
-    api.close().await;
-    done.map(|()| ExitCode::SUCCESS)
-}
-
-async fn act(api: &Api, command: Option<&WebhooksCommand>, output: &Output) -> Result<(), Failure> {
-    match command {
+pub(crate) async fn run(api: &Api, args: &WebhooksArgs, output: &Output) -> Result<(), Failure> {
+    match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(WebhooksCommand::Add { name, url }) => {
             let (name, url) = (name.clone(), url.clone());
