@@ -1,5 +1,28 @@
 //! JSON types of the API. Domain types are converted only here.
 
+/// Defines the body of a request that selects photos. `serde(flatten)` cannot be used with `deny_unknown_fields`.
+macro_rules! selection_body {
+    ($(#[$doc:meta])* pub struct $name:ident { $($fields:tt)* }) => {
+        $(#[$doc])*
+        #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+        #[serde(deny_unknown_fields)]
+        pub struct $name {
+            /// Photo ids; either these or `query`.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<Vec<String>>)]
+            pub ids: Option<Vec<PhotoId>>,
+            /// A search; either this or `ids`. An empty one finds every photo that is not in the trash.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub query: Option<String>,
+            /// Photos to leave out even if `query` finds them; cannot be combined with `ids`.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<Vec<String>>)]
+            pub except: Option<Vec<PhotoId>>,
+            $($fields)*
+        }
+    };
+}
+
 pub mod access;
 pub mod adjustments;
 pub mod albums;

@@ -31,26 +31,15 @@ pub struct ToneBody {
     pub gamma: f64,
 }
 
-/// The photos to rotate, selected by ids or by a query.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RotateBody {
-    /// Photo ids; either these or `query`.
-    #[serde(default)]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub ids: Option<Vec<PhotoId>>,
-    /// A search; either this or `ids`.
-    #[serde(default)]
-    pub query: Option<String>,
-    /// Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`.
-    #[serde(default)]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub except: Option<Vec<PhotoId>>,
-    /// Whether files that belong together are one photo. Only the one that lists show is rotated.
-    #[serde(default)]
-    pub group: bool,
-    /// Degrees clockwise, a multiple of 90. Negative for anticlockwise.
-    pub degrees: i16,
+selection_body! {
+    /// The photos to rotate, selected by ids or by a query.
+    pub struct RotateBody {
+        /// Whether files that belong together are one photo. Only the one that lists show is rotated.
+        #[serde(default)]
+        pub group: bool,
+        /// Degrees clockwise, a multiple of 90. Negative for anticlockwise.
+        pub degrees: i16,
+    }
 }
 
 /// Quarter turns clockwise, 0 to 3.

@@ -144,72 +144,39 @@ impl TryFrom<ChangeBody> for Change {
     }
 }
 
-/// A change of many photos, selected by ids or by a query.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct EditsBody {
-    /// Photo ids; either these or `query`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub ids: Option<Vec<PhotoId>>,
-    /// A search; either this or `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub query: Option<String>,
-    /// Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub except: Option<Vec<PhotoId>>,
-    /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub group: bool,
-    /// What to change.
-    pub change: ChangeBody,
+selection_body! {
+    /// A change of many photos, selected by ids or by a query.
+    pub struct EditsBody {
+        /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub group: bool,
+        /// What to change.
+        pub change: ChangeBody,
+    }
 }
 
-/// The photos whose capture times move, selected by ids or by a query.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ShiftBody {
-    /// Photo ids; either these or `query`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub ids: Option<Vec<PhotoId>>,
-    /// A search; either this or `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub query: Option<String>,
-    /// Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub except: Option<Vec<PhotoId>>,
-    /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub group: bool,
-    /// What is added to the local time of each photo. Negative for earlier.
-    pub seconds: i32,
+selection_body! {
+    /// The photos whose capture times move, selected by ids or by a query.
+    pub struct ShiftBody {
+        /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub group: bool,
+        /// What is added to the local time of each photo. Negative for earlier.
+        pub seconds: i32,
+    }
 }
 
-/// The photos to purge, selected by ids or by a query.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PurgeBody {
-    /// Photo ids; either these or `query`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub ids: Option<Vec<PhotoId>>,
-    /// A search, for example `is:trashed`; either this or `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub query: Option<String>,
-    /// Photos not to purge even if `query` finds them; cannot be combined with `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub except: Option<Vec<PhotoId>>,
-    /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub group: bool,
-    /// Photos to purge even if only their last copy is known to be good.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(value_type = Vec<String>)]
-    pub last_copies: Vec<PhotoId>,
+selection_body! {
+    /// The photos to purge, selected by ids or by a query.
+    pub struct PurgeBody {
+        /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub group: bool,
+        /// Photos to purge even if only their last copy is known to be good.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        #[schema(value_type = Vec<String>)]
+        pub last_copies: Vec<PhotoId>,
+    }
 }
 
 /// Result of a bulk edit.

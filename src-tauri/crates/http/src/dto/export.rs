@@ -10,42 +10,31 @@ use utoipa::{IntoParams, ToSchema};
 
 use crate::problem::Problem;
 
-/// The photos to export, selected by ids or by a query.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ExportBody {
-    /// Photo ids; either these or `query`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub ids: Option<Vec<PhotoId>>,
-    /// A search; either this or `ids`. An empty one finds every photo that is not in the trash.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub query: Option<String>,
-    /// Photos not to export even if `query` finds them; cannot be combined with `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub except: Option<Vec<PhotoId>>,
-    /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub group: bool,
-    /// The target folder, created if missing: an absolute path, or a `file://` URL.
-    pub to: String,
-    /// Path of each file in that folder, with `{yyyy}`, `{mm}`, `{dd}`, `{name}`, `{stem}`, `{ext}`, `{id}`,
-    /// `{album}` or `{folder}`; `{name}` by default.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub template: Option<String>,
-    /// Whether to write each photo's tags, caption and other details to an XMP file beside it.
-    #[serde(default)]
-    pub sidecars: bool,
-    /// Whether the XMP file of a raw file is called `Nikon.xmp`, as Lightroom expects, instead of `Nikon.NEF.xmp`.
-    #[serde(default)]
-    pub adobe_names: bool,
-    /// Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file.
-    #[serde(default)]
-    pub embed: bool,
-    /// The form of the files. By default, edited photos are JPEG and all others their originals.
-    #[serde(default)]
-    pub files: FormatBody,
+selection_body! {
+    /// The photos to export, selected by ids or by a query.
+    pub struct ExportBody {
+        /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub group: bool,
+        /// The target folder, created if missing: an absolute path, or a `file://` URL.
+        pub to: String,
+        /// Path of each file in that folder, with `{yyyy}`, `{mm}`, `{dd}`, `{name}`, `{stem}`, `{ext}`, `{id}`,
+        /// `{album}` or `{folder}`; `{name}` by default.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub template: Option<String>,
+        /// Whether to write each photo's tags, caption and other details to an XMP file beside it.
+        #[serde(default)]
+        pub sidecars: bool,
+        /// Whether the XMP file of a raw file is called `Nikon.xmp`, as Lightroom expects, instead of `Nikon.NEF.xmp`.
+        #[serde(default)]
+        pub adobe_names: bool,
+        /// Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file.
+        #[serde(default)]
+        pub embed: bool,
+        /// The form of the files. By default, edited photos are JPEG and all others their originals.
+        #[serde(default)]
+        pub files: FormatBody,
+    }
 }
 
 /// The form of exported files.
@@ -111,34 +100,23 @@ impl TryFrom<FormatBody> for Format {
     }
 }
 
-/// The photos to list, selected by ids or by a query.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ListBody {
-    /// Photo ids; either these or `query`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub ids: Option<Vec<PhotoId>>,
-    /// A search; either this or `ids`. An empty one finds every photo that is not in the trash.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub query: Option<String>,
-    /// Photos to leave out even if `query` finds them; cannot be combined with `ids`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Vec<String>>)]
-    pub except: Option<Vec<PhotoId>>,
-    /// Whether files that belong together, such as a Live Photo and its video, are one photo.
-    #[serde(default)]
-    pub group: bool,
-    /// Maximum number of photos; all by default.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub limit: Option<u64>,
-    /// Whether to write `1,5;2` instead of `1.5,2`, as spreadsheets expect in countries with a decimal comma.
-    #[serde(default)]
-    pub decimal_comma: bool,
-    /// The file to write, an absolute path. Only for the app's window and the socket `api.sock`. Without it, the list
-    /// is the response.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub to: Option<String>,
+selection_body! {
+    /// The photos to list, selected by ids or by a query.
+    pub struct ListBody {
+        /// Whether files that belong together, such as a Live Photo and its video, are one photo.
+        #[serde(default)]
+        pub group: bool,
+        /// Maximum number of photos; all by default.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub limit: Option<u64>,
+        /// Whether to write `1,5;2` instead of `1.5,2`, as spreadsheets expect in countries with a decimal comma.
+        #[serde(default)]
+        pub decimal_comma: bool,
+        /// The file to write, an absolute path. Only for the app's window and the socket `api.sock`. Without it, the list
+        /// is the response.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub to: Option<String>,
+    }
 }
 
 /// All exports since the node started. Only the last twenty finished ones are kept.

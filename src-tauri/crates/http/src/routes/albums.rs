@@ -66,7 +66,6 @@ pub(crate) async fn album_photos(
     path = "/api/v1/albums/{name}/settings",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    request_body = AlbumChange,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn change_album(
@@ -88,7 +87,6 @@ pub(crate) async fn change_album(
     path = "/api/v1/albums/{name}/reorder",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    request_body = ReorderBody,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn reorder_album(

@@ -45,7 +45,6 @@ pub(crate) async fn groups(
     post,
     path = "/api/v1/alike/keep",
     tag = "organise",
-    request_body = KeepBody,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn keep_best(

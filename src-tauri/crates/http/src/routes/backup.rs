@@ -108,7 +108,6 @@ struct TestQuery {
     path = "/api/v1/backup/test",
     tag = "household",
     params(TestQuery),
-    request_body = BackupLocation,
     responses((status = 200, body = BackupTested))
 )]
 async fn test_backup(
@@ -131,7 +130,6 @@ async fn test_backup(
     post,
     path = "/api/v1/backup/prepare",
     tag = "household",
-    request_body = BackupLocation,
     responses((status = 200, body = BackupTested))
 )]
 pub(crate) async fn prepare_backup(

@@ -45,7 +45,6 @@ impl From<edit::Done> for EditsDone {
     post,
     path = "/api/v1/edits",
     tag = "photos",
-    request_body = EditsBody,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn apply(
@@ -70,7 +69,6 @@ pub(crate) async fn apply(
     post,
     path = "/api/v1/shift",
     tag = "photos",
-    request_body = ShiftBody,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn shift(
@@ -93,7 +91,6 @@ pub(crate) async fn shift(
     post,
     path = "/api/v1/purge",
     tag = "photos",
-    request_body = PurgeBody,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn purge(
@@ -112,7 +109,6 @@ pub(crate) async fn purge(
     post,
     path = "/api/v1/purge/preview",
     tag = "photos",
-    request_body = PurgeBody,
     responses((status = 200, body = PurgeForeseen))
 )]
 pub(crate) async fn foresee_purge(
@@ -132,7 +128,6 @@ pub(crate) async fn foresee_purge(
     post,
     path = "/api/v1/names",
     tag = "photos",
-    request_body = NamesBody,
     responses((status = 200, body = NamesFound))
 )]
 pub(crate) async fn names(

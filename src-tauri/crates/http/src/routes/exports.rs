@@ -48,7 +48,6 @@ pub(crate) async fn exports(
     post,
     path = "/api/v1/exports",
     tag = "export",
-    request_body = ExportBody,
     responses(
         (status = 202, description = "Begun", body = ExportJob),
     )
@@ -119,7 +118,6 @@ pub(crate) async fn cancel_export(
     post,
     path = "/api/v1/photo-list",
     tag = "export",
-    request_body = ListBody,
     responses(
         (status = 200, body = String, content_type = "text/csv"),
         (status = 204, description = "Written to the file"),

@@ -34,7 +34,6 @@ pub(crate) async fn fields(State(app): State<Arc<App>>) -> Result<Json<Fields>, 
     post,
     path = "/api/v1/fields",
     tag = "organise",
-    request_body = FieldBody,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn define_field(
@@ -51,7 +50,6 @@ pub(crate) async fn define_field(
     path = "/api/v1/fields/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "the field's name")),
-    request_body = FieldChange,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn change_field(
@@ -98,7 +96,6 @@ pub(crate) async fn searches(State(app): State<Arc<App>>) -> Json<Searches> {
     post,
     path = "/api/v1/searches",
     tag = "organise",
-    request_body = SavedSearch,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn save_search(

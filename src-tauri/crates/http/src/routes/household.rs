@@ -68,7 +68,6 @@ pub(crate) async fn settings(State(app): State<Arc<App>>) -> Result<Json<Househo
     post,
     path = "/api/v1/household/conflicts",
     tag = "household",
-    request_body = SettingChoice,
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn choose_setting(
@@ -104,7 +103,6 @@ pub(crate) async fn choose_setting(
     patch,
     path = "/api/v1/household",
     tag = "household",
-    request_body = HouseholdChange,
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn change_settings(
@@ -144,7 +142,6 @@ pub(crate) async fn change_settings(
     path = "/api/v1/devices/{id}",
     tag = "household",
     params(("id" = String, Path, description = "The device's id, hex")),
-    request_body = DeviceChange,
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn change_device(
@@ -212,7 +209,6 @@ pub(crate) async fn remove_device(
     path = "/api/v1/devices/{id}/late-changes",
     tag = "household",
     params(("id" = String, Path, description = "The device's id, hex")),
-    request_body = LateChangesAnswer,
     responses((status = 204))
 )]
 pub(crate) async fn settle_late_changes(
@@ -240,7 +236,6 @@ pub(crate) async fn settle_late_changes(
     post,
     path = "/api/v1/devices/recover",
     tag = "household",
-    request_body = RecoverBody,
     responses((status = 200, body = RecoveredBody))
 )]
 pub(crate) async fn recover(
@@ -281,7 +276,6 @@ pub(crate) async fn follow(
     post,
     path = "/api/v1/invitations",
     tag = "household",
-    request_body = InvitationBody,
     responses((status = 201, body = InvitationMade))
 )]
 pub(crate) async fn invite(
@@ -324,7 +318,6 @@ pub(crate) async fn invite(
     path = "/api/v1/invitations/{id}/let-in",
     tag = "household",
     params(("id" = String, Path, description = "The invitation's id, hex")),
-    request_body = LetIn,
     responses((status = 204))
 )]
 pub(crate) async fn let_in(

@@ -37,7 +37,6 @@ pub(crate) async fn list(State(app): State<Arc<App>>) -> Result<Json<Imports>, P
     post,
     path = "/api/v1/imports",
     tag = "import",
-    request_body = ImportBody,
     responses(
         (status = 202, description = "Begun", body = ImportJob),
     )

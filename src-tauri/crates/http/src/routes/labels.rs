@@ -37,7 +37,6 @@ pub(crate) async fn tags(
     post,
     path = "/api/v1/tags",
     tag = "organise",
-    request_body = NewLabel,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_tags(
@@ -53,7 +52,6 @@ pub(crate) async fn make_tags(
     path = "/api/v1/tags/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    request_body = LabelChange,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_tags(
@@ -84,7 +82,6 @@ pub(crate) async fn remove_tags(
     post,
     path = "/api/v1/albums",
     tag = "organise",
-    request_body = NewLabel,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_albums(
@@ -100,7 +97,6 @@ pub(crate) async fn make_albums(
     path = "/api/v1/albums/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    request_body = LabelChange,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_albums(
@@ -147,7 +143,6 @@ pub(crate) async fn people(
     post,
     path = "/api/v1/people",
     tag = "organise",
-    request_body = NewLabel,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_people(
@@ -163,7 +158,6 @@ pub(crate) async fn make_people(
     path = "/api/v1/people/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    request_body = LabelChange,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_people(

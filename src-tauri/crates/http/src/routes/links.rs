@@ -31,7 +31,6 @@ pub(crate) async fn list_links(State(app): State<Arc<App>>) -> Result<Json<Links
     post,
     path = "/api/v1/links",
     tag = "share",
-    request_body = NewLinkBody,
     responses((status = 201, body = LinkCreated))
 )]
 pub(crate) async fn create_link(

@@ -76,7 +76,6 @@ async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
         GroupParams,
         ("If-Match" = Option<String>, Header, description = "The `ETag` that the record must still have"),
     ),
-    request_body = ChangeBody,
     responses((status = 200, body = PhotoEdited), (status = 412, response = Problem))
 )]
 pub(crate) async fn change(

@@ -201,7 +201,6 @@ pub(crate) async fn improvement(
     post,
     path = "/api/v1/rotate",
     tag = "photos",
-    request_body = RotateBody,
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rotate(

@@ -70,7 +70,6 @@ pub(crate) async fn face_group(
     post,
     path = "/api/v1/face-decisions",
     tag = "organise",
-    request_body = FaceDecision,
     responses((status = 200, body = Decided))
 )]
 pub(crate) async fn decide_faces(
@@ -133,7 +132,6 @@ pub(crate) async fn birthdays(State(app): State<Arc<App>>) -> Result<Json<Birthd
     path = "/api/v1/people/{name}/birthday",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    request_body = BirthdayChange,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn set_birthday(
@@ -176,7 +174,6 @@ pub(crate) async fn recognition_status(
     patch,
     path = "/api/v1/recognition",
     tag = "organise",
-    request_body = RecognitionChange,
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn switch_recognition(

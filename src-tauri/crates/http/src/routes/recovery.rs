@@ -48,7 +48,6 @@ pub(crate) async fn show(
     post,
     path = "/api/v1/household/recovery-key/file",
     tag = "household",
-    request_body = RecoveryKeyFile,
     responses((status = 204))
 )]
 pub(crate) async fn save(

@@ -29,7 +29,6 @@ const ADDRESS_BYTES_MAX: usize = 300;
     post,
     path = "/api/v1/session",
     tag = "session",
-    request_body = SessionBody,
     responses(
         (status = 204, description = "Signed in"),
         (status = 401, response = Problem),
@@ -169,7 +168,6 @@ pub(crate) async fn sign_out_all(State(app): State<Arc<App>>) -> Result<StatusCo
     post,
     path = "/api/v1/session/codes",
     tag = "session",
-    request_body = NewSignInCode,
     responses((status = 201, body = SignInCode))
 )]
 pub(crate) async fn new_code(

@@ -40,7 +40,6 @@ pub(crate) async fn list_tokens(State(app): State<Arc<App>>) -> Result<Json<Toke
     post,
     path = "/api/v1/tokens",
     tag = "access",
-    request_body = NewToken,
     responses((status = 201, body = TokenCreated))
 )]
 pub(crate) async fn create_token(
@@ -116,7 +115,6 @@ pub(crate) async fn renew_admin_token(
     put,
     path = "/api/v1/household/password",
     tag = "access",
-    request_body = NewPassword,
     responses((status = 204, description = "It is set"))
 )]
 pub(crate) async fn set_password(

@@ -47,7 +47,6 @@ pub(crate) struct PlannedUpload {
     post,
     path = "/api/v1/upload-plan",
     tag = "import",
-    request_body = UploadPaths,
     responses((status = 200, body = UploadPlan))
 )]
 pub(crate) async fn plan_uploads(

@@ -41,7 +41,6 @@ const SCREEN_PX: u32 = 2560;
     post,
     path = "/api/v1/visits",
     tag = "share",
-    request_body = NewVisit,
     responses((status = 200, body = VisitBody), (status = 429, response = Problem))
 )]
 pub(crate) async fn begin_visit(

@@ -38,7 +38,6 @@ pub(crate) async fn watched_folders(
     post,
     path = "/api/v1/watched",
     tag = "import",
-    request_body = NewWatched,
     responses((status = 200, body = WatchedFolders))
 )]
 pub(crate) async fn watch(

@@ -33,7 +33,6 @@ pub(crate) async fn list_webhooks(State(app): State<Arc<App>>) -> Json<Webhooks>
     post,
     path = "/api/v1/webhooks",
     tag = "events",
-    request_body = NewWebhook,
     responses((status = 201, body = WebhookCreated))
 )]
 pub(crate) async fn create_webhook(

@@ -1,5 +1,5 @@
 //! Reads vector tiles from a `PMTiles` archive of version 3. Every length in the file is checked before memory is
-//! allocated for it.
+//! allocated for it. The `pmtiles` crate (0.26) trusts the number of entries, and decompresses without a limit.
 //!
 //! Source: the specification at <https://github.com/protomaps/PMTiles/blob/main/spec/v3/spec.md>.
 
