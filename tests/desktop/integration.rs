@@ -3,7 +3,6 @@
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use harness::desktop::{Desktop, Failure, Page, run, wait_for};
 use harness::ledger;
@@ -26,7 +25,7 @@ fn a_second_start_raises_the_first_window_and_ends() -> Result<(), Failure> {
 
     // Another library is another app.
     let other = desktop.start_plain(&desktop.folder("other"))?;
-    std::thread::sleep(Duration::from_secs(2));
+    desktop.wait_for_windows(WINDOW, 2, TIMEOUT)?;
     for running in [other, first] {
         running.terminate()?;
         let (code, said) = running.end(TIMEOUT)?;

@@ -201,7 +201,19 @@ impl Desktop {
     /// # Errors
     /// None comes within `limit`.
     pub fn wait_for_window(&self, title: &str, limit: Duration) -> Result<(), Failure> {
-        pointer::window(&self.display, title, limit).map(|_| ())
+        self.wait_for_windows(title, 1, limit)
+    }
+
+    /// Waits for this number of windows with a title.
+    pub fn wait_for_windows(
+        &self,
+        title: &str,
+        count: usize,
+        limit: Duration,
+    ) -> Result<(), Failure> {
+        wait_for(&format!("{count} windows {title:?}"), limit, || {
+            Ok((pointer::windows(&self.display, title)?.len() >= count).then_some(()))
+        })
     }
 }
 

@@ -14,7 +14,7 @@ use serde_json::Value;
 use ureq::http::{Request, Response};
 use ureq::{Agent, Body};
 
-use crate::library::TIMEOUT;
+use crate::library::{TIMEOUT, eventually};
 
 /// A client of one node.
 pub struct Client {
@@ -168,6 +168,23 @@ impl Client {
     /// Asks for a resource.
     pub fn get(&self, path: &str) -> Answer {
         self.ask("GET", path, &[], &[])
+    }
+
+    /// The value of a metric, by its name without `kinfolio_` and with its labels.
+    pub fn metric(&self, name: &str) -> Option<u64> {
+        let (all, start) = (
+            self.get("/metrics").is(200).body,
+            format!("kinfolio_{name} "),
+        );
+        String::from_utf8_lossy(&all)
+            .lines()
+            .find_map(|line| line.strip_prefix(&start)?.parse().ok())
+    }
+
+    /// Waits until a worker has had its turn since the node started. Then a test can assert what it did not do.
+    pub fn wait_for_worker(&self, worker: &str) {
+        let name = format!("worker_pauses_total{{worker=\"{worker}\"}}");
+        eventually(&name, || self.metric(&name));
     }
 
     /// Sends JSON.

@@ -11,8 +11,8 @@ use serde_json::json;
 /// The usual limit of open files of a process.
 const OPEN_FILES: u32 = 1024;
 
-/// Longest that somebody else may wait for an answer.
-const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
+/// The server closes idle connections after 30 seconds. An answer that takes almost as long has waited for that.
+const ANSWERED_WITHIN: Duration = Duration::from_secs(25);
 
 /// Connections that one process holds.
 const EACH: usize = 275;

@@ -140,13 +140,14 @@ fn an_empty_mount_point_is_no_backup_and_no_original_goes_because_of_it() {
         let said = trouble_with(&client, "is empty");
         assert!(said.contains("--add-disk"), "what to do: {said}");
         assert_eq!(told(&client)["refused"], "empty");
-        std::thread::sleep(std::time::Duration::from_secs(5));
+        client.wait_for_worker("KeptOriginals");
         assert_eq!(kept(home, &originals), originals.len());
         // Neither does another start take it for the old one.
         assert!(node.terminate().success());
         let node = home.serve();
         let client = node.client();
         trouble_with(&client, "is empty");
+        client.wait_for_worker("KeptOriginals");
         assert_eq!(kept(home, &originals), originals.len());
 
         backup.plug_in("drawer");

@@ -26,11 +26,7 @@ fn log_of(home: &Household) -> String {
 }
 
 fn rejected(node: &Node) -> u64 {
-    let metrics = String::from_utf8(node.client().get("/metrics").body).unwrap();
-    let line = metrics
-        .lines()
-        .find_map(|line| line.strip_prefix("kinfolio_rejected_total "));
-    line.unwrap().parse().unwrap()
+    node.client().metric("rejected_total").unwrap()
 }
 
 fn members(home: &Household) -> Vec<Value> {

@@ -10,17 +10,6 @@ use harness::http::Client;
 use harness::library::{Household, TIMEOUT, eventually};
 use kinfolio_transport::{Dialer, Identity, LinkEvent, PeerMessage, RefusalCode};
 
-/// The number that `/metrics` shows under a name.
-fn metric(node: &Client, name: &str) -> u64 {
-    let metrics = node.get("/metrics").is(200).body;
-    let metrics = String::from_utf8(metrics).unwrap();
-    let value = metrics.lines().find_map(|line| {
-        let (found, value) = line.split_once(' ')?;
-        (found == name).then(|| value.parse().unwrap())
-    });
-    value.unwrap_or_else(|| panic!("no {name} in {metrics}"))
-}
-
 fn append(node: &Client, text: &str) {
     let receipt = node.ask("POST", "/api/v1/ledger/entries", &[], text.as_bytes());
     assert_eq!(receipt.is(200).json()["state"], "committed");
@@ -32,7 +21,7 @@ fn nonsense_at_the_door_is_counted_and_the_node_serves_on() {
     let serving = home.serve();
     let node = serving.client();
     let address = peer_address(&serving.ready);
-    assert_eq!(metric(&node, "kinfolio_rejected_total"), 0);
+    assert_eq!(node.metric("rejected_total").unwrap(), 0);
     for nonsense in [&b"GET / HTTP/1.1\r\n\r\n"[..], &[0x16; 70_000]] {
         let mut socket = TcpStream::connect(address).unwrap();
         socket.set_read_timeout(Some(TIMEOUT)).unwrap();
@@ -41,9 +30,9 @@ fn nonsense_at_the_door_is_counted_and_the_node_serves_on() {
         let _ = socket.read_to_end(&mut Vec::new());
     }
     eventually("both are counted", || {
-        (metric(&node, "kinfolio_rejected_total") == 2).then_some(())
+        (node.metric("rejected_total").unwrap() == 2).then_some(())
     });
-    assert_eq!(metric(&node, "kinfolio_refused_total"), 0);
+    assert_eq!(node.metric("refused_total").unwrap(), 0);
     append(&node, "after the nonsense");
     assert!(serving.terminate().success());
 }
@@ -55,7 +44,7 @@ fn a_copy_of_this_device_is_refused_told_so_and_counted() {
     let serving = home.serve();
     let node = serving.client();
     append(&node, "before the copy");
-    assert_eq!(metric(&node, "kinfolio_refused_total"), 0);
+    assert_eq!(node.metric("refused_total").unwrap(), 0);
     let text = std::fs::read_to_string(home.root().join("identity/device.key")).unwrap();
     let key: [u8; 32] = hex::decode(text.trim()).unwrap().try_into().unwrap();
     let identity = Arc::new(Identity::new(&SigningKey::from_bytes(&key)).unwrap());
@@ -89,7 +78,7 @@ fn a_copy_of_this_device_is_refused_told_so_and_counted() {
         tokio::time::timeout(TIMEOUT, told).await.unwrap()
     });
     assert_eq!(told.0, RefusalCode::Clone, "{}", told.1);
-    assert_eq!(metric(&node, "kinfolio_refused_total"), 1);
+    assert_eq!(node.metric("refused_total").unwrap(), 1);
     append(&node, "after the copy");
 }
 

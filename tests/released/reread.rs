@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::thread::sleep;
-use std::time::Duration;
 
 use harness::library::eventually;
 use harness::program::Program;
@@ -127,7 +125,8 @@ fn better_dates_come_once_to_all_devices_and_can_be_undone() {
     three.kill(writer);
     three.start(writer);
     three.settle();
-    sleep(Duration::from_secs(10));
+    three.client(writer).wait_for_worker("Rereading");
+    three.settle();
     for n in 0..3 {
         let now = [MESSAGE, BARCODE].map(|name| taken(&three, n, name));
         assert_eq!(now, before);

@@ -175,7 +175,7 @@ pub(super) fn window(display: &Display, title: &str, limit: Duration) -> Result<
     })
 }
 
-fn windows(display: &Display, title: &str) -> Result<Vec<String>, Failure> {
+pub(super) fn windows(display: &Display, title: &str) -> Result<Vec<String>, Failure> {
     let pattern = format!("^{title}$");
     let mut search = display.command("xdotool");
     search.args(["search", "--onlyvisible", "--name", &pattern]);

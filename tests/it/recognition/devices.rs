@@ -127,7 +127,19 @@ fn a_laptop_waits_for_power_and_a_device_without_models_shows_its_results() {
         (mobile.client().get("/api/v1/recognition").json()["waiting_for"] == "battery")
             .then_some(())
     });
-    std::thread::sleep(std::time::Duration::from_secs(3));
+    let pauses = || {
+        mobile
+            .client()
+            .metric(r#"worker_pauses_total{worker="Analysing"}"#)
+    };
+    let before = pauses();
+    let _ = node
+        .client()
+        .send("POST", "/api/v1/tags", &json!({"name": "wakes the worker"}))
+        .is(200);
+    eventually("the worker has had another turn", || {
+        (pauses() > before).then_some(())
+    });
     assert_eq!(job(&mobile.client(), "faces")["done"], 0);
 
     fs::write(battery.join("status"), "Charging\n").unwrap();

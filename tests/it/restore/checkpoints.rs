@@ -3,7 +3,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
@@ -12,7 +11,7 @@ use kinfolio_transport::{Entry, EntryClient};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::{Place, all_is_there, import, is_whole, restore, tip};
+use super::{Place, all_is_there, backed_up_tip, import, is_whole, restore, tip};
 
 const PHOTOS: u32 = 4;
 
@@ -66,7 +65,7 @@ fn stored(sealed: bool) -> Stored {
         (stored_by(&home) == 1).then_some(())
     });
     home.json(["edit", "rating:0", "--rating", "5"]);
-    let (key, tip) = (home.recovery_key(), super::backed_up_tip(&client));
+    let (key, tip) = (home.recovery_key(), backed_up_tip(&client));
     assert!(node.terminate().success());
     for left in ["bucket-checkpoint", "bucket-checkpoint.card"] {
         assert!(!home.root().join(left).exists(), "{left}");
@@ -148,7 +147,7 @@ fn without(stored: &Stored) {
     let node = new.serve_with(stored.place.set());
     let client = node.client();
     all_is_there(&client);
-    std::thread::sleep(Duration::from_secs(4));
+    client.wait_for_worker("Checkpoints");
     assert_eq!(tip(&client), stored.tip, "nothing is written by itself");
     assert!(!stored.folder.join("checkpoints").exists());
     edits(&new, &client);
@@ -335,13 +334,10 @@ fn one_of_three_devices_stores_each_checkpoint() {
     eventually("the last two are kept", || {
         (count("catalogues") == 2).then_some(())
     });
-    let mut last = three.agree();
-    eventually("all is written down", || {
-        let now = three.agree();
-        let same = std::mem::replace(&mut last, now) == last;
-        std::thread::sleep(Duration::from_secs(3));
-        same.then_some(())
-    });
+    for n in 0..3 {
+        backed_up_tip(&three.client(n));
+    }
+    three.agree();
     assert_eq!((all(), count("checkpoints")), (3, 3), "and no more");
     for n in 0..3 {
         all_is_there(&three.client(n));

@@ -178,19 +178,6 @@ impl ChainState {
         Ok(self.adopt(block))
     }
 
-    /// Checks that the chain does not contain this batch yet, and contains everything that comes
-    /// before it.
-    ///
-    /// # Errors
-    /// [`Refusal::Duplicate`] or [`Refusal::Gap`].
-    pub fn check_order(&self, batch: &Batch) -> Result<(), Refusal> {
-        let Owner {
-            device,
-            incarnation,
-        } = batch.author;
-        check_seq(batch, self.next_seq(device, incarnation))
-    }
-
     /// The household's name.
     pub fn household(&self) -> &str {
         &self.household

@@ -1,6 +1,8 @@
 //! Runs the background work of an open library. Each worker does one round at a time and says what
 //! the next one waits for. After an error, the pauses get longer.
 
+use std::any::type_name;
+use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::time::{Duration, Instant};
 
@@ -158,6 +160,10 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
             Ok(_) => Duration::ZERO,
         };
         report(&W::ERRORS, host, &mut trouble, next.as_ref().err());
+        if !matches!(next, Ok(Next::Now)) {
+            let name = type_name::<W>().rsplit("::").next().unwrap_or_default();
+            *core.inner.worker_pauses.lock().entry(name).or_default() += 1;
+        }
         let (wait, is_woken) = match next {
             Ok(Next::Now) => continue,
             Ok(Next::Done) => return,
@@ -184,6 +190,11 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
             () = core.clock.sleep(wait) => {}
         }
     }
+}
+
+/// How often each kind of worker has done all that it could do at the time.
+pub fn worker_pauses(core: &Core) -> BTreeMap<&'static str, u64> {
+    core.inner.worker_pauses.lock().clone()
 }
 
 fn report<H>(to: &Errors<H>, host: &H, trouble: &mut Repeated, error: Option<&LibraryError>) {

@@ -48,6 +48,7 @@ pub mod suspect_copies;
 pub mod token;
 pub mod wrong_clock;
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
@@ -122,6 +123,7 @@ struct Inner {
     copy_counts: watch::Sender<Option<CopyCounts>>,
     download_progress: watch::Sender<DownloadProgress>,
     undoing: Mutex<()>,
+    worker_pauses: parking_lot::Mutex<BTreeMap<&'static str, u64>>,
     changing: changing::State,
     suspect_copies: Arc<SuspectCopies>,
     closing: CancellationToken,

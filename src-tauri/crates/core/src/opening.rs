@@ -187,6 +187,7 @@ impl Parts {
             copy_counts: watch::Sender::new(None),
             download_progress: watch::Sender::new(DownloadProgress::default()),
             undoing: Mutex::default(),
+            worker_pauses: Default::default(),
             changing: changing::State::default(),
             suspect_copies: served.suspect_copies,
             closing: CancellationToken::new(),

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{MemberStatus, Role};
-use kinfolio_library::{Library, LibraryError, backup, import, ledger};
+use kinfolio_library::{Library, LibraryError, backup, import, ledger, worker_pauses};
 
 use crate::webhooks;
 
@@ -84,6 +84,13 @@ pub(crate) async fn collect(library: &Library) -> Result<Vec<Metric>, LibraryErr
     device_metrics(&mut all, &status);
     photo_metrics(&mut all, &status, library);
     process_metrics(&mut all);
+    let pauses = worker_pauses(library).into_iter();
+    let pauses = pauses.map(|(worker, count)| (vec![("worker", worker.to_owned())], count as f64));
+    all.labelled(
+        "worker_pauses_total",
+        "How often a background worker has done all that it could.",
+        pauses.collect(),
+    );
     all.flag(
         "bucket_configured",
         "Whether the household has a backup.",

@@ -50,6 +50,7 @@ pub use kinfolio_access::secrets;
 pub use kinfolio_backup as backup;
 pub use kinfolio_backup::restore;
 pub use kinfolio_catalog as catalog;
+pub use kinfolio_core::background::worker_pauses;
 pub use kinfolio_core::device_settings::{DeviceSettings, Limits};
 pub use kinfolio_core::error::{Code, LibraryError};
 pub use kinfolio_core::event::PHOTOS_NAMED_MAX;

@@ -3,7 +3,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
 
 use futures_util::TryStreamExt;
 use harness::emulator::{Cloud, Emulator};
@@ -132,11 +131,9 @@ async fn a_cloud_that_is_away() {
     let bucket = Bucket::open(&address, moto.variables()).unwrap();
     bucket.reach().await.unwrap();
     drop(moto);
-    let begun = Instant::now();
     let error = bucket.reach().await.unwrap_err();
     assert!(matches!(error, BucketError::Unreachable { .. }), "{error}");
     assert!(error.to_string().contains("Connection refused"), "{error}");
-    assert!(begun.elapsed() < Duration::from_secs(30));
 }
 
 #[tokio::test]

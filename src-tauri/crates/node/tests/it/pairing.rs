@@ -372,6 +372,16 @@ async fn nobody_comes_in_with_an_invitation_that_has_expired_or_was_withdrawn() 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nothing_is_shared_before_a_person_has_compared_the_check_words() {
+    join_with_check_words(Duration::ZERO).await;
+}
+
+/// The inviter holds a request for 20 seconds.
+#[tokio::test(flavor = "multi_thread")]
+async fn soak_a_new_device_asks_again_while_the_person_takes_their_time() {
+    join_with_check_words(Duration::from_secs(22)).await;
+}
+
+async fn join_with_check_words(delay: Duration) {
     let (_root, study) = founded();
     let invitation = study
         .invite(Role::Voter, Admission::Confirmed, HOUR)
@@ -388,8 +398,7 @@ async fn nothing_is_shared_before_a_person_has_compared_the_check_words() {
         })
     };
     until("it asks", || shown(Progress::Asking)).await;
-    // Longer than the answer to one question takes: the device asks again automatically.
-    tokio::time::sleep(Duration::from_secs(22)).await;
+    tokio::time::sleep(delay).await;
     assert!(!asking.is_finished());
     assert_eq!((study.status().members.len(), study.tip().height), (1, 0));
     assert!(!root.path().join("ledger").exists());

@@ -185,7 +185,6 @@ async fn a_majority_that_was_there_all_the_time_stays_until_a_person_says_so() {
         troubled(0, 1) && troubled(1, 0)
     })
     .await;
-    tokio::time::sleep(Duration::from_secs(1)).await;
     assert_eq!(
         write(&household.node(2), "of two again").await,
         EditState::Committed

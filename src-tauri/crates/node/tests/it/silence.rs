@@ -87,7 +87,11 @@ async fn what_was_heard_outlives_the_process_and_a_household_may_wait_for_ever()
     assert_eq!(member(&household, 2, 0).last_seen_ms, seen);
     until("the two decide", || household.node(0).status().quorum).await;
     // These devices have no limit set.
-    tokio::time::sleep(LIMIT).await;
+    until(
+        "it is silent for longer than the limit of other tests",
+        || member(&household, 2, 0).silent > LIMIT,
+    )
+    .await;
     write(&household.node(0), "still of three").await;
     assert_eq!(member(&household, 2, 0).role, Role::Voter);
     assert_eq!(member(&household, 2, 0).time_left, None);

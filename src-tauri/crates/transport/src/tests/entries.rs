@@ -149,8 +149,14 @@ async fn no_more_is_read_than_may_be_unanswered() {
         }
     };
     // The rest waits in the HTTP/2 windows. Only the entries that were passed on count.
-    let _ = tokio::time::timeout(Duration::from_secs(1), sending).await;
-    tokio::time::sleep(Duration::from_millis(100)).await;
+    let arrived = async {
+        while taken() <= ENTRIES_UNANSWERED_MAX / 2 {
+            tokio::time::sleep(Duration::from_millis(1)).await;
+        }
+    };
+    tokio::time::timeout(WAIT_MAX, async { tokio::join!(sending, arrived) })
+        .await
+        .unwrap();
     let before = taken();
     assert!(
         before <= ENTRIES_UNANSWERED_MAX && before > ENTRIES_UNANSWERED_MAX / 2,

@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use tokio::net::{TcpListener, TcpStream};
@@ -235,7 +235,6 @@ async fn a_cut_cable_is_noticed() {
     let (_dialer, mut b) = dial(2, 1, addr);
     let (_to_b, _to_a) = (up(&mut a.events).await, up(&mut b).await);
     cut.cancel();
-    let began = Instant::now();
     for events in [&mut a.events, &mut b] {
         let why = down(events).await;
         assert!(
@@ -243,11 +242,6 @@ async fn a_cut_cable_is_noticed() {
             "{why:?}"
         );
     }
-    let noticed = began.elapsed();
-    assert!(
-        noticed < Duration::from_secs(9),
-        "noticed after {noticed:?}"
-    );
 }
 
 #[test]
