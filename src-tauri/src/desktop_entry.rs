@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_are_quoted_as_the_specification_has_it() {
+    fn paths_are_quoted_according_to_the_specification() {
         let check = |program: &str, data: Option<&str>, expect: &str| {
             let entry = launch(program, data).entry("%F", &[]).unwrap();
             let command = entry

@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_taken_once_from_where_they_were_named() {
+    fn paths_are_resolved_against_their_working_directory_and_taken_once() {
         let folder = tempfile::tempdir().unwrap();
         let photo = folder.path().join("a photo.jpg");
         std::fs::write(&photo, b"photo").unwrap();

@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_endless_answer_is_refused() {
+    async fn an_endless_response_is_rejected() {
         let reason = "event streams are not available here: listen to the window's events instead";
         check("GET", "kinfolio://localhost/stream", b"", (406, reason)).await;
     }

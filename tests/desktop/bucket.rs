@@ -15,7 +15,7 @@ const PHOTOS: u32 = 6;
 const SLOW: u32 = 200;
 
 #[test]
-fn what_is_set_in_the_app_is_in_force_on_the_other_device() -> Result<(), Failure> {
+fn settings_changed_in_the_app_apply_on_the_other_device() -> Result<(), Failure> {
     let first = Household::found();
     let one = first.serve();
     let desktop = Desktop::start()?;
@@ -100,7 +100,7 @@ fn what_is_set_in_the_app_is_in_force_on_the_other_device() -> Result<(), Failur
 }
 
 #[test]
-fn everything_comes_back_from_the_bucket_in_the_app() -> Result<(), Failure> {
+fn the_app_restores_everything_from_the_bucket() -> Result<(), Failure> {
     let home = Household::found();
     let place = home.folder("bucket");
     std::fs::create_dir(&place)?;

@@ -52,7 +52,8 @@ fn a_photo_is_dragged_and_pasted_into_another_program() -> Result<(), Failure> {
 }
 
 #[test]
-fn the_window_is_dark_like_the_desktop_and_notifies_of_this_day() -> Result<(), Failure> {
+fn the_window_follows_the_dark_theme_and_sends_an_on_this_day_notification() -> Result<(), Failure>
+{
     let (home, desktop) = (with_photos(2), Desktop::start()?);
     // The notification waits for the morning, so the window gets a time zone in which it is noon.
     let now = jiff::Timestamp::now();

@@ -11,7 +11,7 @@ const PHOTOS: u32 = 6;
 const TAG: &str = "holiday/crete";
 
 #[test]
-fn the_app_joins_by_an_invitation_and_what_one_does_all_have() -> Result<(), Failure> {
+fn the_app_joins_by_invitation_and_changes_reach_all_devices() -> Result<(), Failure> {
     let first = Household::found();
     let one = first.serve();
     let second = first.joined("Laptop");

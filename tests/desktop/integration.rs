@@ -35,7 +35,7 @@ fn a_second_start_raises_the_first_window_and_ends() -> Result<(), Failure> {
 }
 
 #[test]
-fn a_library_that_is_in_use_is_said_to_be() -> Result<(), Failure> {
+fn a_library_in_use_is_reported() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = made(&desktop)?;
     let owner = File::open(library.join("lock")).unwrap();
@@ -83,7 +83,7 @@ fn a_library_of_a_newer_version_asks_for_an_update_and_opens_after_it() -> Resul
 }
 
 #[test]
-fn without_a_display_it_says_what_to_do() -> Result<(), Failure> {
+fn the_app_explains_what_to_do_when_there_is_no_display() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let mut command = desktop.program("kinfolio-desktop")?;
     command
@@ -150,7 +150,7 @@ fn a_file_that_was_rejected_is_shown_in_its_folder() -> Result<(), Failure> {
 }
 
 #[test]
-fn the_desktop_starts_it_and_offers_it_as_chosen() -> Result<(), Failure> {
+fn desktop_and_autostart_entries_follow_the_settings() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("the family's 100% \"photos\"");
     run(desktop
@@ -201,7 +201,7 @@ fn the_desktop_starts_it_and_offers_it_as_chosen() -> Result<(), Failure> {
 }
 
 #[test]
-fn the_tray_keeps_it_and_notifications_tell_what_happens() -> Result<(), Failure> {
+fn the_app_stays_in_the_tray_and_sends_notifications() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let mut panel = desktop.panel()?;
     let library = made(&desktop)?;
@@ -231,7 +231,7 @@ fn the_tray_keeps_it_and_notifications_tell_what_happens() -> Result<(), Failure
 }
 
 #[test]
-fn a_window_that_is_closed_stays_in_the_tray_as_chosen() -> Result<(), Failure> {
+fn a_closed_window_stays_in_the_tray_if_configured() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let mut panel = desktop.panel()?;
     let library = made(&desktop)?;

@@ -12,7 +12,7 @@ use harness::videos::{film, jumps, moves};
 const TILE: &str = "[data-testid=timeline] [data-testid=photo-tile]";
 
 #[test]
-fn a_video_moves_jumps_and_closes_its_port() -> Result<(), Failure> {
+fn a_video_plays_seeks_and_closes_its_port() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("library");
     let clip = desktop.folder("clip.mov");

@@ -173,7 +173,7 @@ fn tokens_and_the_password_belong_to_the_household() {
 }
 
 #[test]
-fn a_session_ends_with_what_began_it() {
+fn a_session_ends_when_its_credential_is_revoked() {
     let home = Household::found();
     let token = add_token(&home, "Tablet", "read");
     assert!(

@@ -28,7 +28,7 @@ fn ids(receipt: &Value) -> Vec<String> {
 }
 
 #[test]
-fn a_card_that_is_imported_again_mends_what_is_damaged_here() {
+fn reimporting_a_card_repairs_damaged_originals() {
     let home = Household::found();
     let card = home.sample("card", 4);
     let ids = ids(&import(&home, &card));
@@ -66,7 +66,7 @@ fn preview(node: &Node, id: &str) -> Vec<u8> {
 }
 
 #[test]
-fn no_preview_of_a_damaged_original_stays() {
+fn previews_of_a_damaged_original_are_not_kept() {
     let home = Household::found();
     let card = home.sample("card", 1);
     let id = ids(&import(&home, &card)).remove(0);
@@ -119,7 +119,7 @@ fn import_by_api(home: &Household, paths: &[PathBuf]) -> Value {
 }
 
 #[test]
-fn whatever_is_damaged_each_import_leaves_what_it_reports_whole() {
+fn every_original_that_an_import_reports_is_intact_despite_earlier_damage() {
     let mut prng = Prng::seeded();
     let home = Household::found();
     let folder = home.folder("card");

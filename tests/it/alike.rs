@@ -18,7 +18,7 @@ fn import_in_size(home: &Household, name: &str, pixels: &str) {
 
 /// The same pictures twice, large and small.
 #[test]
-fn the_best_of_those_that_look_alike_is_kept_with_all_that_they_had() {
+fn the_best_duplicate_is_kept_with_the_annotations_of_the_others() {
     let home = Household::found();
     import_in_size(&home, "large", "400000");
     import_in_size(&home, "small", "90000");
@@ -65,7 +65,7 @@ fn the_best_of_those_that_look_alike_is_kept_with_all_that_they_had() {
 
 /// Three sizes of one picture say that one camera took them at one moment.
 #[test]
-fn three_of_a_moment_are_a_burst_until_one_is_gone() {
+fn three_photos_in_quick_succession_are_a_burst_until_one_is_removed() {
     let home = Household::found();
     for (name, pixels) in [("a", "400000"), ("b", "90000"), ("c", "40000")] {
         import_in_size(&home, name, pixels);

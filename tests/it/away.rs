@@ -55,7 +55,7 @@ fn total(client: &Client, query: &str) -> u64 {
 }
 
 #[test]
-fn a_laptop_that_was_away_brings_what_it_did_and_conflicts_show_both_values() {
+fn a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
     let mut three = Three::found();
     let count = edits();
     let photos = count.div_ceil(5);

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 const MEMORY_KB_MAX: u64 = 1_000_000;
 
 #[test]
-fn nothing_stops_the_rest_of_the_folder() {
+fn bad_files_do_not_stop_the_import_of_a_folder() {
     let home = Household::found();
     let samples = home.sample("samples", 2);
     let jpeg = fs::read(files(&samples).pop().unwrap()).unwrap();
@@ -122,7 +122,7 @@ fn nothing_stops_the_rest_of_the_folder() {
 }
 
 #[test]
-fn what_was_named_and_is_not_there_keeps_nothing_else_from_coming() {
+fn a_missing_path_does_not_stop_the_import_of_other_paths() {
     let home = Household::found();
     let (folder, gone) = (home.sample("photos", 2), home.folder("gone"));
     let ran = home

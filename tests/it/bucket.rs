@@ -167,7 +167,7 @@ fn claims_are_listed_while_they_are_held() {
 
 /// What every start of a node that was killed has to bring about.
 #[test]
-fn killed_while_it_uploads_it_goes_on_and_loses_nothing() {
+fn a_node_killed_during_an_upload_resumes_and_loses_nothing() {
     const PHOTOS: u32 = 60;
     for cloud in CLOUDS {
         let emulator = Emulator::start(cloud);
@@ -250,7 +250,7 @@ fn two_devices_store_each_original_once_between_them() {
 }
 
 #[test]
-fn a_bucket_that_is_away_is_told_and_all_else_goes_on() {
+fn an_unreachable_bucket_is_reported_and_everything_else_keeps_working() {
     let emulator = Emulator::start(Cloud::S3);
     let variables = with_bucket(&emulator);
     let url = emulator.url("home");
@@ -282,7 +282,7 @@ fn a_bucket_that_is_away_is_told_and_all_else_goes_on() {
 }
 
 #[test]
-fn wrong_credentials_and_wrong_buckets_are_told_by_name_without_a_secret() {
+fn wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
     let emulator = Emulator::start(Cloud::Azure);
     let url = emulator.url("home");
     let other = url.replace("photos", "fotos");

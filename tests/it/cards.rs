@@ -15,7 +15,7 @@ fn member(client: &Client, name: &str) -> Value {
 }
 
 #[test]
-fn what_only_one_device_holds_is_counted() {
+fn originals_held_by_only_one_device_are_counted() {
     let [(home, node), (_other, other)] = Household::two();
     let client = node.client();
     let there = member(&client, "Laptop")["id"].clone();
@@ -41,7 +41,7 @@ fn what_only_one_device_holds_is_counted() {
 }
 
 #[test]
-fn what_waits_what_is_held_and_how_much_room_there_is_all_are_told() {
+fn pending_edits_held_originals_and_free_space_are_reported_to_all_devices() {
     let first = Household::found();
     let one = first.serve();
     let second = first.joined("Laptop");
@@ -93,7 +93,7 @@ fn what_waits_what_is_held_and_how_much_room_there_is_all_are_told() {
 }
 
 #[test]
-fn the_bucket_s_originals_are_counted() {
+fn originals_in_the_bucket_are_counted() {
     let home = Household::found();
     let folder = home.folder("bucket");
     fs::create_dir(&folder).unwrap();
@@ -109,7 +109,7 @@ fn the_bucket_s_originals_are_counted() {
 }
 
 #[test]
-fn the_recovery_key_and_exports_are_not_for_the_network_and_the_key_stands_in_no_log() {
+fn the_recovery_key_and_exports_are_local_only_and_the_key_is_never_logged() {
     const PATH: &str = "/api/v1/household/recovery-key";
     let home = Household::found();
     let node = home.serve();

@@ -57,7 +57,7 @@ struct Case {
 }
 
 #[test]
-fn ordinary_files_come_in_right() {
+fn ordinary_files_are_imported_correctly() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("it/cases");
     let table = fs::read_to_string(folder.join("cases.toml")).unwrap();
     let table: Table = toml_edit::de::from_str(&table).unwrap();
@@ -202,7 +202,7 @@ fn alike(field: &str, expected: &Value, actual: &Value) -> bool {
 }
 
 #[test]
-fn the_comparison_with_exiftool_names_what_differs() {
+fn the_comparison_with_exiftool_lists_the_differences() {
     let home = Household::found();
     let folder = home.sample("photos", 3);
     let compare = || {

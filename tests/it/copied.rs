@@ -56,7 +56,7 @@ fn well(three: &Three) {
 }
 
 #[test]
-fn a_folder_from_an_earlier_time_is_noticed_by_itself_when_nobody_else_is_there() {
+fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     let mut three = Three::found();
     write(three.node(0), "before");
     well(&three);
@@ -108,7 +108,7 @@ fn a_folder_from_an_earlier_time_is_noticed_by_itself_when_nobody_else_is_there(
 }
 
 #[test]
-fn a_folder_from_an_earlier_time_follows_the_others_that_went_on() {
+fn a_rolled_back_folder_catches_up_with_the_other_devices() {
     let mut three = Three::found();
     well(&three);
     three.nodes[1].take().unwrap().terminate();
@@ -132,7 +132,7 @@ fn a_folder_from_an_earlier_time_follows_the_others_that_went_on() {
 }
 
 #[test]
-fn of_a_device_and_its_copy_only_one_goes_on() {
+fn a_device_and_its_copy_cannot_both_continue() {
     let mut three = Three::found();
     write(three.node(0), "before");
     well(&three);
@@ -176,7 +176,7 @@ fn of_a_device_and_its_copy_only_one_goes_on() {
 /// The folder is copied while its device runs, and the copy is started beside it. A device that shows the
 /// key last is the one that goes on; the other one says so, though it ran all the time.
 #[test]
-fn a_device_that_runs_while_its_copy_is_started_is_told() {
+fn a_running_device_is_warned_when_its_copy_starts() {
     let home = Household::found();
     let here = home.serve();
     let other = home.joined("Attic");
@@ -217,7 +217,7 @@ fn a_device_that_runs_while_its_copy_is_started_is_told() {
 
 /// A household of one device: nobody else knows what a folder may lack, or whether it is a copy.
 #[test]
-fn a_lone_folder_that_was_copied_or_put_back_waits_for_a_person_s_word() {
+fn a_lone_copied_or_rolled_back_folder_waits_for_confirmation() {
     let dir = tempfile::tempdir().unwrap();
     let nas = dir.path().join("nas");
     fs::create_dir(&nas).unwrap();

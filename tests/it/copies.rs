@@ -62,7 +62,7 @@ fn logs(home: &Household) -> String {
 }
 
 #[test]
-fn what_another_device_has_lost_unnoticed_is_mended_before_it_goes_here() {
+fn a_silently_lost_peer_copy_is_repaired_before_the_local_copy_is_dropped() {
     let [(first, one), (second, other)] = Household::two();
     let originals = import(&first, 6);
     all_have(&[&one, &other], &originals, 2);
@@ -83,7 +83,7 @@ fn what_another_device_has_lost_unnoticed_is_mended_before_it_goes_here() {
 }
 
 #[test]
-fn what_the_bucket_has_lost_unnoticed_is_stored_again_before_it_goes_here() {
+fn a_silently_lost_bucket_copy_is_uploaded_again_before_the_local_copy_is_dropped() {
     let home = Household::found();
     let node = home.serve();
     let folder = home.folder("bucket");
@@ -119,7 +119,7 @@ fn what_the_bucket_has_lost_unnoticed_is_stored_again_before_it_goes_here() {
 }
 
 #[test]
-fn a_copy_that_nobody_can_mend_counts_no_more_until_it_is_whole_again() {
+fn an_unrepairable_copy_does_not_count_until_it_is_intact_again() {
     let [(first, one), (second, other)] = Household::two();
     let originals = import(&first, 3);
     all_have(&[&one, &other], &originals, 2);
@@ -144,7 +144,7 @@ fn a_copy_that_nobody_can_mend_counts_no_more_until_it_is_whole_again() {
 }
 
 #[test]
-fn what_went_with_its_only_holder_is_told_and_comes_back_with_its_file() {
+fn originals_lost_with_their_only_holder_are_reported_and_restored_by_reimport() {
     let [(home, node), (laptop, other)] = Household::two();
     home.json(["household", "--placement", "Here=on-demand"]);
     let originals = import(&laptop, 3);

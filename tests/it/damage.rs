@@ -36,7 +36,7 @@ fn everywhere(three: &Three, bytes: &[u8]) -> String {
 }
 
 #[test]
-fn a_damaged_original_is_noticed_when_it_is_read_and_comes_back_from_the_others() {
+fn a_damaged_original_is_detected_on_read_and_restored_from_peers() {
     let three = Three::found();
     let bytes: Vec<u8> = (0..300_000_u32).map(|n| (n * 7 % 251) as u8).collect();
     let id = everywhere(&three, &bytes);
@@ -74,7 +74,7 @@ fn a_damaged_original_is_noticed_when_it_is_read_and_comes_back_from_the_others(
 }
 
 #[test]
-fn a_large_original_that_is_damaged_breaks_off_and_is_whole_the_next_time() {
+fn a_download_of_a_large_damaged_original_aborts_and_succeeds_on_retry() {
     let three = Three::found();
     let bytes: Vec<u8> = (0..40_000_000_u32).map(|n| (n % 253) as u8).collect();
     let id = everywhere(&three, &bytes);
@@ -119,7 +119,7 @@ fn the_bucket_gets_a_good_copy_though_this_device_has_a_damaged_one() {
 }
 
 #[test]
-fn a_device_that_hangs_holds_up_no_original_that_another_one_has() {
+fn a_hung_device_does_not_delay_an_original_that_another_device_has() {
     let three = Three::found();
     let bytes: Vec<u8> = (0..200_000_u32).map(|n| (n % 239) as u8).collect();
     let id = everywhere(&three, &bytes);

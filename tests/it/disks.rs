@@ -125,7 +125,7 @@ fn kept(home: &Household, originals: &BTreeMap<String, Vec<u8>>) -> usize {
 }
 
 #[test]
-fn an_empty_mount_point_is_no_backup_and_no_original_goes_because_of_it() {
+fn an_empty_mount_point_is_not_a_backup_and_causes_no_original_to_be_dropped() {
     for encrypted in [false, true] {
         let backup = Backup::new(encrypted);
         let home = &backup.home;
@@ -214,7 +214,7 @@ fn each_of_two_alternating_disks_restores_the_household() {
 }
 
 #[test]
-fn an_older_disk_says_how_old_it_is_and_names_what_only_the_other_one_holds() {
+fn an_older_disk_reports_its_age_and_the_originals_that_only_the_other_disk_holds() {
     let backup = Backup::new(false);
     let home = &backup.home;
     let node = home.serve();
@@ -263,7 +263,7 @@ fn an_older_disk_says_how_old_it_is_and_names_what_only_the_other_one_holds() {
 }
 
 #[test]
-fn a_backup_from_last_year_in_the_place_of_todays_is_noticed_and_completed() {
+fn a_backup_replaced_by_a_year_old_copy_is_detected_and_completed() {
     for running in [false, true] {
         let backup = Backup::new(false);
         let home = &backup.home;
@@ -329,7 +329,7 @@ fn an_import_on_a_restored_device_waits_for_the_backup() {
 
 /// One original that is missing is a sign that there may be more.
 #[test]
-fn a_backup_that_lost_one_original_is_checked_for_all() {
+fn one_missing_original_triggers_a_check_of_the_whole_backup() {
     let backup = Backup::new(false);
     let home = &backup.home;
     let node = home.serve();
@@ -358,7 +358,7 @@ fn a_backup_that_lost_one_original_is_checked_for_all() {
 
 /// As the released version left them.
 #[test]
-fn backups_without_a_mark_are_taken_over_by_what_they_hold() {
+fn backups_without_a_marker_are_adopted_based_on_their_contents() {
     let backup = Backup::new(false);
     let home = &backup.home;
     let node = home.serve();
@@ -407,7 +407,7 @@ fn backups_without_a_mark_are_taken_over_by_what_they_hold() {
 
 /// Damaged files are no other disk: what can be mended is.
 #[test]
-fn a_damaged_mark_is_told_and_the_disk_can_be_added_again() {
+fn a_damaged_marker_is_reported_and_the_disk_can_be_added_again() {
     let backup = Backup::new(false);
     let home = &backup.home;
     let node = home.serve();

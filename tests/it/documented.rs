@@ -32,7 +32,7 @@ fn anchor(heading: &str) -> String {
 }
 
 #[test]
-fn links_between_the_pages_lead_somewhere() {
+fn links_in_the_docs_resolve() {
     let mut links = 0;
     for (page, text) in pages() {
         for link in text.split("](").skip(1) {
@@ -63,7 +63,7 @@ fn links_between_the_pages_lead_somewhere() {
 
 /// Paths are relative to the project or to `src-tauri/crates/`, there also without `src/`.
 #[test]
-fn code_that_the_pages_name_exists() {
+fn code_mentioned_in_the_docs_exists() {
     let mut files = 0;
     for (page, text) in pages() {
         let quoted = text.split('`').skip(1).step_by(2);
@@ -94,7 +94,7 @@ fn help(of: &[&str]) -> Option<String> {
 }
 
 #[test]
-fn commands_in_the_pages_exist_with_their_options() {
+fn commands_in_the_docs_exist_with_their_options() {
     let mut commands = 0;
     for (page, text) in pages() {
         let shell = text.split("```sh\n").skip(1);

@@ -78,7 +78,7 @@ fn flip_bits(home: &Household, stride: usize) -> usize {
 }
 
 #[test]
-fn the_script_comes_to_the_same_tip_and_finds_what_is_changed_or_missing() {
+fn the_script_computes_the_same_tip_and_detects_changed_or_missing_data() {
     let home = with_long_history();
     let (text, verified) = (dump(&home), home.json(["verify"]));
     let told = check(&home, &text).succeeded().stdout;

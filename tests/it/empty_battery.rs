@@ -7,7 +7,7 @@ use harness::library::{Household, eventually};
 use serde_json::json;
 
 #[test]
-fn a_clock_in_1970_loses_nothing_and_is_told() {
+fn a_clock_in_1970_loses_nothing_and_is_reported() {
     let home = Household::found();
     let (before, during) = (home.large_sample("before", 3), home.folder("during"));
     home.run(["import", before.to_str().unwrap()]).succeeded();

@@ -56,7 +56,7 @@ fn ids(home: &Household, query: &str) -> Vec<String> {
 }
 
 #[test]
-fn originals_come_out_as_they_were_with_words_that_exiftool_reads() {
+fn originals_are_exported_unchanged_with_details_that_exiftool_reads() {
     let home = Household::found();
     let folder = home.sample("sample", 6);
     home.run(["import", folder.to_str().unwrap()]).succeeded();
@@ -333,7 +333,7 @@ fn a_takeout_brings_its_albums_dates_and_places() {
 }
 
 #[test]
-fn a_broken_sidecar_is_told_and_a_takeout_without_json_imports() {
+fn a_broken_sidecar_is_reported_and_a_takeout_without_json_is_imported() {
     let home = Household::found();
     let sample = home.sample("sample", 2);
     let photos = paths(&sample);
@@ -379,7 +379,7 @@ fn ended(client: &Client, job: &Value) -> Value {
 }
 
 #[test]
-fn the_api_exports_as_a_job_and_tells_how_it_goes() {
+fn the_api_exports_as_a_job_and_reports_progress() {
     let home = Household::found();
     let folder = home.sample("sample", 6);
     home.run(["import", folder.to_str().unwrap()]).succeeded();
@@ -496,7 +496,7 @@ fn the_api_exports_as_a_job_and_tells_how_it_goes() {
 }
 
 #[test]
-fn a_cancelled_export_leaves_what_is_whole_and_nothing_else() {
+fn a_cancelled_export_leaves_only_complete_files() {
     let home = Household::found();
     let folder = home.sample("sample", 2);
     // Large enough to be met on its way.
@@ -541,7 +541,7 @@ fn a_cancelled_export_leaves_what_is_whole_and_nothing_else() {
 }
 
 #[test]
-fn what_cannot_be_exported_is_named_and_the_rest_goes_on() {
+fn files_that_cannot_be_exported_are_listed_and_the_export_continues() {
     let home = Household::found();
     let folder = home.sample("sample", 3);
     let large: Vec<u8> = (0..6 << 20)

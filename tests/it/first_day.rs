@@ -175,7 +175,7 @@ fn one_flipped_bit_in_the_chain_is_found() {
 }
 
 #[test]
-fn what_is_derived_may_be_lost_or_damaged() {
+fn lost_or_damaged_derived_data_is_rebuilt() {
     let home = Household::found();
     let folder = home.sample("photos", 6);
     home.json([
@@ -200,7 +200,7 @@ fn what_is_derived_may_be_lost_or_damaged() {
 }
 
 #[test]
-fn init_refuses_what_is_there() {
+fn init_refuses_to_overwrite_existing_data() {
     let home = Household::found();
     let check = |root: &std::path::Path, says: &str| {
         let ran = ran(kinfolio()

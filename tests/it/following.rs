@@ -33,7 +33,7 @@ fn events(node: &Node, token: &str, header: &str) -> impl Iterator<Item = String
 }
 
 #[test]
-fn a_program_that_was_away_gets_every_change() {
+fn a_client_that_was_offline_gets_every_change() {
     let home = Household::found();
     let (token, node) = (add_token(&home, "Mirror", "read"), home.serve());
     let seen = add(&node, "seen");
@@ -79,7 +79,7 @@ fn a_program_that_was_away_gets_every_change() {
 }
 
 #[test]
-fn of_several_changes_to_one_version_only_one_is_written() {
+fn only_one_of_several_changes_to_the_same_version_is_written() {
     let home = Household::found();
     let node = home.serve();
     let path = format!("/api/v1/photos/{}", add(&node, "photo"));

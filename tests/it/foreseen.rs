@@ -27,7 +27,7 @@ fn undoing(client: &Client) -> Value {
 }
 
 #[test]
-fn a_device_that_alone_has_originals_is_not_removed_without_a_word() {
+fn removing_the_only_holder_of_originals_needs_confirmation() {
     let [(home, node), (laptop, other)] = Household::two();
     home.json(["household", "--placement", "Here=on-demand"]);
     let ids = import(&laptop, 3);
@@ -65,7 +65,7 @@ fn a_device_that_alone_has_originals_is_not_removed_without_a_word() {
 }
 
 #[test]
-fn originals_that_would_exist_once_are_told_before_a_device_keeps_fewer() {
+fn a_placement_change_warns_of_originals_that_would_have_only_one_copy() {
     let [(home, node), (_laptop, _other)] = Household::two();
     import(&home, 4);
     counted(&node.client(), "Here", "paired_originals", 4);
@@ -79,7 +79,7 @@ fn originals_that_would_exist_once_are_told_before_a_device_keeps_fewer() {
 }
 
 #[test]
-fn a_purge_tells_which_devices_may_still_have_a_word() {
+fn a_purge_lists_unreachable_devices() {
     let [(home, node), (_laptop, other)] = Household::two();
     let ids = import(&home, 2);
     let client = node.client();
@@ -107,7 +107,7 @@ fn a_purge_tells_which_devices_may_still_have_a_word() {
 }
 
 #[test]
-fn an_undo_tells_which_photos_stay_without_an_original() {
+fn an_undo_reports_photos_whose_original_is_lost() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -138,7 +138,7 @@ fn an_undo_tells_which_photos_stay_without_an_original() {
 
 /// Two of three are there. Without the second, nobody could change anything until the third is back.
 #[test]
-fn a_device_that_the_rest_cannot_go_on_without_stays() {
+fn a_device_needed_for_the_quorum_cannot_be_removed() {
     let mut three = Three::found();
     three.kill(2);
     eventually("it is missed", || {

@@ -58,7 +58,7 @@ fn ends(mut command: Command) -> (i32, String) {
 }
 
 #[test]
-fn what_cannot_follow_says_so_and_reading_goes_on() {
+fn commands_report_a_full_disk_and_reads_keep_working() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
         return;

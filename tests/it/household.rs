@@ -9,7 +9,7 @@ use harness::three::Three;
 use serde_json::json;
 
 #[test]
-fn what_one_device_does_all_have() {
+fn changes_on_one_device_reach_all_devices() {
     let mut three = Three::found();
     let folder = three.homes[0].sample("photos", 12);
     let receipt = three.homes[0].json([
@@ -84,7 +84,7 @@ fn what_one_device_does_all_have() {
 }
 
 #[test]
-fn nobody_joins_with_an_invitation_that_was_used_or_altered_and_a_removed_device_is_out() {
+fn used_or_altered_invitations_and_removed_devices_are_rejected() {
     let first = Household::found();
     let deaf = first.run(["invite"]);
     assert_eq!(deaf.code, Some(1));

@@ -206,7 +206,7 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
 }
 
 #[test]
-fn the_command_line_uploads_a_folder_with_albums_and_then_nothing() {
+fn the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
     let home = Household::found();
     let node = home.serve();
     home.run(["phones", "on"]).succeeded();

@@ -60,7 +60,7 @@ const ITEMS: &str = "/api/v1/search?group=true&q=";
 const TRASH: &str = "is:trashed";
 
 #[test]
-fn a_photo_and_its_video_are_one_for_people_and_two_for_programs() {
+fn a_photo_and_its_video_are_one_item_when_grouped_and_two_files_otherwise() {
     let home = Household::found();
     let years_later = "2031-01-01T00:00:00+0000".to_owned();
     let (photo, _) = imported(&home, |taken| vec![taken.to_owned(), years_later.clone()]);

@@ -67,7 +67,7 @@ fn an_import_killed_at_random_moments() {
 }
 
 #[test]
-fn a_node_that_was_killed_takes_its_import_up_again() {
+fn a_killed_node_resumes_its_import() {
     let home = Household::found();
     let folder = home.large_sample("photos", PHOTOS);
     let node = home.serve();

@@ -34,18 +34,18 @@ fn experiment(nodes: u32, entries: u32, more: &[&str]) -> Value {
 }
 
 #[test]
-fn three_processes_come_to_one_chain() {
+fn three_processes_agree_on_one_chain() {
     experiment(3, 9_000, &[]);
 }
 
 #[test]
-fn five_and_seven_processes_come_to_one_chain() {
+fn five_and_seven_processes_agree_on_one_chain() {
     experiment(5, 5_000, &[]);
     experiment(7, 5_000, &[]);
 }
 
 #[test]
-fn a_process_that_is_killed_half_way_and_started_again_comes_to_the_same_chain() {
+fn a_killed_and_restarted_process_reaches_the_same_chain() {
     experiment(3, 9_000, &["--kill-one"]);
 }
 

@@ -69,7 +69,7 @@ impl<'a> Expression<'a> {
 }
 
 #[test]
-fn expressions_are_read_as_spdx_means_them() {
+fn expressions_are_evaluated_according_to_spdx() {
     let allowed = ["MIT", "ISC", "Apache-2.0 WITH LLVM-exception"].map(str::to_owned);
     let check = |text: &str, expect: bool| {
         assert_eq!(Expression::is_allowed(text, &allowed), expect, "{text}");

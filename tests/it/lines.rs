@@ -72,7 +72,7 @@ fn all_is_there(client: &Client) {
 /// Two of three devices are lost after they have put blocks into the bucket that the third has never
 /// seen. It goes on, the bucket takes that in beside the old line, and leads to it.
 #[test]
-fn a_survivor_that_was_cut_off_has_a_line_of_its_own_in_the_bucket() {
+fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     let dir = tempfile::tempdir().unwrap();
     let place = Place::made(dir.path().join("nas"));
     let first = Household::found();
@@ -163,7 +163,7 @@ fn edit(home: &Household, text: &str) -> Ran {
 
 /// A device that was thought lost, and went on in the ledger that the restored one has left.
 #[test]
-fn a_ledger_that_goes_on_beside_the_one_that_is_restored_is_named() {
+fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let place = Place::made(dir.path().join("nas"));
     let home = Household::found();
@@ -212,7 +212,7 @@ fn a_ledger_that_goes_on_beside_the_one_that_is_restored_is_named() {
 }
 
 #[test]
-fn of_two_devices_that_were_restored_from_one_bucket_one_goes_on() {
+fn only_one_of_two_devices_restored_from_the_same_bucket_continues() {
     let dir = tempfile::tempdir().unwrap();
     let place = Place::made(dir.path().join("nas"));
     let home = Household::found();
@@ -279,7 +279,7 @@ fn of_two_devices_that_were_restored_from_one_bucket_one_goes_on() {
 }
 
 #[test]
-fn what_the_bucket_loses_of_the_ledger_is_told_and_written_again() {
+fn ledger_data_lost_from_the_bucket_is_reported_and_uploaded_again() {
     let dir = tempfile::tempdir().unwrap();
     let place = Place::made(dir.path().join("nas"));
     let home = Household::found();

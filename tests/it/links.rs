@@ -247,7 +247,7 @@ fn a_link_gives_copies_by_default_follows_its_album_and_expires() {
 }
 
 #[test]
-fn guests_add_photos_but_no_other_files_and_none_of_five_gigabytes() {
+fn guests_can_add_photos_but_not_other_files_or_five_gigabyte_files() {
     let home = Household::found();
     let node = home.serve();
     add_to(&node.client(), "Lake", 10);

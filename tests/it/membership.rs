@@ -40,7 +40,7 @@ fn listing(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn an_invitation_that_is_withdrawn_lets_nobody_in() {
+fn a_withdrawn_invitation_is_rejected() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -155,7 +155,7 @@ fn a_newcomer_waits_until_somebody_has_compared_the_check_words() {
 }
 
 #[test]
-fn an_invitation_is_asked_for_by_an_object_and_by_nothing_else() {
+fn an_invitation_request_must_be_a_json_object() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -175,7 +175,7 @@ fn an_invitation_is_asked_for_by_an_object_and_by_nothing_else() {
 }
 
 #[test]
-fn names_are_told_apart_and_hide_nothing() {
+fn device_names_are_unique_and_have_no_hidden_characters() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -217,7 +217,7 @@ fn names_are_told_apart_and_hide_nothing() {
 }
 
 #[test]
-fn a_device_is_removed_by_its_name_or_enough_of_its_id_and_leaves_no_check_words() {
+fn a_device_is_removed_by_name_or_id_prefix_and_leaves_no_check_words() {
     let home = Household::found();
     let _node = home.serve();
     join(&home, "second", &invite(&home), Some("Second")).succeeded();
@@ -241,7 +241,7 @@ fn a_device_is_removed_by_its_name_or_enough_of_its_id_and_leaves_no_check_words
 }
 
 #[test]
-fn a_joining_that_comes_to_nothing_leaves_nothing() {
+fn a_failed_join_leaves_nothing_behind() {
     let home = Household::found();
     let node = home.serve();
     let invitation = invite(&home);

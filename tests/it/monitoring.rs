@@ -156,7 +156,7 @@ fn a_collector_gets_logs_metrics_and_spans() {
 }
 
 #[test]
-fn the_log_goes_to_stdout_if_that_is_wanted() {
+fn the_log_goes_to_stdout_if_configured() {
     let (home, address) = (Household::found(), free_address());
     let mut serve = home.command([
         "serve",

@@ -109,7 +109,7 @@ fn the_archives_of_a_takeout_are_imported_together_and_a_missing_part_is_named()
 }
 
 #[test]
-fn digikam_brings_what_only_its_database_knows() {
+fn a_digikam_import_includes_details_stored_only_in_its_database() {
     let home = Household::found();
     let folder = made("digikam", &home);
     let before = contents(&folder);
@@ -140,7 +140,7 @@ fn digikam_brings_what_only_its_database_knows() {
 }
 
 #[test]
-fn apple_photos_brings_names_albums_and_people_but_not_its_trash() {
+fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
     let home = Household::found();
     let library = made("apple", &home).join("Photos Library.photoslibrary");
     let before = contents(&library.join("database"));

@@ -104,7 +104,7 @@ fn at_terminal(home: &Household, args: &[&str], answer: &str) -> Option<Ran> {
 }
 
 #[test]
-fn a_name_means_that_file_and_no_other_that_its_words_fit() {
+fn a_file_name_selects_only_that_file_and_not_other_search_matches() {
     let (home, _) = library(&["Canon.jpg"]);
     let edited = home.json(["edit", "Canon.jpg", "--trash", "on"]);
     assert_eq!(edited["photos"], 1);
@@ -129,7 +129,7 @@ fn a_name_means_that_file_and_no_other_that_its_words_fit() {
 }
 
 #[test]
-fn names_are_taken_as_the_file_system_has_them() {
+fn file_names_match_with_case_quotes_folders_and_unicode_normalisation() {
     let (home, folder) = library(&[
         "Canon.jpg",
         "canon.jpg",
@@ -180,7 +180,7 @@ fn names_are_taken_as_the_file_system_has_them() {
 }
 
 #[test]
-fn a_name_that_no_photo_has_changes_none() {
+fn an_unknown_file_name_changes_no_photo() {
     let (home, _) = library(&["beach.jpg"]);
     let refused = home.run(["edit", "Canon.jpg", "--trash", "on"]).exited(1);
     let said = &refused.stderr;
@@ -210,7 +210,7 @@ fn a_name_that_no_photo_has_changes_none() {
 }
 
 #[test]
-fn words_are_asked_about_at_a_terminal_only() {
+fn an_edit_by_search_words_asks_for_confirmation_only_at_a_terminal() {
     let (home, _) = library(&["Canon.jpg"]);
     let many = format!("{PHOTOS} photos");
     let edit = ["edit", "canon", "--trash", "on"];
@@ -240,7 +240,7 @@ fn words_are_asked_about_at_a_terminal_only() {
 }
 
 #[test]
-fn the_api_tells_which_photos_a_name_means() {
+fn the_api_resolves_a_file_name_to_photos() {
     let (home, _) = library(&["Canon.jpg"]);
     let node = home.serve();
     let client = node.client();

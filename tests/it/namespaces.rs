@@ -78,7 +78,7 @@ impl Machines {
 }
 
 #[test]
-fn both_sides_of_a_cut_go_on_and_all_of_it_is_there_when_it_is_healed() {
+fn both_sides_of_a_partition_continue_and_converge_when_it_heals() {
     let Some(machines) = Machines::found(3) else {
         return;
     };
@@ -131,7 +131,7 @@ fn both_sides_of_a_cut_go_on_and_all_of_it_is_there_when_it_is_healed() {
 }
 
 #[test]
-fn of_two_devices_one_sleeps_and_what_the_other_wrote_is_decided_when_it_wakes() {
+fn edits_written_while_one_of_two_devices_sleeps_are_committed_when_it_wakes() {
     let Some(machines) = Machines::found(2) else {
         return;
     };
@@ -154,7 +154,7 @@ fn of_two_devices_one_sleeps_and_what_the_other_wrote_is_decided_when_it_wakes()
 }
 
 #[test]
-fn devices_that_both_have_other_addresses_find_each_other_by_themselves() {
+fn devices_find_each_other_after_both_change_address() {
     let Some(machines) = Machines::found(2) else {
         return;
     };
@@ -176,7 +176,7 @@ fn devices_that_both_have_other_addresses_find_each_other_by_themselves() {
 }
 
 #[test]
-fn whichever_device_is_killed_or_cut_off_no_acknowledged_edit_is_lost_and_none_comes_twice() {
+fn no_acknowledged_edit_is_lost_or_duplicated_when_any_device_is_killed_or_cut_off() {
     let Some(mut machines) = Machines::found(3) else {
         return;
     };

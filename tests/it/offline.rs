@@ -121,7 +121,7 @@ fn shows(client: &Client, id: &str, field: &str, value: &Value) {
 }
 
 #[test]
-fn what_is_done_alone_shows_at_once_and_is_done_once() {
+fn offline_edits_show_immediately_and_are_applied_once() {
     let (couple, [first, second]) = Couple::together();
     let (here, there) = (first.client(), second.client());
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();
@@ -223,7 +223,7 @@ fn what_is_done_alone_shows_at_once_and_is_done_once() {
 }
 
 #[test]
-fn whoever_disagrees_is_told_and_undo_reaches_everybody() {
+fn conflicts_are_reported_and_undo_reaches_every_device() {
     let (couple, [first, second]) = Couple::together();
     let (here, there) = (first.client(), second.client());
     let id = upload(&here, "one")["id"].as_str().unwrap().to_owned();
@@ -321,7 +321,7 @@ fn whoever_disagrees_is_told_and_undo_reaches_everybody() {
 /// The other device is lost for good: this one goes on by a word of its owner, and should the other
 /// come back after all, it follows, and nothing that either had is lost or there twice.
 #[test]
-fn who_lost_the_other_device_goes_on() {
+fn a_device_continues_after_losing_the_other_device() {
     let (couple, [first, second]) = Couple::together();
     let (here, there) = (first.client(), second.client());
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();
@@ -389,7 +389,7 @@ fn who_lost_the_other_device_goes_on() {
 /// Both went on alone, each by a word of its owner: neither goes with the other by itself, and a person
 /// says which one does, on the command line.
 #[test]
-fn of_two_that_went_on_alone_a_person_says_which_one_follows() {
+fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     let (couple, [first, second]) = Couple::together();
     let (here, there) = (first.client(), second.client());
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();

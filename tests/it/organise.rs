@@ -112,7 +112,7 @@ fn a_tag_is_renamed_everywhere_in_one_edit_and_back() {
 }
 
 #[test]
-fn who_was_away_means_the_new_name() {
+fn devices_converge_after_an_edit_concurrent_with_a_rename() {
     let [(_home, here), (_other, there)] = Household::two();
     let (one, two) = (here.client(), there.client());
     let ids = ["a", "b"].map(|text| upload(&one, text));
@@ -274,7 +274,7 @@ fn searches_are_saved_for_the_household() {
 
 /// The map's clusters are what lies there, whatever the zoom, across the date line and at the poles.
 #[test]
-fn the_map_the_places_and_what_may_be_meant() {
+fn map_clusters_places_and_suggestions_match_the_photos() {
     let (_home, node) = serving();
     let client = node.client();
     let spots = [
@@ -407,7 +407,7 @@ fn ok(answer: Answer) {
 
 /// A person who writes a label or a field in another case means the one that there is.
 #[test]
-fn labels_and_fields_are_one_whatever_their_case() {
+fn labels_and_fields_are_case_insensitive() {
     let (home, node) = serving();
     let client = node.client();
     let id = upload(&client, "one");
@@ -460,7 +460,7 @@ fn labels_and_fields_are_one_whatever_their_case() {
 
 /// A few words are one query, as in a search; nothing at all is not everything.
 #[test]
-fn an_edit_changes_what_a_search_of_the_same_words_finds() {
+fn an_edit_selects_the_same_photos_as_a_search_with_the_same_words() {
     let (home, node) = serving();
     let client = node.client();
     for name in ["red sea", "red house", "blue sea"] {

@@ -6,7 +6,7 @@ use harness::library::Household;
 use insta::assert_snapshot;
 
 #[test]
-fn what_people_read() {
+fn human_readable_output_matches_the_snapshots() {
     let home = Household::found();
     let folder = home.large_sample("photos", 4);
     let shown = |args: &[&OsStr]| {

@@ -62,7 +62,7 @@ fn recorder(to: SocketAddr) -> (SocketAddr, mpsc::Receiver<Vec<u8>>) {
 }
 
 #[test]
-fn a_recorded_joining_opens_no_door_when_it_is_played_again() {
+fn a_replayed_join_is_rejected() {
     let home = Household::found();
     let node = home.serve();
     let text = home.run(["invite"]).succeeded().stdout;
@@ -118,7 +118,7 @@ fn fetched(key: &SigningKey, home: &Household, node: &Node, id: &str) -> Result<
 }
 
 #[test]
-fn strangers_and_removed_devices_get_no_file_and_are_written_of() {
+fn unknown_and_removed_devices_get_no_files_and_are_logged() {
     let home = Household::found();
     let node = home.serve();
     let upload = node

@@ -16,7 +16,7 @@ fn append(node: &Client, text: &str) {
 }
 
 #[test]
-fn nonsense_at_the_door_is_counted_and_the_node_serves_on() {
+fn garbage_on_the_peer_port_is_counted_and_the_node_keeps_serving() {
     let home = Household::found();
     let serving = home.serve();
     let node = serving.client();
@@ -39,7 +39,7 @@ fn nonsense_at_the_door_is_counted_and_the_node_serves_on() {
 
 /// A person who copies a device's folder can show its key, to that very device too.
 #[test]
-fn a_copy_of_this_device_is_refused_told_so_and_counted() {
+fn a_copy_of_this_device_is_rejected_notified_and_counted() {
     let home = Household::found();
     let serving = home.serve();
     let node = serving.client();

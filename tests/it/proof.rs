@@ -208,7 +208,7 @@ fn every_tip_is_proved_to_continue_earlier_ones_and_no_flipped_bit_passes() {
 }
 
 #[test]
-fn what_cannot_be_proved_is_said_in_words() {
+fn impossible_proof_requests_are_explained() {
     let home = Household::found();
     let serving = home.serve();
     let node = serving.client();

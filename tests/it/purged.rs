@@ -59,7 +59,7 @@ fn said(client: &Client, of: &str) -> Vec<String> {
 }
 
 #[test]
-fn one_device_deletes_it_for_all_and_what_comes_again_is_stored_again() {
+fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_it() {
     let dir = tempfile::tempdir().unwrap();
     let nas = dir.path().join("nas");
     fs::create_dir(&nas).unwrap();
@@ -131,7 +131,7 @@ fn stored(folder: &Path, id: &str) -> Vec<PathBuf> {
 /// While the bucket is away a photo is purged, another one is, too, and comes again. All of that
 /// outlives a restart, and in the end the bucket holds what the household holds.
 #[test]
-fn a_bucket_that_was_away_comes_to_hold_what_the_household_holds() {
+fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     let dir = tempfile::tempdir().unwrap();
     let (nas, away) = (dir.path().join("nas"), dir.path().join("away"));
     fs::create_dir(&nas).unwrap();

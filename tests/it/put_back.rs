@@ -19,7 +19,7 @@ fn caption(node: &Node, id: &str) -> String {
 }
 
 #[test]
-fn a_library_goes_on_after_a_backup_was_copied_over_it_while_it_ran() {
+fn a_library_continues_after_a_backup_is_copied_over_it_while_it_runs() {
     let home = Household::found();
     let photos = home.sample("photos", 3);
     let receipt = home.json(["import".as_ref(), photos.as_os_str()]);

@@ -39,7 +39,7 @@ fn redo_repeats_what_was_undone_until_something_else_is_done() {
 }
 
 #[test]
-fn redo_keeps_what_another_device_has_changed_since() {
+fn redo_keeps_later_changes_from_another_device() {
     let [(home, one), (_other, two)] = Household::two();
     let (here, there) = (one.client(), two.client());
     let ids = ["a", "b"].map(|text| upload(&here, "a.txt", text.as_bytes()));

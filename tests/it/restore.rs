@@ -165,7 +165,7 @@ fn goes_on(new: &Household, place: &Place, photos: u32) {
 
 /// What was purged is not missed, and does not come back.
 #[test]
-fn what_was_purged_stays_away() {
+fn purged_photos_are_not_restored() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("bucket");
     let place = Place::folder(&folder);
@@ -198,7 +198,7 @@ fn what_was_purged_stays_away() {
 }
 
 #[test]
-fn a_household_comes_back_from_its_bucket_and_its_key_alone() {
+fn a_household_is_restored_from_only_its_bucket_and_key() {
     let dir = tempfile::tempdir().unwrap();
     comes_back(&Place::folder(&dir.path().join("plain")));
     comes_back(&Place::folder(&dir.path().join("sealed")).encrypted());
@@ -207,7 +207,7 @@ fn a_household_comes_back_from_its_bucket_and_its_key_alone() {
 }
 
 #[test]
-fn a_backup_that_has_moved_says_what_the_settings_name() {
+fn restoring_from_a_moved_backup_reports_the_configured_address() {
     let dir = tempfile::tempdir().unwrap();
     let [old, moved] = ["old", "moved"].map(|name| dir.path().join(name));
     let (place, new_place) = (Place::folder(&old), Place::folder(&moved));
@@ -230,7 +230,7 @@ fn a_backup_that_has_moved_says_what_the_settings_name() {
 }
 
 #[test]
-fn a_household_comes_back_from_a_cloud() {
+fn a_household_is_restored_from_a_cloud() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
         let places = [
@@ -253,7 +253,7 @@ fn segments(folder: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn two_devices_put_one_ledger_there() {
+fn two_devices_upload_one_ledger_to_the_bucket() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let place = Place::folder(&folder);
@@ -289,7 +289,7 @@ fn two_devices_put_one_ledger_there() {
 }
 
 #[test]
-fn a_device_on_its_own_takes_from_the_bucket_what_another_one_put_there() {
+fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
     let dir = tempfile::tempdir().unwrap();
     let place = Place::folder(&dir.path().join("nas"));
     let first = Household::found();
@@ -366,7 +366,7 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
 }
 
 #[test]
-fn another_history_and_another_household_in_the_bucket_are_told() {
+fn a_different_history_or_household_in_the_bucket_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let place = Place::folder(&folder);

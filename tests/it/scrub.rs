@@ -39,7 +39,7 @@ fn device(home: &Household) -> String {
 }
 
 #[test]
-fn what_is_damaged_on_one_device_is_named_and_comes_back_from_the_other() {
+fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     let first = Household::found();
     let one = first.serve();
     let second = first.joined("Laptop");
@@ -132,7 +132,7 @@ fn what_is_damaged_on_one_device_is_named_and_comes_back_from_the_other() {
 }
 
 #[test]
-fn a_device_that_is_started_every_day_comes_to_its_scrub() {
+fn a_device_that_is_restarted_daily_still_runs_its_scrub() {
     let home = Household::found();
     let folder = home.sample("photos", 3);
     home.json(["import".as_ref(), folder.as_os_str()]);

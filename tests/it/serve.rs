@@ -19,7 +19,7 @@ fn with_photos(count: u32) -> (Household, Node, Vec<String>) {
 }
 
 #[test]
-fn it_says_that_it_is_ready_and_ends_when_told() {
+fn the_server_reports_readiness_and_shuts_down_on_a_signal() {
     let home = Household::found();
     let node = home.serve();
     let device = home.json(["status"])["device"]["id"]
@@ -71,7 +71,7 @@ fn kinfolio_serve(home: &Household, args: &[&str]) -> harness::library::Ran {
 }
 
 #[test]
-fn only_those_with_the_token_are_let_in() {
+fn requests_need_the_token() {
     let (home, node, ids) = with_photos(1);
     let stranger = node.stranger();
     assert_eq!(stranger.get("/healthz").is(200).json()["status"], "ok");
@@ -131,7 +131,7 @@ fn only_those_with_the_token_are_let_in() {
 }
 
 #[test]
-fn it_says_no_in_one_way() {
+fn all_error_responses_have_the_same_format() {
     let (_home, node, ids) = with_photos(1);
     let client = node.client();
     let photo = format!("/api/v1/photos/{}", ids[0]);
@@ -424,7 +424,7 @@ fn uploads() {
 }
 
 #[test]
-fn edits_are_seen_at_once_and_told_to_listeners() {
+fn edits_are_visible_immediately_and_sent_to_listeners() {
     let (_home, node, ids) = with_photos(3);
     let client = node.client();
     let photo = format!("/api/v1/photos/{}", ids[0]);
@@ -515,7 +515,7 @@ fn edits_are_seen_at_once_and_told_to_listeners() {
 }
 
 #[test]
-fn the_description_is_the_one_that_the_ui_was_generated_from() {
+fn the_openapi_document_matches_the_one_that_the_ui_was_generated_from() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -542,7 +542,7 @@ fn the_description_is_the_one_that_the_ui_was_generated_from() {
 }
 
 #[test]
-fn every_answer_carries_its_guards() {
+fn every_response_has_security_headers() {
     let home = Household::found();
     let node = home.serve();
     for path in ["/", "/healthz", "/api/v1/ledger", "/api/v1/nothing"] {

@@ -29,7 +29,7 @@ fn copies(client: &Client, id: &str) -> usize {
 }
 
 #[test]
-fn what_one_device_changes_is_in_force_on_all_and_what_cannot_be_is_refused() {
+fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
     let [(first, one), (second, other)] = Household::two();
     let laptop = device(&second);
     let before = first.json(["household"]);
@@ -123,7 +123,7 @@ fn what_one_device_changes_is_in_force_on_all_and_what_cannot_be_is_refused() {
 
 /// As on a server that runs in UTC.
 #[test]
-fn the_time_zone_at_home_counts_where_none_else_is_known() {
+fn the_household_time_zone_is_used_when_no_other_is_known() {
     let home = Household::found();
     let import = |name: &str| {
         let path = home.folder(name);
@@ -148,7 +148,7 @@ fn the_time_zone_at_home_counts_where_none_else_is_known() {
 }
 
 #[test]
-fn a_device_lets_go_of_what_another_holds_and_never_both_of_the_last_copies() {
+fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
     let [(first, one), (second, other)] = Household::two();
     let ids = import(&first, 6);
     for node in [&one, &other] {
@@ -211,7 +211,7 @@ fn a_device_lets_go_of_what_another_holds_and_never_both_of_the_last_copies() {
 }
 
 #[test]
-fn what_is_purged_goes_everywhere_and_a_last_copy_only_by_name() {
+fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
     let [(first, one), (second, other)] = Household::two();
     let ids = import(&first, 4);
     let client = one.client();

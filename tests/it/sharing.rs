@@ -8,7 +8,7 @@ use harness::library::Household;
 use serde_json::json;
 
 #[test]
-fn commands_speak_to_the_node_that_owns_the_library() {
+fn commands_are_sent_to_the_node_that_owns_the_library() {
     let home = Household::found();
     let folder = home.sample("photos", 5);
     let node = home.serve();

@@ -73,7 +73,7 @@ fn ids(home: &Household) -> Vec<String> {
 }
 
 #[test]
-fn a_sidecar_comes_out_whole_with_what_people_changed() {
+fn a_sidecar_is_exported_in_full_with_user_changes() {
     let home = Household::found();
     let source = photo(&home, "in");
     // The file itself has what people remove later.
@@ -215,7 +215,7 @@ fn a_sidecar_comes_out_whole_with_what_people_changed() {
 }
 
 #[test]
-fn a_damaged_sidecar_goes_out_as_it_came() {
+fn a_damaged_sidecar_is_exported_unchanged() {
     let home = Household::found();
     let source = photo(&home, "in");
     let damaged = "<x:xmpmeta xmlns:x='adobe:ns:meta/'><broken";
@@ -233,7 +233,7 @@ fn a_damaged_sidecar_goes_out_as_it_came() {
 }
 
 #[test]
-fn the_time_of_a_file_is_no_capture_date() {
+fn a_file_time_is_not_exported_as_a_capture_date() {
     let home = Household::found();
     let folder = home.folder("in");
     fs::create_dir_all(&folder).unwrap();

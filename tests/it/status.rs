@@ -32,7 +32,7 @@ fn with_missing_bucket() -> (Household, Node, std::path::PathBuf, String) {
 }
 
 #[test]
-fn the_bucket_is_told_with_what_waits_for_it_also_while_it_is_away() {
+fn status_shows_the_bucket_and_its_backlog_even_while_it_is_unreachable() {
     let home = Household::found();
     let _node = home.serve();
     assert!(home.json(["status"])["bucket"].is_null());
@@ -71,7 +71,7 @@ fn the_bucket_is_told_with_what_waits_for_it_also_while_it_is_away() {
 }
 
 #[test]
-fn a_bucket_that_holds_something_is_not_made_one_of_the_other_kind() {
+fn encryption_cannot_be_switched_on_a_non_empty_bucket() {
     for (now, other, code) in [
         ("no", "yes", "bucket_plain"),
         ("yes", "no", "bucket_encrypted"),
@@ -129,7 +129,7 @@ fn a_bucket_that_holds_something_is_not_made_one_of_the_other_kind() {
 }
 
 #[test]
-fn a_full_disk_is_told_on_its_device_and_on_the_others() {
+fn a_full_disk_is_reported_on_every_device() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "24m") else {
         return;

@@ -169,7 +169,7 @@ fn files(three: &Three, count: u32) -> Vec<PathBuf> {
 }
 
 #[test]
-fn photos_come_to_all_devices_at_once_while_all_are_read_from() {
+fn all_devices_import_photos_concurrently_while_serving_reads() {
     let three = Three::found();
     let count = size(72, 240);
     let files = files(&three, count);

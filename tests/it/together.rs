@@ -49,7 +49,7 @@ fn conflicts(three: &Three, id: &str) -> usize {
 }
 
 #[test]
-fn what_two_people_do_apart_loses_nobodys_photos() {
+fn concurrent_offline_edits_by_two_people_lose_no_photos() {
     let mut three = Three::found();
     let names = ["best", "other", "captioned", "thrown", "sommer"];
     let [best, other, captioned, thrown, sommer] = names.map(|name| store(&three, name));
@@ -89,7 +89,7 @@ fn what_two_people_do_apart_loses_nobodys_photos() {
 
 /// One device purges a photo that another, which is off, has taken out of the trash and captioned.
 #[test]
-fn a_photo_that_was_rescued_apart_outlives_its_purge() {
+fn a_photo_rescued_offline_survives_a_concurrent_purge() {
     let mut three = Three::found();
     let [rescued, gone] = ["rescued", "gone"].map(|name| store(&three, name));
     for id in [&rescued, &gone] {

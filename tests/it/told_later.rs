@@ -49,7 +49,7 @@ fn phone_and_takeout(home: &Household) -> (PathBuf, PathBuf) {
 }
 
 #[test]
-fn a_takeout_after_the_phone_adds_all_that_it_says() {
+fn a_takeout_imported_after_the_phone_adds_all_its_details() {
     let home = Household::found();
     let (phone, takeout) = phone_and_takeout(&home);
     picture(&phone, "a.jpg");
@@ -86,7 +86,7 @@ fn a_takeout_after_the_phone_adds_all_that_it_says() {
 }
 
 #[test]
-fn what_a_person_said_stays_and_the_receipt_names_what_differs() {
+fn user_entered_values_are_kept_and_the_receipt_lists_the_differences() {
     let home = Household::found();
     let (phone, takeout) = phone_and_takeout(&home);
     for name in ["a.jpg", "b.jpg"] {
@@ -160,7 +160,7 @@ fn values_of_fields_that_nobody_has_defined_are_kept_and_offered() {
 }
 
 #[test]
-fn equal_news_of_many_photos_are_one_edit() {
+fn identical_new_details_for_many_photos_are_one_edit() {
     let home = Household::found();
     let (phone, takeout) = phone_and_takeout(&home);
     for n in 0..60 {
@@ -178,7 +178,7 @@ fn equal_news_of_many_photos_are_one_edit() {
 }
 
 #[test]
-fn photos_that_were_there_come_out_as_if_their_description_had_come_first() {
+fn existing_photos_end_up_as_if_their_details_had_been_imported_first() {
     let mut prng = Prng::seeded();
     let (plain, later) = (Household::found(), Household::found());
     let (phone, takeout) = phone_and_takeout(&plain);
@@ -238,7 +238,7 @@ fn photos_that_were_there_come_out_as_if_their_description_had_come_first() {
 }
 
 #[test]
-fn a_damaged_sidecar_of_a_photo_that_is_known_is_named() {
+fn a_damaged_sidecar_of_a_known_photo_is_reported() {
     let home = Household::found();
     let mut photo = home.sample("photos", 1);
     let import = ["import".into(), photo.clone().into_os_string()];

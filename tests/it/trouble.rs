@@ -41,7 +41,7 @@ fn agree(nodes: &[&Node]) {
 }
 
 #[test]
-fn a_device_of_another_version_is_named_and_the_others_go_on() {
+fn a_device_of_another_version_is_reported_and_the_others_continue() {
     let mut three = Three::found();
     three.kill(2);
     let text = fs::read_to_string(three.homes[2].root().join("identity/device.key")).unwrap();
@@ -169,7 +169,7 @@ fn a_full_disk_on_one_device_stops_that_one_only() {
 }
 
 #[test]
-fn a_clock_that_is_a_year_off_loses_nothing_and_keeps_nobody_up() {
+fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
     let mut three = Three::found();
     write(three.node(0), "before");
     for (wrong, text, way) in [("+1y", "ahead", 1), ("-1y", "behind", -1)] {
@@ -260,7 +260,7 @@ fn an_address_that_is_in_use_is_named_with_the_option_that_changes_it() {
 }
 
 #[test]
-fn a_bucket_that_is_none_is_said_at_once() {
+fn an_invalid_bucket_url_is_reported_at_startup() {
     let home = Household::found();
     let said = home.folder("said");
     let mut serve = home.command(["serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"]);
@@ -277,7 +277,7 @@ fn a_bucket_that_is_none_is_said_at_once() {
 }
 
 #[test]
-fn a_library_of_a_newer_version_is_told_from_a_damaged_one_and_left_as_it_is() {
+fn a_library_of_a_newer_version_is_not_reported_as_damaged_and_is_left_unchanged() {
     // Of two devices, so that damage would be mended from the other one.
     let [(_first, _inviter), (home, node)] = Household::two();
     node.kill();

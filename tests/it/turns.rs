@@ -36,7 +36,7 @@ fn with_each_backup(ending: impl Fn(&mut Family) + Sync) {
 }
 
 #[test]
-fn when_both_are_switched_on_they_agree_on_what_they_showed() {
+fn both_pcs_commit_the_state_that_they_showed_once_both_are_online() {
     with_each_backup(|family| {
         let _nodes = family.meet();
         eventually("the bundles have left the backup", || {
@@ -46,7 +46,7 @@ fn when_both_are_switched_on_they_agree_on_what_they_showed() {
 }
 
 #[test]
-fn when_both_are_destroyed_a_restore_has_every_photo_and_edit() {
+fn a_restore_has_every_photo_and_edit_after_both_pcs_are_destroyed() {
     with_each_backup(|family| {
         family.pcs[0] = family.restore();
         let node = family.start(0);
@@ -61,7 +61,7 @@ fn when_both_are_destroyed_a_restore_has_every_photo_and_edit() {
 }
 
 #[test]
-fn when_one_is_destroyed_the_other_keeps_its_last_turn() {
+fn the_last_edits_of_a_destroyed_pc_are_kept_by_the_other() {
     with_each_backup(|family| {
         let mut remove = family.pcs[0].command(["devices", "remove", "Laptop", "--gone", "--yes"]);
         harness::library::ran(remove.envs(family.variables.clone())).succeeded();
@@ -139,7 +139,7 @@ fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
 }
 
 #[test]
-fn a_device_in_reach_gets_pending_photos_without_a_backup() {
+fn a_reachable_device_gets_pending_photos_without_a_backup() {
     let mut family = Family::without_backup();
     let [node, laptop] = family.meet();
     let invitation = family.pcs[0]
@@ -207,7 +207,7 @@ fn a_pc_without_originals_gets_previews_from_the_backup_and_a_purge_deletes_them
 }
 
 #[test]
-fn more_pending_edits_than_fit_in_memory_hold_nothing_up() {
+fn pending_edits_beyond_the_memory_limit_block_nothing() {
     let family = Family::without_backup();
     let node = family.start(0);
     for _ in 0..400 {

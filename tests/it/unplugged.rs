@@ -53,7 +53,7 @@ fn begun(home: &Household, node: &Node, card: &Path) {
 }
 
 #[test]
-fn a_killed_import_waits_for_its_card_and_goes_on() {
+fn a_killed_import_waits_for_its_card_and_resumes() {
     let home = Household::found();
     let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let node = home.serve();
@@ -95,7 +95,7 @@ fn a_card_that_is_taken_out_in_the_middle_is_waited_for() {
 }
 
 #[test]
-fn an_import_that_waits_in_vain_can_be_given_up() {
+fn a_waiting_import_can_be_cancelled() {
     let home = Household::found();
     let card = home.large_sample("card", PHOTOS);
     let node = home.serve();
@@ -165,7 +165,7 @@ fn the_command_says_what_happened_and_does_not_hang() {
 }
 
 #[test]
-fn another_card_in_its_place_does_not_end_an_import_that_waits() {
+fn a_different_card_at_the_same_path_does_not_end_a_waiting_import() {
     let home = Household::found();
     let (card, first) = (home.large_sample("card", PHOTOS), home.folder("first"));
     let node = home.serve();

@@ -73,7 +73,7 @@ fn a_video_is_watched_while_it_is_converted_and_has_ranges_afterwards() {
 }
 
 #[test]
-fn without_a_working_ffmpeg_it_is_said_what_to_do() {
+fn a_missing_or_broken_ffmpeg_is_reported_with_advice() {
     let home = Household::found();
     let (_, video) = with_video(&home, 1);
     let check = |script: Option<&str>, code: &str, advice: &str| {
@@ -106,7 +106,7 @@ fn without_a_working_ffmpeg_it_is_said_what_to_do() {
 }
 
 #[test]
-fn a_video_without_its_end_is_kept_and_called_incomplete() {
+fn a_truncated_video_is_kept_and_marked_incomplete() {
     let home = Household::found();
     let whole = Path::new(env!("CARGO_MANIFEST_DIR")).join("it/cases/video-anamorphic/wide.mp4");
     let (whole, path) = (fs::read(whole).unwrap(), home.folder("cut.mp4"));

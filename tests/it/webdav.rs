@@ -351,7 +351,7 @@ fn encodings(text: &str) -> [Vec<u8>; 3] {
 }
 
 #[test]
-fn xml_beyond_the_limits_is_refused_and_the_server_goes_on() {
+fn xml_beyond_the_limits_is_rejected_and_the_server_keeps_running() {
     let home = Household::found();
     let node = home.serve();
     let phone = Client::new(node.api(), Some(&connect(&home, "Phone")));

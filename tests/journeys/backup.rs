@@ -12,8 +12,8 @@ use crate::looks::faults;
 use crate::steps::{click, library_of, named, until_gone, until_said};
 
 in_window_and_browser! {
-    differs: in_a_folder;
-    same: in_a_cloud_that_votes, on_the_second_pc;
+    differs: a_backup_is_set_up_in_a_folder;
+    same: a_backup_is_set_up_in_a_cloud_that_votes, backup_credentials_are_entered_on_the_second_pc;
 }
 
 const WELL: &str = "[data-testid=bucket-card][data-standing=well]";
@@ -73,7 +73,7 @@ fn open_dialog(session: &UiSession) -> Result<(), Failure> {
     page.click(&page.wait("input[name=has-key]")?)
 }
 
-fn in_a_folder(kind: Kind) -> Result<(), Failure> {
+fn a_backup_is_set_up_in_a_folder(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(2), Preferences::default())?;
     let (page, disk) = (&session.page, session.household.folder("disk"));
     let backup = disk.join("Family/Kinfolio Backup");
@@ -100,7 +100,7 @@ fn in_a_folder(kind: Kind) -> Result<(), Failure> {
     Ok(())
 }
 
-fn in_a_cloud_that_votes(kind: Kind) -> Result<(), Failure> {
+fn a_backup_is_set_up_in_a_cloud_that_votes(kind: Kind) -> Result<(), Failure> {
     let emulator = Emulator::start(Cloud::S3);
     let first = library_of(2);
     let _node = first.serve();
@@ -121,7 +121,7 @@ fn in_a_cloud_that_votes(kind: Kind) -> Result<(), Failure> {
     Ok(())
 }
 
-fn on_the_second_pc(kind: Kind) -> Result<(), Failure> {
+fn backup_credentials_are_entered_on_the_second_pc(kind: Kind) -> Result<(), Failure> {
     let emulator = Emulator::start(Cloud::Azure);
     let first = Household::found();
     let _node = first.serve_with(emulator.variables());
@@ -145,7 +145,7 @@ fn on_the_second_pc(kind: Kind) -> Result<(), Failure> {
 }
 
 #[test]
-fn back_from_a_cloud_at_the_welcome_page() -> Result<(), Failure> {
+fn a_library_is_restored_from_a_cloud_on_the_welcome_page() -> Result<(), Failure> {
     let emulator = Emulator::start(Cloud::S3);
     let lost = library_of(2);
     let node = lost.serve_with(emulator.variables());

@@ -79,7 +79,7 @@ fn a_photo_is_edited_and_reset(kind: Kind) -> Result<(), Failure> {
 }
 
 #[test]
-fn a_finger_crops_a_photo() -> Result<(), Failure> {
+fn a_photo_is_cropped_by_touch() -> Result<(), Failure> {
     let session = UiSession::at(
         Kind::Browser,
         library_of(1),

@@ -24,7 +24,7 @@ const DARK: &str = "rgb(22, 21, 20)";
 
 in_window_and_browser! {
     differs: german_and_dark;
-    same: light_or_dark_as_chosen;
+    same: the_theme_follows_the_light_or_dark_setting;
 }
 
 fn german_and_dark(kind: Kind) -> Result<(), Failure> {
@@ -62,7 +62,7 @@ fn german_and_dark(kind: Kind) -> Result<(), Failure> {
 }
 
 /// The choice in the settings counts under a light and a dark system, and after the page was loaded again.
-fn light_or_dark_as_chosen(kind: Kind) -> Result<(), Failure> {
+fn the_theme_follows_the_light_or_dark_setting(kind: Kind) -> Result<(), Failure> {
     for dark in [false, true] {
         let preferences = Preferences {
             german: false,
@@ -105,7 +105,7 @@ fn until_background(page: &Page, wanted: &str) -> Result<(), Failure> {
 
 /// Every page in every size, by day and by night, without a fault that axe-core knows.
 #[test]
-fn every_page_by_day_and_by_night() -> Result<(), Failure> {
+fn every_page_renders_in_light_and_dark_themes() -> Result<(), Failure> {
     for dark in [false, true] {
         let preferences = Preferences {
             german: false,

@@ -12,7 +12,7 @@ const PHOTOS: u32 = 40;
 const ALBUM: &str = "Summer by the sea";
 
 in_window_and_browser! {
-    same: an_album_is_made_and_filled, a_search_grows_by_chips_and_facets, a_photo_gets_its_place_on_the_map;
+    same: an_album_is_made_and_filled, a_search_is_refined_with_chips_and_facets, a_photo_gets_its_place_on_the_map;
 }
 
 fn an_album_is_made_and_filled(kind: Kind) -> Result<(), Failure> {
@@ -47,7 +47,7 @@ fn an_album_is_made_and_filled(kind: Kind) -> Result<(), Failure> {
     session.picture("album")
 }
 
-fn a_search_grows_by_chips_and_facets(kind: Kind) -> Result<(), Failure> {
+fn a_search_is_refined_with_chips_and_facets(kind: Kind) -> Result<(), Failure> {
     let household = library_of(PHOTOS);
     household
         .run(["edit", "taken:2010..2024", "--add-tag", "garden"])

@@ -40,7 +40,7 @@ fn expect_in_reach(page: &Page, name: &str) -> Result<(), Failure> {
 }
 
 #[test]
-fn every_page_is_in_reach_of_a_finger() -> Result<(), Failure> {
+fn every_page_is_reachable_by_touch() -> Result<(), Failure> {
     for dark in [false, true] {
         let session = UiSession::at(
             Kind::Browser,
@@ -72,7 +72,7 @@ fn every_page_is_in_reach_of_a_finger() -> Result<(), Failure> {
 }
 
 #[test]
-fn fingers_swipe_pinch_and_select() -> Result<(), Failure> {
+fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
     let session = UiSession::at(
         Kind::Browser,
         library_of(12),

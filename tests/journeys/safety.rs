@@ -15,7 +15,7 @@ use crate::in_window_and_browser;
 use crate::steps::{click, named, until_attribute, until_found, until_gone, until_said};
 
 in_window_and_browser! {
-    same: the_status_line_leads_to_a_second_copy, a_pc_is_gone_and_leaves_changes;
+    same: the_status_line_leads_to_a_second_copy, late_changes_from_a_lost_pc_can_be_accepted;
 }
 
 /// A folder on another file system than the libraries.
@@ -101,7 +101,7 @@ fn the_status_line_leads_to_a_second_copy(kind: Kind) -> Result<(), Failure> {
     until_found(&session, "is:safe", 3)
 }
 
-fn a_pc_is_gone_and_leaves_changes(kind: Kind) -> Result<(), Failure> {
+fn late_changes_from_a_lost_pc_can_be_accepted(kind: Kind) -> Result<(), Failure> {
     let disk = other_disk()?;
     let [here, laptop] = two_pcs(Some(&disk));
     take_turn(&laptop, 1)?;

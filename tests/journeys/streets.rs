@@ -11,7 +11,7 @@ use crate::looks::look_at_all_sizes;
 use crate::steps::{click, library_of, named, open_page, until_said};
 
 in_window_and_browser! {
-    differs: a_close_map_shows_towns_or_streets;
+    differs: a_zoomed_in_map_shows_towns_or_streets;
 }
 
 /// Clicks on the photos, and waits until the map has zoomed in on them.
@@ -27,7 +27,7 @@ fn zoom_in(page: &Page) -> Result<(), Failure> {
     })
 }
 
-fn a_close_map_shows_towns_or_streets(kind: Kind) -> Result<(), Failure> {
+fn a_zoomed_in_map_shows_towns_or_streets(kind: Kind) -> Result<(), Failure> {
     let household = library_of(3);
     household
         .run(["edit", "type:photo", "--position", "43.7731,11.256"])

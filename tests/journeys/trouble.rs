@@ -14,12 +14,12 @@ use crate::steps::{TILES, click, ids, library_of, named, said, until_attribute, 
 const SLOW: u32 = 25_000;
 
 in_window_and_browser! {
-    same: an_original_that_no_device_within_reach_has_is_waited_for,
-        a_photo_that_vanished_is_told,
-        a_slow_disk_shows_what_is_known_and_the_rest_as_it_comes;
+    same: the_ui_waits_for_an_original_that_no_reachable_device_has,
+        a_photo_that_vanished_is_reported,
+        the_ui_loads_progressively_on_a_slow_disk;
 }
 
-fn an_original_that_no_device_within_reach_has_is_waited_for(kind: Kind) -> Result<(), Failure> {
+fn the_ui_waits_for_an_original_that_no_reachable_device_has(kind: Kind) -> Result<(), Failure> {
     let [(here, one), (laptop, other)] = Household::two();
     here.json(["household", "--placement", "Here=on-demand"]);
     let folder = laptop.large_sample("photos", 3);
@@ -55,7 +55,7 @@ fn an_original_that_no_device_within_reach_has_is_waited_for(kind: Kind) -> Resu
     })
 }
 
-fn a_photo_that_vanished_is_told(kind: Kind) -> Result<(), Failure> {
+fn a_photo_that_vanished_is_reported(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(3), Preferences::default())?;
     let page = &session.page;
     until_drawn(page)?;
@@ -85,7 +85,7 @@ fn a_photo_that_vanished_is_told(kind: Kind) -> Result<(), Failure> {
     })
 }
 
-fn a_slow_disk_shows_what_is_known_and_the_rest_as_it_comes(kind: Kind) -> Result<(), Failure> {
+fn the_ui_loads_progressively_on_a_slow_disk(kind: Kind) -> Result<(), Failure> {
     let household = library_of(6);
     let mut slow = Vec::new();
     for folder in ["thumbs", "blobs"] {

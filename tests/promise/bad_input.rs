@@ -76,7 +76,7 @@ fn says(home: &Household, words: &[&str]) {
 }
 
 #[test]
-fn a_library_that_is_copied_while_it_imports_goes_on_and_its_copy_says_so() {
+fn a_library_copied_during_an_import_continues_and_the_copy_is_detected() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -113,7 +113,7 @@ fn a_library_that_is_copied_while_it_imports_goes_on_and_its_copy_says_so() {
 }
 
 #[test]
-fn a_clock_in_1970_loses_nothing_and_is_told() {
+fn a_clock_in_1970_loses_nothing_and_is_reported() {
     let [(home, here), (laptop, other)] = Household::two();
     let (first, second) = (Album::of(4, 3), Album::of(5, 3));
     first.import(&here.client());
@@ -170,7 +170,7 @@ fn a_lone_device_whose_clock_goes_back_to_1970_loses_nothing_and_says_so() {
 
 /// Last year's files are copied over those of today; what is only there today stays where it is.
 #[test]
-fn last_year_s_backup_copied_over_a_library_is_noticed_and_the_others_give_back_the_rest() {
+fn an_old_backup_copied_over_a_library_is_detected_and_peers_restore_the_rest() {
     let [(home, here), (laptop, other)] = Household::two();
     let (old, new) = (Album::of(8, 3), Album::of(9, 3));
     old.import(&here.client());
@@ -197,7 +197,7 @@ fn last_year_s_backup_copied_over_a_library_is_noticed_and_the_others_give_back_
 
 /// The same in a household of one device, whose backup has the rest.
 #[test]
-fn last_year_s_backup_copied_over_the_only_library_waits_for_a_word_and_has_everything() {
+fn an_old_backup_copied_over_the_only_library_needs_confirmation_and_is_complete() {
     let home = Household::found();
     let node = home.serve();
     let nas = home.folder("nas");

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::records::{all_are_as_released, all_originals_are_whole, on_a_new_device};
 use crate::release::{Release, for_each_release};
 
-for_each_release!(the_bucket_restores_whole_and_is_used_further);
+for_each_release!(a_released_bucket_restores_completely_and_stays_usable);
 
 /// A device that is made from the bucket and the household's recovery key.
 fn restored(release: &Release, url: &str) -> (Household, Value) {
@@ -32,7 +32,7 @@ fn all_is_there(client: &Client) {
     });
 }
 
-fn the_bucket_restores_whole_and_is_used_further(release: &Release) {
+fn a_released_bucket_restores_completely_and_stays_usable(release: &Release) {
     let dir = tempfile::tempdir().unwrap();
     release.unpack("bucket", dir.path());
     let url = format!("file://{}", dir.path().join("bucket").display());

@@ -10,8 +10,8 @@ use crate::records::are_the_same;
 use crate::release::{NEWEST_LEVEL, Release, for_each_release};
 
 for_each_release!(
-    a_released_device_invites_one_of_today,
-    a_device_of_today_invites_a_released_one,
+    a_released_device_invites_a_current_device,
+    a_current_device_invites_a_released_device,
     a_device_is_updated_in_place
 );
 
@@ -190,13 +190,13 @@ fn live_together(release: &Release, inviting: &Program, joining: &Program, old: 
     pair.are_equal(old);
 }
 
-fn a_released_device_invites_one_of_today(release: &Release) {
+fn a_released_device_invites_a_current_device(release: &Release) {
     if let Some(released) = release.program() {
         live_together(release, &released, &Program::built(), 0);
     }
 }
 
-fn a_device_of_today_invites_a_released_one(release: &Release) {
+fn a_current_device_invites_a_released_device(release: &Release) {
     if let Some(released) = release.program() {
         live_together(release, &Program::built(), &released, 1);
     }

@@ -15,9 +15,9 @@ use crate::records::{
 use crate::release::{Release, for_each_release};
 
 for_each_release!(
-    looking_at_it_shows_all_and_alters_nothing,
-    it_is_edited_undone_imported_into_and_exported,
-    it_takes_more_devices_in
+    reading_a_released_library_shows_everything_and_changes_nothing,
+    a_released_library_supports_edit_undo_import_and_export,
+    a_released_library_accepts_new_devices
 );
 
 /// Every file below these folders, with its bytes.
@@ -47,7 +47,7 @@ fn finds_all(release: &Release, home: &Household) {
     }
 }
 
-fn looking_at_it_shows_all_and_alters_nothing(release: &Release) {
+fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Release) {
     let home = release.stored();
     let truth = ["ledger", "blobs"].map(|name| home.root().join(name));
     let before = files(&truth);
@@ -102,7 +102,7 @@ fn shows_all(release: &Release, client: &Client) {
     }
 }
 
-fn it_is_edited_undone_imported_into_and_exported(release: &Release) {
+fn a_released_library_supports_edit_undo_import_and_export(release: &Release) {
     let home = release.stored();
     home.run(["devices", "recover"]).succeeded();
 
@@ -174,7 +174,7 @@ fn find(folder: &Path, id: &str) -> PathBuf {
     found.unwrap_or_else(|| panic!("{id} was not exported"))
 }
 
-fn it_takes_more_devices_in(release: &Release) {
+fn a_released_library_accepts_new_devices(release: &Release) {
     let home = release.stored();
     home.run(["devices", "recover"]).succeeded();
     let node = home.serve();

@@ -119,7 +119,7 @@ pub fn is_whole(path: &PathBuf, id: &str) -> bool {
 }
 
 #[test]
-fn differences_name_what_is_missing_or_changed_and_allow_more() {
+fn differences_list_missing_or_changed_fields_and_allow_new_ones() {
     let released = json!({ "tags": ["a"], "place": { "name": "Chania" }, "rating": 3 });
     let more =
         json!({ "tags": ["a"], "place": { "name": "Chania", "id": 1 }, "rating": 3, "x": 1 });

@@ -68,7 +68,7 @@ fn household(released: &Program) -> (Three, BTreeSet<String>) {
 }
 
 #[test]
-fn better_dates_come_once_to_all_devices_and_can_be_undone() {
+fn improved_dates_reach_all_devices_once_and_can_be_undone() {
     let Some(released) = FIRST.program() else {
         return;
     };

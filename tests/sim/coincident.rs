@@ -23,7 +23,7 @@ fn ballots_per_block(tally: &Tally) -> f64 {
 /// A single writer is one that writes alone, one edit after the other. The last column is what as
 /// many writers reach at one device, whose edits need no travel before they are proposed.
 #[test]
-fn coincident_writes_never_split_nor_livelock() {
+fn concurrent_writes_never_diverge_or_livelock() {
     eprintln!(
         "nodes  blocks  ballots/block  duels  blocks/s  edits/s  single writer  all at one device"
     );

@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn right_histories_pass() {
+    fn valid_histories_pass() {
         let overlapping = [append(0, 10, 2), append(0, 10, 1)];
         check(
             &overlapping,
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_histories_do_not() {
+    fn invalid_histories_fail() {
         let lost = Append {
             place: None,
             ..append(0, 1, 0)

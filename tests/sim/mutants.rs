@@ -48,25 +48,25 @@ macro_rules! mutants {
 // and the adoption of the lowest need more coincidences than seeds bring about in this time; votes
 // above the open height do not get past the node, which keeps them until the height opens.
 mutants! {
-    an_acceptance_that_is_not_synced_shows: AcceptanceNotSynced,
-    an_own_vote_that_is_counted_early_shows: OwnVoteEarly,
-    a_round_0_that_is_sent_again_shows: RoundZeroAgain,
-    a_round_0_of_a_stranger_shows: RoundZeroOfStranger,
-    a_ballot_that_is_resumed_shows: BallotResumed,
-    a_missing_adoption_shows: NoAdoption,
-    a_hidden_vote_shows: VoteHidden,
-    a_quorum_that_is_too_small_shows: QuorumTooSmall,
-    a_broken_promise_shows: PromiseBroken,
-    reads_that_ask_nobody_show: ReadsUnasked,
+    an_unsynced_acceptance_is_caught: AcceptanceNotSynced,
+    counting_the_local_vote_early_is_caught: OwnVoteEarly,
+    reusing_round_0_is_caught: RoundZeroAgain,
+    round_0_from_a_non_owner_is_caught: RoundZeroOfStranger,
+    a_resumed_ballot_is_caught: BallotResumed,
+    a_missing_adoption_is_caught: NoAdoption,
+    a_hidden_vote_is_caught: VoteHidden,
+    an_undersized_quorum_is_caught: QuorumTooSmall,
+    a_broken_promise_is_caught: PromiseBroken,
+    reads_without_a_quorum_check_are_caught: ReadsUnasked,
 }
 
 #[test]
-fn without_a_mutant_nothing_shows() {
+fn no_violation_is_found_without_a_mutant() {
     assert_eq!(find(|seed| Plan::harsh(seed, None), 200, ""), None);
 }
 
 #[test]
-fn a_restored_disk_that_votes_shows() {
+fn a_restored_disk_that_votes_is_caught() {
     let sign = "though it has forgotten";
     let mutant = Some(Mutant::RestoredDiskVotes);
     let found = find(|seed| Plan::put_back(seed, mutant), SEEDS_MAX, sign);
@@ -76,7 +76,7 @@ fn a_restored_disk_that_votes_shows() {
 }
 
 #[test]
-fn a_disk_put_back_without_a_start_in_between_shows_unless_its_end_is_noted() {
+fn a_disk_rollback_with_no_start_in_between_is_safe_only_if_the_log_end_is_recorded() {
     let found = find(|seed| Plan::put_back_unseen(seed, false), SEEDS_MAX, "");
     eprintln!("{found:?}");
     assert!(found.is_some());
@@ -87,7 +87,7 @@ fn a_disk_put_back_without_a_start_in_between_shows_unless_its_end_is_noted() {
 }
 
 #[test]
-fn a_bucket_that_writes_whatever_it_is_given_splits_the_household() {
+fn a_bucket_without_compare_and_swap_splits_the_household() {
     let found = find(
         |seed| Plan::with_false_bucket(seed, false),
         SEEDS_MAX,
@@ -104,7 +104,7 @@ fn a_bucket_that_writes_whatever_it_is_given_splits_the_household() {
 /// is for, and why a device without one must ask the others first.
 #[test]
 #[ignore = "counts what a restored disk does where no sentinel tells of it"]
-fn disks_put_back_without_a_sentinel() {
+fn list_violations_of_disk_rollbacks_without_a_sentinel() {
     let mut kinds: std::collections::BTreeMap<String, Vec<u64>> = Default::default();
     for seed in 1..=300 {
         if let Err(Violation(what)) = World::new(Plan::put_back(seed, None)).and_then(World::run) {

@@ -142,7 +142,7 @@ fn come_to_rest(kind: Kind, usual: u64, expected: &[String]) {
 }
 
 #[test]
-fn households_with_mixed_faults_stay_whole_and_come_to_rest() {
+fn households_with_mixed_faults_stay_consistent_and_converge() {
     let faults = Fault::ALL.iter().map(|fault| format!("faults: {fault:?}"));
     let others = [
         "blocks",
@@ -160,13 +160,13 @@ fn households_with_mixed_faults_stay_whole_and_come_to_rest() {
 }
 
 #[test]
-fn small_households_with_short_histories_stay_whole_and_come_to_rest() {
+fn small_households_with_short_histories_stay_consistent_and_converge() {
     let expected = ["blocks", "epochs", "buckets that get a vote", "torn writes"];
     come_to_rest(Kind::Short, SHORT, &expected.map(str::to_owned));
 }
 
 #[test]
-fn households_that_lose_most_voters_go_on_and_come_together_again() {
+fn households_that_lose_most_voters_continue_and_converge() {
     let expected = [
         "changes of members",
         "majorities lost",
@@ -184,7 +184,7 @@ fn households_that_lose_most_voters_go_on_and_come_together_again() {
 }
 
 #[test]
-fn households_whose_bucket_votes_stay_whole_and_each_device_goes_on_with_it() {
+fn households_with_a_voting_bucket_stay_consistent_and_each_device_makes_progress() {
     let expected = [
         "answers of the bucket",
         "blocks taken from the bucket",

@@ -18,7 +18,7 @@ fn exchange(node: &Node, request: &str) -> String {
 }
 
 #[test]
-fn no_request_can_hide_another_or_reach_a_file() {
+fn request_smuggling_and_path_traversal_are_rejected() {
     let home = Household::found();
     let node = home.serve();
     let hidden = "GET /healthz HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
@@ -64,7 +64,7 @@ fn no_request_can_hide_another_or_reach_a_file() {
 }
 
 #[test]
-fn large_bodies_are_refused_or_take_turns() {
+fn large_bodies_are_rejected_or_queued() {
     let home = Household::found();
     let node = home.serve();
     let json = [("content-type", "application/json")];

@@ -86,7 +86,7 @@ impl Operation {
 }
 
 #[test]
-fn every_example_is_understood() {
+fn every_openapi_example_is_a_valid_request() {
     let home = Household::found();
     let node = home.serve();
     let mut table = String::new();

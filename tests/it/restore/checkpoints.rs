@@ -111,7 +111,7 @@ fn made(stored: &Stored) -> bool {
 }
 
 #[test]
-fn a_device_made_of_a_checkpoint_is_what_it_would_be_without() {
+fn a_restore_from_a_checkpoint_equals_a_restore_without_one() {
     for sealed in [false, true] {
         let stored = stored(sealed);
         assert!(made(&stored), "there is a checkpoint");
@@ -172,7 +172,7 @@ fn only(folder: &Path) -> PathBuf {
 }
 
 #[test]
-fn a_checkpoint_that_cannot_be_used_is_passed_over() {
+fn an_unusable_checkpoint_is_skipped() {
     let stored = stored(false);
     let card = only(&stored.folder.join("checkpoints"));
     let content = only(&stored.folder.join("catalogues"));

@@ -39,7 +39,7 @@ fn crc32c(bytes: &[u8]) -> u32 {
 }
 
 #[test]
-fn a_ledger_that_is_not_whole_is_told_by_its_segment_and_nothing_is_made() {
+fn a_damaged_ledger_is_reported_by_segment_and_no_library_is_created() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let (place, key, _home) = in_segments(&folder);
@@ -100,7 +100,7 @@ fn a_ledger_that_is_not_whole_is_told_by_its_segment_and_nothing_is_made() {
 }
 
 #[test]
-fn a_wrong_address_key_or_folder_is_told_and_no_key_is_repeated() {
+fn a_wrong_address_key_or_folder_is_reported_without_echoing_the_key() {
     let dir = tempfile::tempdir().unwrap();
     let (place, right, home) = in_segments(&dir.path().join("nas"));
     let other = Household::found();
@@ -176,7 +176,7 @@ fn stored(folder: &Path, photos: u32) -> (Place, PathBuf, Value, Household) {
 }
 
 #[test]
-fn a_restoring_that_is_killed_goes_on_where_it_was() {
+fn a_killed_restore_resumes_where_it_stopped() {
     const PHOTOS: u32 = 60;
     let dir = tempfile::tempdir().unwrap();
     let (place, key, last, _home) = stored(&dir.path().join("nas"), PHOTOS);
@@ -234,7 +234,7 @@ fn no_library_is_created_where_a_restore_was_interrupted() {
 /// What is searched for and looked at is there before the originals are, and those come behind: from
 /// the bucket that it was made from, though the node is not told of any.
 #[test]
-fn a_restored_library_is_of_use_before_its_originals_are_there() {
+fn a_restored_library_is_usable_before_its_originals_are_downloaded() {
     const PHOTOS: u32 = 9;
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");

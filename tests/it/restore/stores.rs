@@ -56,14 +56,14 @@ fn comes_back(place: &Place) {
 }
 
 #[test]
-fn a_household_comes_back_from_an_encrypted_store_that_ignores_conditions() {
+fn a_household_is_restored_from_an_encrypted_store_without_conditional_writes() {
     let moto = Emulator::start(Cloud::S3);
     let gateway = Gateway::start(Some(&moto), ignore_conditions);
     comes_back(&behind(&gateway, &moto).encrypted());
 }
 
 #[test]
-fn a_household_comes_back_from_an_exfat_disk() {
+fn a_household_is_restored_from_an_exfat_disk() {
     let dir = TempDir::new().unwrap();
     if let Some(disk) = Disk::exfat(&dir.path().join("disk")) {
         comes_back(&Place::folder(&disk.at().join("backup")));
@@ -136,7 +136,7 @@ fn two_devices_write_the_same_segments_without_conditions_and_lose_nothing() {
 }
 
 #[test]
-fn a_store_that_deletes_nothing_holds_everything_and_says_so() {
+fn a_store_that_refuses_deletes_keeps_everything_and_is_reported() {
     let moto = Emulator::start(Cloud::S3);
     let gateway = Gateway::start(Some(&moto), |request: &mut Request| {
         let denied = request.is_deletion();

@@ -60,7 +60,7 @@ fn a_bundle_of_a_later_version_is_left_alone() {
 }
 
 #[test]
-fn a_deleted_bundle_is_missed_and_stored_again() {
+fn a_deleted_bundle_is_detected_and_stored_again() {
     let mut family = Family::with_folder();
     family.take_turn(0);
     family.take_turn(0);
@@ -137,7 +137,7 @@ fn two_pcs_that_cannot_reach_each_other_write_to_one_folder_at_once() {
 }
 
 #[test]
-fn changes_of_a_pc_that_turns_up_after_a_restore_wait_for_a_person() {
+fn changes_of_a_pc_that_reappears_after_a_restore_wait_for_confirmation() {
     let mut family = Family::with_folder();
     family.take_turn(1);
     family.pcs[0] = family.restore();
@@ -179,7 +179,7 @@ fn changes_of_a_pc_that_turns_up_after_a_restore_wait_for_a_person() {
 }
 
 #[test]
-fn a_library_that_is_put_back_gets_its_own_later_work_from_the_backup() {
+fn a_rolled_back_library_recovers_its_later_edits_from_the_backup() {
     let mut family = Family::with_folder();
     let (root, image) = (
         family.pcs[0].root().to_owned(),

@@ -63,6 +63,6 @@ fn a_rescued_photo_comes_back_from_the_backup() {
 }
 
 #[test]
-fn a_purge_waits_for_the_edits_of_the_pc_that_has_just_come() {
+fn a_purge_waits_for_the_edits_of_a_pc_that_has_just_connected() {
     the_photo_survives(true);
 }

@@ -28,7 +28,7 @@ fn an_older_copy_is_not_up_to_date_before_it_has_every_original() {
 }
 
 #[test]
-fn a_folder_that_is_put_back_while_the_pc_runs_is_filled_again() {
+fn a_folder_rolled_back_while_the_pc_runs_is_refilled() {
     let mut family = Family::with_folder();
     let node = family.start(0);
     family.work(&node);

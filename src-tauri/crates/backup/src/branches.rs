@@ -354,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_newer_version_tells_of_an_epoch_is_passed_over() {
+    fn an_unknown_epoch_event_from_a_newer_version_is_tolerated() {
         let read = |what: &str| {
             let entry = format!(
                 r#"{{"household":"h","epoch":"e","device":"d","name":"PC","since":7,"what":{what}}}"#
@@ -383,7 +383,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_line_is_found_and_others_are_named() {
+    fn the_newest_branch_is_chosen_and_the_others_are_listed() {
         assert_eq!(way(&[]), [(0, 0, None)]);
         let one = || known(1, 5, None, 1, false);
         assert_eq!(way(&[one()]), [(0, 0, Some(5)), (1, 6, None)]);
@@ -415,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chain_s_lines_are_its_parts() {
+    fn a_chain_is_split_into_one_height_range_per_branch() {
         let begun = |n, fork| EpochStart {
             epoch: EpochId([n; 32]),
             fork,

@@ -113,7 +113,7 @@ mod tests {
     use kinfolio_node::BlockHash;
 
     #[test]
-    fn a_card_reads_back_and_nothing_else_passes_for_one() {
+    fn a_manifest_round_trips_and_malformed_ones_are_rejected() {
         let manifest = CheckpointManifest {
             format: CHECKPOINT_FORMAT,
             household: HouseholdId([1; 32]),

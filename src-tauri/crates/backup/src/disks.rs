@@ -139,7 +139,7 @@ mod tests {
     use crate::credentials::connect;
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn a_device_that_is_late_leaves_the_marker_of_a_faster_one() {
+    async fn a_slower_device_does_not_overwrite_the_marker_of_a_faster_one() {
         let folder = tempfile::tempdir().unwrap();
         let (backup, nas) = crate::tests::new_backup(folder.path()).await;
 

@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_that_cannot_be_meant_are_told_by_their_variable() {
+    fn errors_for_invalid_settings_name_the_variable() {
         let check = |url: &str, variables: &[(&str, &str)], says: &str| {
             let address: Address = url.parse().unwrap();
             let variables = variables

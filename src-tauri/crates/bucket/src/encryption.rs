@@ -222,7 +222,7 @@ mod tests {
     /// Buckets outlive versions: every encrypted object must be found and decrypted by all later
     /// versions.
     #[test]
-    fn names_and_contents_are_what_they_always_were() {
+    fn encrypted_names_and_contents_are_stable() {
         let (seal, real) = sealed_once();
         assert_eq!(
             seal.name(&real).as_ref(),
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn what_its_name_fixes_is_sealed_alike_by_everyone() {
+    fn content_addressed_objects_are_encrypted_deterministically() {
         let (seal, real) = sealed_once();
         let all = || {
             let (head, cipher) = seal.begin_fixed(&real);
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn one_object_is_sealed_in_another_way_each_time() {
+    fn an_object_is_encrypted_differently_each_time() {
         let (seal, real) = sealed_once();
         for length in [0, 1, CHUNK_BYTES - 1, CHUNK_BYTES, CHUNK_BYTES + 1] {
             let bytes = vec![1; length as usize];

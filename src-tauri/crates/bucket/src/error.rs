@@ -452,7 +452,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_store_says_is_told_by_its_code_alone() {
+    fn store_errors_report_the_code_but_not_the_response_body() {
         let check = |error: object_store::Error, says: &str| {
             let told = BucketError::of("s3://b", "originals/x", &error).to_string();
             assert!(told.contains(says) && told.contains("s3://b"), "{told}");

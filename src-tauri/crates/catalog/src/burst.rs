@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_burst_is_three_in_quick_succession() {
+    fn a_burst_is_three_photos_in_quick_succession() {
         let at = |n: u8, wall_ms| row(n, wall_ms, 7, Some(0));
         check(vec![], &[]);
         check(vec![at(1, 0), at(2, 1_000)], &[None, None]);
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn what_looks_different_or_cannot_be_told_ends_a_burst() {
+    fn a_photo_that_looks_different_or_cannot_be_compared_ends_a_burst() {
         let like = |n: u8, likeness| row(n, i64::from(n) * 100, 7, likeness);
         let shot = Some(u64::MAX >> 44);
         check(

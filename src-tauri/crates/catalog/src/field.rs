@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_of_their_fields_type() {
+    fn values_must_match_the_field_type() {
         let check = |of: &FieldType, text: &str, expect: Result<&str, &str>| {
             let got = of.value("f", text).map_err(|error| error.to_string());
             match (got, expect) {

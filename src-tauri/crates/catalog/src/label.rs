@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn tags_are_trimmed_parts() {
+    fn each_part_of_a_tag_is_trimmed() {
         check("beach", Ok("beach"));
         check("  Holiday / Greece ", Ok("Holiday/Greece"));
         check("a \"quoted\" tag", Ok("a \"quoted\" tag"));
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn a_move_takes_what_stands_below_a_tag_along() {
+    fn moving_a_tag_also_moves_its_children() {
         let moved = |list, from: &str, to: &str, label: &str| {
             let (from, to) = (from.to_owned(), Some(to.to_owned()));
             LabelRename { list, from, to }.renamed(label)

@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_birthday_is_a_whole_day() {
+    fn a_birthday_must_be_a_complete_valid_date() {
         for text in [
             "",
             "2015",

@@ -20,7 +20,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn serde_is_compact_where_nobody_reads_it() {
+    fn serde_is_compact_in_binary_formats() {
         let bytes = postcard::to_stdvec(&PhotoId([7; 32])).unwrap();
         assert_eq!(bytes, [7; 32]);
         assert_eq!(

@@ -364,7 +364,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn placements_read_back() {
+    fn placements_round_trip() {
         let check = |text: &str, expect: Option<&str>| {
             let got = text.parse::<Placement>().ok().map(|one| one.to_string());
             assert_eq!(got.as_deref(), expect, "{text:?}");
@@ -387,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_refused_and_said() {
+    fn invalid_settings_are_rejected_with_a_reason() {
         let bucket = |bucket: &str| SettingsChange {
             bucket: Some(Some(bucket.to_owned())),
             ..SettingsChange::default()

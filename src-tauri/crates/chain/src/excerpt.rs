@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn it_reads_back_and_nothing_that_was_changed_does() {
+    fn an_excerpt_round_trips_and_any_alteration_is_rejected() {
         let whole = excerpt();
         let bytes = whole.encode();
         assert_eq!(Excerpt::decode(bytes.clone().into()), Ok(whole.clone()));
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn blocks_that_do_not_follow_each_other_are_no_excerpt() {
+    fn an_excerpt_of_non_consecutive_blocks_is_rejected() {
         let whole = excerpt();
         let mut backwards = whole.blocks().to_vec();
         backwards.reverse();

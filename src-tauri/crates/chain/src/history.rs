@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn growing_by_one_gives_the_root_over_all() {
+    fn the_incremental_root_equals_the_root_of_all_leaves() {
         let mut history = History::new();
         let mut leaves = Vec::new();
         for n in 0..300u64 {

@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn level_wise_folding_is_the_definition() {
+    fn folding_by_level_matches_the_definition() {
         let leaves: Vec<_> = (0u32..70).map(|n| leaf(&n.to_le_bytes())).collect();
         for n in 0..leaves.len() {
             assert_eq!(

@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_reads_back_however_it_was_typed() {
+    fn a_key_is_parsed_however_it_was_typed() {
         let text = key().to_text();
         assert_eq!(text.len(), CHARS);
         let grouped: Vec<_> = text
@@ -173,13 +173,13 @@ mod tests {
 
     /// A text that was ever printed must remain readable for ever.
     #[test]
-    fn the_text_is_what_it_always_was() {
+    fn the_text_format_of_a_key_is_stable() {
         let text = "kinfolio-key1qqqqwrs4rs3j5vfc8ary64zmvf5hqam7skxf8x4p4zhmd0wye0fdj7regk8";
         assert_eq!(key().to_text(), text);
     }
 
     #[test]
-    fn keys_for_different_uses_differ_and_stay_what_they_are() {
+    fn derived_keys_differ_by_purpose_and_are_stable() {
         let key = key();
         let derived = [key.signing_key().to_bytes(), key.bucket_key(), key.secret()];
         assert_eq!(derived.map(hex::encode), DERIVED);
@@ -193,7 +193,7 @@ mod tests {
     ];
 
     #[test]
-    fn typing_mistakes_are_told() {
+    fn typing_mistakes_are_reported() {
         let text = key().to_text();
         let check = |typed: &str, expect: KeyError| {
             assert_eq!(typed.parse::<RecoveryKey>(), Err(expect), "{typed}");

@@ -142,7 +142,7 @@ mod tests {
     use crate::store::conformance::Author;
 
     #[test]
-    fn it_reads_back_under_its_key_and_nothing_that_was_changed_does() {
+    fn a_register_round_trips_under_its_key_and_any_alteration_is_rejected() {
         let author = Author::new();
         let key = RegisterKey {
             branch: author.state.branch(),

@@ -85,7 +85,7 @@ fn sha256(bytes: &[u8]) -> String {
 }
 
 #[test]
-fn a_block_reads_back_and_any_shorter_or_longer_text_does_not() {
+fn a_block_round_trips_and_truncated_or_extended_bytes_are_rejected() {
     let mut author = Author::new();
     let batches = vec![author.batch(&["a", "b"]), author.batch(&["c"])];
     let block = author.block(batches);
@@ -104,7 +104,7 @@ fn a_block_reads_back_and_any_shorter_or_longer_text_does_not() {
 
 proptest! {
     #[test]
-    fn no_bytes_make_the_decoder_panic(bytes in prop::collection::vec(any::<u8>(), 0..600)) {
+    fn the_decoder_never_panics_on_arbitrary_bytes(bytes in prop::collection::vec(any::<u8>(), 0..600)) {
         let _ = Block::decode(bytes.into());
     }
 
@@ -125,7 +125,7 @@ proptest! {
 }
 
 #[test]
-fn a_snapshot_reads_back() {
+fn a_snapshot_round_trips() {
     let mut author = Author::new();
     for text in ["a", "b"] {
         let batch = author.batch(&[text]);
@@ -155,7 +155,7 @@ fn refused(spoil: impl FnOnce(&mut Author, &mut Draft, &mut Vec<Batch>)) -> Refu
 }
 
 #[test]
-fn every_wrong_block_is_refused_for_its_reason() {
+fn every_invalid_block_is_rejected_with_the_right_reason() {
     let refusal = refused(|_, draft, _| draft.height = 3);
     assert_eq!(
         refusal,
@@ -243,7 +243,7 @@ fn every_wrong_block_is_refused_for_its_reason() {
 }
 
 #[test]
-fn a_header_that_vouches_for_other_edits_is_refused() {
+fn a_header_that_does_not_match_the_edits_is_rejected() {
     let mut author = Author::new();
     let batch = author.batch(&["a"]);
     let block = author.block(vec![batch]);

@@ -195,7 +195,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_caret_points_at_the_place() {
+    fn a_caret_points_at_the_error_position() {
         let check = |query: &str, at: u32, expect: &str| assert_eq!(pointed(query, at), expect);
         check("tag:", 4, "  tag:\n      ^");
         check("ä b:x", 2, "  ä b:x\n    ^");

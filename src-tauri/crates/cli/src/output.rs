@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_as_people_read_them() {
+    fn numbers_are_formatted_for_humans() {
         let check = |number, expect: &str| assert_eq!(grouped(number), expect);
         check(0, "0");
         check(999, "999");

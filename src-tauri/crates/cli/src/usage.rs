@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_grammar_is_sound() {
+    fn the_command_line_definition_is_valid() {
         Usage::command().debug_assert();
     }
 

@@ -81,7 +81,7 @@ mod tests {
     crate::hex_id!(Id, 4, "an id");
 
     #[test]
-    fn ids_read_back_what_they_print_and_refuse_all_else() {
+    fn ids_round_trip_through_text_and_invalid_text_is_rejected() {
         let id = Id([0, 1, 0xab, 0xff]);
         assert_eq!(id.to_string(), "0001abff");
         assert_eq!(format!("{id:?}"), "Id(0001abff)");

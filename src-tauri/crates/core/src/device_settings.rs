@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_template_reads_back_whatever_the_names_hold() {
+    fn the_template_round_trips_with_any_characters_in_names() {
         for (household, device) in [("Miller", "Study PC"), ("a\"b\\c\n'", "ü = [x]"), ("", "")] {
             let settings =
                 DeviceSettings::parse(&DeviceSettings::template(household, device)).unwrap();
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn a_setting_that_is_misspelt_or_of_a_newer_version_is_named_and_the_others_hold() {
+    fn an_unknown_setting_is_reported_and_the_others_still_apply() {
         let text = "theme = \"dark\"\n[limits]\nimport_thread = 3\nupload_bytes_max = 7\n";
         let settings = DeviceSettings::parse(text).unwrap();
         assert_eq!(settings.unknown, ["theme", "limits.import_thread"]);

@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_names_with_folders() {
+    fn a_path_is_split_into_a_file_name_and_folders() {
         let check = |path: &str, name: &str, folders: &[&str]| {
             let wanted = Wanted::read(path);
             assert_eq!(

@@ -391,7 +391,7 @@ mod tests {
     use founding::{Founding, found};
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn it_closes_although_a_task_waits_for_a_change() {
+    async fn the_core_closes_while_a_task_waits_for_a_change() {
         let folder = TempDir::new().unwrap();
         let root = folder.path().join("library");
         let (household, device) = ("Home".to_owned(), "Here".to_owned());
@@ -407,7 +407,7 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn one_that_is_closed_can_be_opened_at_once_whoever_gave_up_waiting_for_it() {
+    async fn a_closed_core_reopens_immediately_even_after_an_abandoned_blocking_task() {
         let folder = TempDir::new().unwrap();
         let root = folder.path().join("library");
         let (household, device) = ("Home".to_owned(), "Here".to_owned());

@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn trouble_that_lasts_is_told_ever_more_rarely_and_new_trouble_at_once() {
+    fn repeated_errors_are_logged_with_backoff_and_new_errors_immediately() {
         let start = Instant::now();
         let mut repeated = Repeated::default();
         let seconds = (0..86_400).map(|second| start + Duration::from_secs(second));

@@ -335,7 +335,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cells_are_quoted_and_no_formulas() {
+    fn cells_are_quoted_and_formulas_are_escaped() {
         let check = |text: &str, expect: &str| assert_eq!(quoted(&harmless(text)), expect);
         check("plain", "plain");
         check("a, b; \"c\"", "\"a, b; \"\"c\"\"\"");

@@ -159,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_lead_nowhere_else() {
+    fn file_names_are_sanitised_and_cannot_escape_the_folder() {
         let check = |text: &str, number, expect: &str| {
             assert_eq!(name_of(text, number, "1a2b"), expect, "{text}");
         };

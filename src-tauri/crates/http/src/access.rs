@@ -249,7 +249,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn local_ways_in_are_closed_to_foreign_pages() {
+    fn local_endpoints_reject_foreign_origins() {
         let check = |origin: Option<&'static str>, open: bool| {
             let mut headers = HeaderMap::new();
             if let Some(origin) = origin {

@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_parameter_is_taken_out_and_all_else_stays() {
+    fn the_parameter_is_removed_and_the_rest_of_the_url_is_kept() {
         let check = |address: &str, expect: Option<(bool, &str)>| {
             let taken = taken_out(&address.parse().unwrap()).unwrap();
             let taken = taken

@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn capture_times_as_people_write_them() {
+    fn human_readable_capture_times_are_parsed() {
         let check = |text: &str, expect: Option<&str>| {
             let got = parse_taken(text).ok().map(WallTime::known_part);
             assert_eq!(got.as_deref(), expect, "{text:?}");

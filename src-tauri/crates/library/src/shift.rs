@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_most_files_fit_one_batch() {
+    fn the_maximum_number_of_files_fits_in_one_batch() {
         let taken_at = Some("0001-01-01T00:00:00.001-11:30".parse().unwrap());
         let (photos, change) = (
             vec![PhotoId([9; 32])],

@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_begin_anywhere_in_a_name() {
+    fn suggestions_match_the_start_of_any_word_in_a_name() {
         assert!(begins("Holiday/Grèce", "gre"));
         assert!(begins("Chania, Crete, Greece", "crete"));
         assert!(!begins("Chania", "ania"));

@@ -106,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_stand_where_they_are_named_and_stay_what_they_are() {
+    fn placeholders_are_filled_by_name_and_values_are_not_expanded_again() {
         let said = MessageText("`{given}` is no {what}").with("given", "{what}");
         assert_eq!(
             said.clone().with("what", "date").to_string(),

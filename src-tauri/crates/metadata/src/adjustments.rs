@@ -251,7 +251,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn adjustments_read_back_or_are_refused() {
+    fn adjustments_round_trip_or_are_rejected() {
         for text in ["none", "3_-450_1_2_9000_10000_10_240_120"] {
             assert_eq!(text.parse::<Adjustments>().unwrap().to_string(), text);
         }
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crop_turns_with_its_photo() {
+    fn a_crop_rotates_with_its_photo() {
         let top_left: Adjustments = "0_0_0_0_2500_5000_0_255_100".parse().unwrap();
         assert_eq!(top_left.size((4000, 3000)), (1000, 1500));
         assert_eq!(

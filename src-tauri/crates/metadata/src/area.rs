@@ -126,7 +126,7 @@ mod tests {
     use super::Area;
 
     #[test]
-    fn an_area_turns_with_its_picture_and_back() {
+    fn an_area_rotates_with_its_picture_and_back() {
         let area = Area([1000, 2000, 3000, 5000]);
         assert_eq!(area.upright(6), Area([5000, 1000, 8000, 3000]));
         for orientation in 0..=9 {

@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_not_times() {
+    fn invalid_times_are_rejected() {
         for text in [
             "",
             "yesterday",

@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_device_knows_best_where_it_listens_itself() {
+    fn addresses_announced_by_a_device_itself_take_precedence() {
         let folder = tempfile::tempdir().unwrap();
         std::fs::create_dir(folder.path().join(IDENTITY_FOLDER)).unwrap();
         let (one, two) = (DeviceId([1; 16]), DeviceId([2; 16]));
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_socket_bound_to_all_addresses_is_reached_at_each_loopback_last() {
+    fn a_wildcard_socket_lists_every_address_with_loopback_last() {
         let all = reachable_at("0.0.0.0:8788".parse().unwrap(), &[]);
         assert_eq!(all.last(), Some(&"127.0.0.1:8788".parse().unwrap()));
         let one = "127.0.0.1:5".parse().unwrap();

@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_restart_is_known_and_a_folder_put_back_copied_or_moved_is_not() {
+    fn a_restart_is_distinguished_from_a_rolled_back_copied_or_moved_folder() {
         let dir = tempfile::tempdir().unwrap();
         let (root, state) = (dir.path().join("library"), dir.path().join("state"));
         let keys = root.join(IDENTITY_FOLDER);
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn a_start_that_is_cut_short_is_no_folder_put_back() {
+    fn an_interrupted_start_is_not_mistaken_for_a_rollback() {
         let dir = tempfile::tempdir().unwrap();
         let (root, state) = (dir.path().join("library"), dir.path().join("state"));
         let keys = root.join(IDENTITY_FOLDER);

@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_back_what_it_prints_in_capitals_and_in_lines() {
+    fn an_invitation_round_trips_even_in_upper_case_or_with_line_breaks() {
         let text = invitation().to_string();
         assert!(text.starts_with("kinfolio1"), "{text}");
         assert!(text.len() < 150, "{} characters", text.len());
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn no_changed_missing_or_added_character_goes_unseen() {
+    fn any_changed_missing_or_added_character_is_detected() {
         let text = invitation().to_string();
         for at in 0..text.len() {
             for other in ["q", "z", "7", ""] {

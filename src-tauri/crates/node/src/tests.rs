@@ -57,7 +57,7 @@ fn copy_of(root: &Path) -> tempfile::TempDir {
 }
 
 #[tokio::test]
-async fn edits_are_there_again_after_closing_and_after_a_kill() {
+async fn edits_survive_a_close_and_a_kill() {
     let folder = tempfile::tempdir().expect("a folder");
     founder().found(folder.path()).expect("founded");
     let node = Node::open(folder.path()).expect("opened");
@@ -88,7 +88,7 @@ async fn edits_are_there_again_after_closing_and_after_a_kill() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn edits_that_come_together_share_blocks_and_each_is_in_once() {
+async fn concurrent_edits_share_blocks_and_each_is_committed_once() {
     let folder = tempfile::tempdir().expect("a folder");
     founder().found(folder.path()).expect("founded");
     let node = Node::open(folder.path()).expect("opened");
@@ -154,7 +154,7 @@ async fn without_a_quorum_edits_are_pending_and_outlive_the_process() {
 }
 
 #[tokio::test]
-async fn a_device_that_was_restarted_goes_on_with_its_task() {
+async fn a_restarted_device_continues_its_task() {
     let folder = tempfile::tempdir().expect("a folder");
     founder().found(folder.path()).expect("founded");
     let node = Node::open(folder.path()).expect("opened");

@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn flat_and_impossible_pictures_have_none() {
+    fn flat_and_invalid_pictures_have_no_hash() {
         assert_eq!(hash(&[200; 64 * 48 * 3], 64, 48), None);
         let noise = picture(64, 48, |x, y| 100 + ((x * 64.0 + y * 48.0 * 7.0) as u8 & 1));
         assert_eq!(hash(&noise, 64, 48), None);

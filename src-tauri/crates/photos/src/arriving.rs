@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_unfinished_files_are_known() {
+    fn names_of_unfinished_files_are_recognised() {
         for name in [
             "a.jpg.crdownload",
             "A.JPG.PART",

@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_child_follows_its_parent_only() {
+    fn cancellation_propagates_only_from_parent_to_child() {
         let parent = Cancel::new();
         let (left, right) = (parent.child(), parent.child());
         left.cancel();

@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn the_stronger_is_heard_and_names_are_united() {
+    fn the_higher_priority_source_wins_and_name_lists_are_merged() {
         let account = |word: &str, rating| Account {
             keywords: names(&[word, "all"]),
             people: names(&["Anna"]),

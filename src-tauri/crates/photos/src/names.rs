@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn folders_of_uploads_are_shown_and_lead_nowhere() {
+    fn upload_folder_names_are_sanitised() {
         fn check(name: &str, expect: &str) {
             assert_eq!(uploaded_folder(name), expect);
         }

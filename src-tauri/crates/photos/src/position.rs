@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn zero_and_zero_is_unknown() {
+    fn zero_latitude_and_longitude_mean_an_unknown_position() {
         for (lat, lon, is_known) in [
             (0.0, 0.0, false),
             (-0.0, 0.0, false),

@@ -284,7 +284,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_decoder_that_panics_costs_its_own_preview_only() {
+    fn a_decoder_panic_affects_only_its_own_preview() {
         fn check(work: impl FnOnce() -> Result<Rendered, Reason>, expect: &str) {
             let rendered = guarded(work);
             assert!(rendered.previews.is_none());

@@ -404,7 +404,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_flipped_bit_and_no_missing_byte_of_a_preview_goes_unseen() {
+    fn any_flipped_bit_or_missing_byte_in_a_preview_is_detected() {
         let folder = tempfile::tempdir().unwrap();
         let store = PreviewStore::open(folder.path()).unwrap();
         let jpeg = {

@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn types_are_told_from_bytes() {
+    fn file_types_are_detected_from_content() {
         check(b"\xff\xd8\xff\xe0", Kind::Photo, "image/jpeg");
         check(b"\x89PNG\r\n\x1a\n", Kind::Photo, "image/png");
         check(b"RIFF\0\0\0\0WEBPVP8 ", Kind::Photo, "image/webp");

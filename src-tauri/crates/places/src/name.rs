@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn positions_have_the_names_that_people_know_and_none_far_out() {
+    fn positions_get_familiar_place_names_and_remote_ones_get_none() {
         let check = |lat, lon, expected: Option<&str>| {
             let found = name(lat, lon);
             let shown = found.map(|place| place.to_string());

@@ -54,7 +54,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_of_their_time_and_place() {
+    fn the_utc_offset_depends_on_position_and_date() {
         let check = |lat, lon, at: &str, expected: Option<i16>| {
             assert_eq!(
                 offset_of_wall(lat, lon, wall(at)),

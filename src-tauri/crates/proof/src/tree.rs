@@ -138,7 +138,7 @@ mod tests {
 
     /// The paths from the reference tests of Certificate Transparency (`merkle_tree_test`).
     #[test]
-    fn the_reference_paths_hold() {
+    fn the_reference_paths_verify() {
         let leaves = ["", "00", "10", "2021", "3031", "40414243"];
         let included: [(usize, usize, &[&str]); 5] = [
             (0, 1, &[]),

@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_cut_anywhere_keeps_its_whole_records_and_takes_more() {
+    fn a_truncated_file_keeps_its_complete_records_and_stays_writable() {
         let folder = tempfile::tempdir().unwrap();
         let open = || Store::new(folder.path().to_owned());
         open()
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn deleted_findings_leave_the_disk() {
+    fn deleted_findings_are_removed_from_disk() {
         let folder = tempfile::tempdir().unwrap();
         let store = Store::new(folder.path().to_owned());
         let on_disk = || {

@@ -300,7 +300,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_that_nobody_confirms_is_left_alone_for_longer_and_longer() {
+    fn an_unconfirmed_original_is_retried_with_increasing_backoff() {
         let mut confirmed = Confirmed::default();
         let id = PhotoId([7; 32]);
         assert!(confirmed.is_due(&id) && !confirmed.holds(&id));

@@ -325,7 +325,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn favourites_and_what_was_taken_or_added_of_late_is_kept() {
+    fn favourites_and_recently_taken_or_added_photos_are_kept() {
         let now_ms = 1_000 * DAY_MS;
         let check = |favorite, taken_days, added_days, expect: (bool, bool)| {
             let mut taken_at: kinfolio_catalog::WallTime =

@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn a_few_bits_are_alike_and_more_are_not() {
+    fn hashes_are_similar_only_if_few_bits_differ() {
         check(&[], &[]);
         check(&[7], &[]);
         check(&[0, 0b11_1111, u64::MAX], &[&[0, 1]]);
@@ -177,7 +177,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn groups_are_those_of_comparing_each_with_each(
+        fn groups_match_a_pairwise_comparison(
             seeds in prop::collection::vec((0..6_u64, prop::collection::vec(0..64_u32, 0..6)), 0..40),
         ) {
             let likenesses: Vec<u64> = seeds

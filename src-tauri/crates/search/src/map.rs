@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn a_deeper_zoom_parts_a_square_into_four() {
+    fn a_deeper_zoom_splits_a_square_into_four() {
         for (lat, lon) in [(48.85, 2.35), (-35.5, -179.9), (84.0, 179.99), (-89.0, 0.0)] {
             for zoom in 0..ZOOM_MAX {
                 let ((x, y), (deep_x, deep_y)) =

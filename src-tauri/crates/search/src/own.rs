@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_in_the_order_of_numbers_and_days() {
+    fn encoded_numbers_and_days_keep_their_sort_order() {
         let numbers = [-1e9, -2.5, -2.0, -0.5, 0.0, 0.25, 1.0, 9.0, 10.0, 1e9];
         let texts: Vec<_> = numbers.iter().map(|one| number("K", *one)).collect();
         assert!(texts.is_sorted(), "{texts:?}");

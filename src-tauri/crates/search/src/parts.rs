@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn compounds_and_codes_have_parts() {
+    fn compound_words_and_codes_are_split_into_parts() {
         let check = |text: &str, expect: &str| {
             let rows: Vec<_> = rows(&crate::fold::tokens(text))
                 .iter()

@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_come_back_with_gaps_between_rows() {
+    fn token_positions_have_gaps_between_rows() {
         let words = |row: &[&str]| row.iter().map(|&word| word.to_owned()).collect::<Vec<_>>();
         let text = rows([words(&["a", "bc"]), words(&[]), words(&["d"]), words(&[])]);
         let mut tokenizer = Rows::default();

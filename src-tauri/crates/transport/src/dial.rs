@@ -315,7 +315,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_address_has_its_turn_between_any_two_others() {
+    fn the_first_address_is_retried_after_each_other_address() {
         let check = |ports: &[u16], expect: &[u16]| {
             let addrs = ports
                 .iter()

@@ -173,7 +173,7 @@ fn animals_and_blurred_or_tiny_faces_are_left_out() {
 }
 
 #[test]
-fn faces_are_the_same_model_without_the_one_for_things() {
+fn face_results_are_the_same_without_the_object_model() {
     let folder = folder_with(&[
         ("faces/detect.onnx", "test-models/faces/detect.onnx"),
         ("faces/embed.onnx", "test-models/faces/embed.onnx"),
@@ -190,7 +190,7 @@ fn faces_are_the_same_model_without_the_one_for_things() {
 }
 
 #[test]
-fn of_300_faces_the_largest_are_kept_and_other_jobs_do_not_wait() {
+fn the_largest_of_300_faces_are_kept_and_other_jobs_do_not_wait() {
     let face = scaled("faces/s01/01", 84, 84);
     let crowd = drawn(20 * 54, 15 * 64, |x, y| face(x % 54 + 15, y % 64 + 10));
     let models = Models::new(vec![cached("test-models"), cached("test-scenes")]);
@@ -228,7 +228,7 @@ fn things_are_named_and_similar_pictures_have_similar_embeddings() {
 }
 
 #[test]
-fn text_is_read_in_order_also_when_it_is_turned() {
+fn text_is_read_in_order_even_when_rotated() {
     let expected = "Bäckerei Sonnenschein\nRechnung Nr. 2041\n4 Brötchen 2,40\n1 Apfelkuchen 3,10\nSumme 5,50 EUR";
     assert_eq!(analyse(Job::Text, &picture("text/receipt")).text, expected);
     let receipt = scaled("text/receipt", 512, 384);
@@ -276,7 +276,7 @@ fn odd_pictures_have_no_findings_and_damaged_ones_are_refused() {
 }
 
 #[test]
-fn files_that_come_change_and_go_are_noticed() {
+fn added_changed_and_removed_model_files_are_detected() {
     let folder = scene_folder();
     let (scenes, aside) = (folder.path().join("scenes"), folder.path().join("aside"));
     let models = before_the_others(&folder);

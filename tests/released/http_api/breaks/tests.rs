@@ -70,7 +70,7 @@ const CHANGE: &str = "/components/schemas/Change";
 const PATH: &str = "/paths/~1photos~1{id}";
 
 #[test]
-fn what_is_added_breaks_nothing() {
+fn additions_are_not_breaking_changes() {
     let none = [""; 0];
     assert_eq!(between(&document(), &document()), none);
     let text = json!({ "type": "string" });
@@ -104,7 +104,7 @@ fn what_is_added_breaks_nothing() {
 }
 
 #[test]
-fn routes_parameters_and_answers_that_are_gone_or_needed_are_named() {
+fn removed_or_newly_required_routes_parameters_and_responses_are_reported() {
     let needed = json!([{ "name": "id", "in": "path", "required": true, "schema": { "type": "string" } },
         { "name": "key", "in": "query", "required": true }]);
     let cases = [
@@ -155,7 +155,7 @@ fn routes_parameters_and_answers_that_are_gone_or_needed_are_named() {
 }
 
 #[test]
-fn fields_that_are_gone_changed_or_needed_are_named() {
+fn removed_changed_or_newly_required_fields_are_reported() {
     let get = "GET /photos/{id} 200";
     let patch = "PATCH /photos/{id} request";
     let cases = [

@@ -46,7 +46,7 @@ async fn is_there(bucket: &Bucket, content: Content) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_interrupted_goes_on_or_is_cleared_away() {
+async fn an_interrupted_checkpoint_upload_is_resumed_or_cleaned_up() {
     let folder = tempfile::tempdir().unwrap();
     let (backup, nas) = crate::tests::new_backup(folder.path()).await;
     let bucket = connect(&nas, &format!("file://{}", nas.display())).unwrap();

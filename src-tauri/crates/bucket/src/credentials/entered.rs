@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_field_is_named_and_not_repeated() {
+    fn an_invalid_field_is_named_without_echoing_its_value() {
         for (address, fields, named) in [
             ("s3://b", ["hunter2\nx", "key", "", ""], "key id"),
             ("az://b", ["hunter2/", "key", "", ""], "account"),

@@ -88,7 +88,7 @@ fn profiles_are_read_as_the_aws_cli_reads_them() {
 }
 
 #[test]
-fn the_names_of_the_azure_cli_work_and_change_no_complete_setup() {
+fn azure_cli_variables_work_and_do_not_override_a_complete_setup() {
     #[rustfmt::skip]
     let cases = [
         ("AZURE_STORAGE_ACCOUNT=a AZURE_STORAGE_KEY=k", "a k - -"),

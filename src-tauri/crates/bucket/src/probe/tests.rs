@@ -82,7 +82,7 @@ impl ObjectStore for Forgetful {
 }
 
 #[tokio::test]
-async fn a_store_that_overwrites_what_is_there_is_found_out() {
+async fn a_store_that_overwrites_existing_objects_is_detected() {
     let check = async |forgets: fn(&PutMode) -> bool, overwrites: bool| {
         let store = Forgetful {
             store: InMemory::new(),
@@ -97,7 +97,7 @@ async fn a_store_that_overwrites_what_is_there_is_found_out() {
 }
 
 #[tokio::test]
-async fn a_store_that_swaps_what_has_changed_cannot_vote() {
+async fn a_store_without_compare_and_swap_cannot_vote() {
     let check = async |forgets: fn(&PutMode) -> bool, cannot: bool| {
         let store = Forgetful {
             store: InMemory::new(),

@@ -196,7 +196,7 @@ async fn a_profile_and_the_variables_of_the_azure_cli_reach_their_stores() {
 }
 
 #[tokio::test]
-async fn writes_at_the_same_moment_replace_nothing_without_conditions() {
+async fn concurrent_writes_overwrite_nothing_on_a_store_without_conditional_writes() {
     let moto = Emulator::start(Cloud::S3);
     let both = Barrier::new(2);
     let gateway = Gateway::start(Some(&moto), move |request: &mut Request| {
@@ -255,7 +255,7 @@ async fn upload_slowly(length: usize, timeout: Option<&str>) -> Duration {
 }
 
 #[tokio::test]
-async fn an_upload_may_take_longer_than_an_answer() {
+async fn an_upload_may_take_longer_than_the_response_timeout() {
     assert!(upload_slowly(300_000, Some("4s")).await > Duration::from_secs(7));
 }
 

@@ -45,7 +45,7 @@ async fn put(bucket: &Bucket, length: usize, seed: u64) -> (OriginalId, Vec<u8>)
 }
 
 #[tokio::test]
-async fn it_does_all_that_others_do() {
+async fn an_encrypted_bucket_passes_the_conformance_suite() {
     suite(&Bucket::in_memory().encrypted(&key()), true).await;
     let dir = tempfile::tempdir().unwrap();
     suite(&folder(dir.path()).encrypted(&key()), false).await;
@@ -84,7 +84,7 @@ async fn the_bucket_sees_no_name_and_no_content() {
 }
 
 #[tokio::test]
-async fn another_key_and_none_are_told() {
+async fn a_wrong_or_missing_key_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let ours = key();
     let bucket = folder(dir.path()).encrypted(&ours);
@@ -126,7 +126,7 @@ async fn refused(bucket: &Bucket, id: OriginalId, size: u64, what: &str) {
 }
 
 #[tokio::test]
-async fn what_was_tampered_with_is_refused() {
+async fn tampered_objects_are_rejected() {
     let dir = tempfile::tempdir().unwrap();
     let bucket = folder(dir.path()).encrypted(&key());
     let length = 9 * MIB + 5;

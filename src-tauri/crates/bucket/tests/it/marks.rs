@@ -31,7 +31,7 @@ fn unplug(dir: &TempDir) {
 }
 
 #[tokio::test]
-async fn nothing_is_stored_below_a_mount_point_whose_disk_goes_during_an_upload() {
+async fn nothing_is_stored_below_a_mount_point_that_is_unmounted_during_an_upload() {
     for encrypted in [false, true] {
         for size in [1000, 9_000_000_usize] {
             let dir = TempDir::new().unwrap();
@@ -68,7 +68,7 @@ async fn nothing_is_stored_below_a_mount_point_whose_disk_goes_during_an_upload(
 }
 
 #[tokio::test]
-async fn an_older_state_of_a_folder_is_not_the_one_that_was_opened() {
+async fn a_folder_that_is_rolled_back_after_opening_is_detected() {
     for encrypted in [false, true] {
         let dir = TempDir::new().unwrap();
         let bucket = mounted(&dir, encrypted).await;

@@ -18,7 +18,7 @@ fn file(dir: &Path, kind: &str, hex: &str) -> PathBuf {
 }
 
 #[tokio::test]
-async fn a_damaged_original_is_found_told_and_replaced() {
+async fn a_damaged_original_is_detected_reported_and_replaced() {
     let dir = tempfile::tempdir().unwrap();
     let bucket = folder(dir.path());
     for length in [5000, 20 * MIB] {
@@ -63,7 +63,7 @@ async fn a_damaged_original_is_found_told_and_replaced() {
 }
 
 #[tokio::test]
-async fn damaged_sums_are_told_and_rebuilt() {
+async fn damaged_checksums_are_reported_and_rebuilt() {
     let dir = tempfile::tempdir().unwrap();
     let bucket = folder(dir.path());
     let length = 20 * MIB;
@@ -101,7 +101,7 @@ async fn refusals(bucket: &Bucket) -> Vec<BucketError> {
 }
 
 #[tokio::test]
-async fn clouds_that_refuse() {
+async fn refused_cloud_requests_are_reported() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
         let url = emulator.url("home").replace("photos", "fotos");
@@ -125,7 +125,7 @@ async fn clouds_that_refuse() {
 }
 
 #[tokio::test]
-async fn a_cloud_that_is_away() {
+async fn an_unreachable_cloud_is_reported() {
     let moto = Emulator::start(Cloud::S3);
     let address = moto.url("home").parse().unwrap();
     let bucket = Bucket::open(&address, moto.variables()).unwrap();
@@ -137,7 +137,7 @@ async fn a_cloud_that_is_away() {
 }
 
 #[tokio::test]
-async fn a_folder_that_is_gone() {
+async fn a_missing_folder_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let bucket = folder(dir.path());
     dir.close().unwrap();

@@ -112,7 +112,7 @@ fn photos_enter_the_timeline_and_leave_it_for_the_trash() {
 }
 
 #[test]
-fn a_record_says_what_the_file_and_the_people_say() {
+fn a_record_combines_file_metadata_and_annotations() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -158,7 +158,7 @@ fn a_record_says_what_the_file_and_the_people_say() {
 }
 
 #[test]
-fn histories_keep_both_sides_of_a_contradiction() {
+fn histories_keep_both_sides_of_a_conflict() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -209,7 +209,7 @@ fn histories_keep_both_sides_of_a_contradiction() {
 }
 
 #[test]
-fn what_this_version_cannot_read_is_counted_and_passed_over() {
+fn unreadable_edits_are_counted_and_skipped() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -236,7 +236,7 @@ fn what_this_version_cannot_read_is_counted_and_passed_over() {
 }
 
 #[test]
-fn the_index_hears_of_each_change_once() {
+fn the_index_receives_each_change_once() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -267,7 +267,7 @@ fn the_index_hears_of_each_change_once() {
 }
 
 #[test]
-fn blocks_must_follow_on_and_a_refused_call_leaves_nothing() {
+fn blocks_must_be_consecutive_and_a_rejected_call_changes_nothing() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -309,7 +309,7 @@ fn blocks_must_follow_on_and_a_refused_call_leaves_nothing() {
 
 /// As after a forged ledger was repaired.
 #[test]
-fn another_chain_is_told_from_the_one_it_was_built_from() {
+fn blocks_of_a_different_chain_require_a_rebuild() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let (mut chain, mut other) = (Chain::founded(), Chain::founded());
@@ -370,7 +370,7 @@ fn a_crash_leaves_an_earlier_height_that_catches_up() {
 }
 
 #[test]
-fn a_file_that_is_no_catalogue_is_to_be_built_again() {
+fn an_invalid_catalogue_file_requires_a_rebuild() {
     let check = |bytes: &[u8]| {
         let dir = tempfile::tempdir().unwrap();
         fs::write(dir.path().join("catalog.redb"), bytes).unwrap();
@@ -403,7 +403,7 @@ fn a_file_that_is_no_catalogue_is_to_be_built_again() {
 }
 
 #[test]
-fn it_knows_which_device_holds_what_and_since_when() {
+fn the_catalogue_tracks_which_device_holds_each_original_and_since_when() {
     let verified = |from, height, verified_ms, missing: &[PhotoId], more| LibraryEdit::Verified {
         from,
         height,
@@ -459,7 +459,7 @@ fn it_knows_which_device_holds_what_and_since_when() {
 }
 
 #[test]
-fn it_knows_which_bucket_holds_what_and_since_when() {
+fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
     let stored = |bucket: &str, originals: &[PhotoId], verified_ms| LibraryEdit::Stored {
         bucket: bucket.to_owned(),
         originals: originals.to_vec(),

@@ -82,7 +82,7 @@ const CAMERA: &str = "Canon EOS 5D";
 const NOON: &str = "2021-05-01T12:00:00+02:00";
 
 #[test]
-fn files_belong_together_by_what_they_say() {
+fn files_are_grouped_by_name_and_metadata() {
     let check = |what: &str, files: &[File], expect: &[Option<usize>]| {
         let files: Vec<_> = files.iter().map(|file| Clues::of(&file.added())).collect();
         assert_eq!(heads(&files), expect, "{what}");

@@ -52,7 +52,7 @@ fn after(levels: &mut Levels, announced: &[(u8, FeatureLevel)], changes: &[Chang
 }
 
 #[test]
-fn it_rises_with_the_last_voter() {
+fn the_level_rises_when_the_last_voter_supports_it() {
     let mut levels = founded(&[1, 2, 3]);
     assert_eq!(after(&mut levels, &[(1, NEW)], &[]), 1);
     assert_eq!(after(&mut levels, &[(2, NEW)], &[]), 1);
@@ -60,14 +60,14 @@ fn it_rises_with_the_last_voter() {
 }
 
 #[test]
-fn it_rises_to_what_all_support_whatever_one_supports() {
+fn the_level_rises_to_the_highest_that_all_voters_support() {
     let mut levels = founded(&[1, 2]);
     assert_eq!(after(&mut levels, &[(1, FeatureLevel(9))], &[]), 1);
     assert_eq!(after(&mut levels, &[(2, FeatureLevel(5))], &[]), 5);
 }
 
 #[test]
-fn a_device_that_no_longer_counts_does_not_hold_it_back_and_finds_it_risen() {
+fn a_former_voter_neither_blocks_the_level_nor_lowers_it_on_return() {
     for (leaves, returns) in [
         (role(3, Role::Silent), Some(role(3, Role::Voter))),
         (role(3, Role::Observer), Some(role(3, Role::Voter))),
@@ -83,7 +83,7 @@ fn a_device_that_no_longer_counts_does_not_hold_it_back_and_finds_it_risen() {
 }
 
 #[test]
-fn a_device_of_an_older_version_that_is_let_in_lowers_it_until_it_is_updated() {
+fn an_older_device_that_joins_lowers_the_level_until_it_is_updated() {
     let mut levels = founded(&[1]);
     assert_eq!(after(&mut levels, &[(1, NEW)], &[]), 2);
     // It joins as an observer, and becomes a voter once it has caught up.

@@ -71,7 +71,7 @@ fn check_captions(edits: &[(Author, &str)], stands: &str, replaced: &[&str]) {
 }
 
 #[test]
-fn the_later_caption_wins_and_contradictions_are_kept() {
+fn the_later_caption_wins_and_conflicts_are_kept() {
     let (a, b, c) = (1, 2, 3);
     // In sequence, each author having seen the previous edit.
     check_captions(
@@ -127,7 +127,7 @@ fn the_later_caption_wins_and_contradictions_are_kept() {
 }
 
 #[test]
-fn a_clone_does_not_know_its_original() {
+fn edits_of_a_cloned_device_conflict_with_those_of_the_original() {
     let original = author(1, 0, 1, 0);
     let mut clone = author(1, 1, 2, 0);
     clone.stamp.nonce += 1;
@@ -142,7 +142,7 @@ fn a_clone_does_not_know_its_original() {
 }
 
 #[test]
-fn every_field_can_be_set_and_contradicted() {
+fn every_field_can_be_set_and_can_conflict() {
     let at = |wall_ms| WallTime {
         wall_ms,
         offset_minutes: Some(60),
@@ -196,7 +196,7 @@ fn every_field_can_be_set_and_contradicted() {
 }
 
 #[test]
-fn a_remove_takes_away_what_its_author_had_seen() {
+fn a_removal_affects_only_the_additions_that_its_author_saw() {
     let check = |edits: &[(Author, Change)], expect: &[&str]| {
         assert_eq!(annotations(edits).tags.names().collect::<Vec<_>>(), expect);
     };
@@ -270,7 +270,7 @@ fn standing(chain: &[(Author, Change)], tag: &str) -> bool {
 
 proptest! {
     #[test]
-    fn tags_stand_as_in_the_model(chain in tag_chains()) {
+    fn tags_match_the_model(chain in tag_chains()) {
         let annotations = annotations(&chain);
         let names: Vec<_> = annotations.tags.names().collect();
         let expect: Vec<_> = ["x", "y"].into_iter().filter(|tag| standing(&chain, tag)).collect();
@@ -278,7 +278,7 @@ proptest! {
     }
 
     #[test]
-    fn a_state_survives_its_row(chain in tag_chains()) {
+    fn a_state_round_trips_through_its_row(chain in tag_chains()) {
         let annotations = annotations(&chain);
         let row = postcard::to_stdvec(&annotations).unwrap();
         prop_assert_eq!(postcard::from_bytes::<Annotations>(&row).unwrap(), annotations);

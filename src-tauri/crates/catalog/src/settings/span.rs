@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_as_people_write_them() {
+    fn human_readable_spans_are_parsed() {
         let check = |text: &str, expect: Option<&str>| {
             let got = text.parse::<Span>().ok().map(|span| span.to_string());
             assert_eq!(got.as_deref(), expect, "{text:?}");

@@ -245,7 +245,7 @@ fn disk_conforms_in_one_segment_and_in_many() {
 }
 
 #[test]
-fn an_index_that_is_gone_or_damaged_is_made_again() {
+fn a_missing_or_damaged_index_is_rebuilt() {
     let kind = disk(600);
     let mut author = Author::new();
     let mut store = kind.create();
@@ -267,7 +267,7 @@ fn an_index_that_is_gone_or_damaged_is_made_again() {
 }
 
 #[test]
-fn a_torn_tail_is_cut_and_the_log_goes_on() {
+fn a_torn_tail_is_truncated_and_the_log_stays_writable() {
     let kind = disk(1 << 20);
     let mut author = Author::new();
     let mut store = kind.create();
@@ -300,7 +300,7 @@ fn a_torn_tail_is_cut_and_the_log_goes_on() {
 }
 
 #[test]
-fn every_flipped_bit_is_found_and_none_is_cut() {
+fn every_flipped_bit_is_detected_and_never_causes_truncation() {
     let kind = disk(900);
     let mut author = Author::new();
     let mut store = kind.create();
@@ -351,7 +351,7 @@ fn log(kind: &Disk) -> std::path::PathBuf {
 }
 
 #[test]
-fn every_bit_of_an_old_record_counts() {
+fn any_flipped_bit_in_an_old_record_is_detected() {
     let (kind, whole, frame) = open_ledger();
     for bit in frame.start * 8..frame.end * 8 {
         let mut bytes = whole.clone();
@@ -364,7 +364,7 @@ fn every_bit_of_an_old_record_counts() {
 
 /// Somebody who changes an old block can adjust its checksums, but not its hash and its signatures.
 #[test]
-fn every_bit_of_an_old_block_counts_though_its_checksums_fit() {
+fn any_flipped_bit_in_an_old_block_is_detected_despite_valid_checksums() {
     const BALLOT_BYTES: usize = 40;
     let (kind, whole, frame) = open_ledger();
     let body = frame.start + HEAD_BYTES..frame.end - TAIL_BYTES;
@@ -380,7 +380,7 @@ fn every_bit_of_an_old_block_counts_though_its_checksums_fit() {
 }
 
 #[test]
-fn many_threads_find_what_one_finds() {
+fn parallel_verification_matches_single_threaded_verification() {
     let (kind, whole, frame) = open_ledger();
     let found = |threads: usize| {
         let threads = NonZeroUsize::new(threads).expect("not zero");

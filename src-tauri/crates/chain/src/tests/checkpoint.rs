@@ -41,7 +41,7 @@ fn root_of(state: &ChainState) -> StateRoot {
 }
 
 #[test]
-fn only_a_checkpoint_carries_the_state_below_it_and_it_has_to() {
+fn a_state_root_is_required_in_checkpoints_and_rejected_in_other_blocks() {
     let every = CHECKPOINT_EVERY;
     for tip in [0, 1, every - 2, every - 1, every, 2 * every - 1, 2 * every] {
         let (mut author, _) = chain(tip);
@@ -78,7 +78,7 @@ fn a_founding_block_carries_no_state() {
 }
 
 #[test]
-fn a_snapshot_below_a_checkpoint_knows_what_comes() {
+fn a_snapshot_just_before_a_checkpoint_keeps_the_next_state_root() {
     let (author, _) = chain(CHECKPOINT_EVERY - 1);
     let mut reader = Reader::new(snapshot(&author.state).into());
     let read = ChainState::decode(&mut reader).unwrap();
@@ -87,7 +87,7 @@ fn a_snapshot_below_a_checkpoint_knows_what_comes() {
 }
 
 #[test]
-fn a_verification_names_a_checkpoint_that_does_not_hold() {
+fn verification_reports_an_invalid_checkpoint() {
     let (mut author, mut blocks) = chain(CHECKPOINT_EVERY - 1);
     let root = author.state.state_root_next();
     let right = next_with(&mut author, root);

@@ -46,7 +46,7 @@ fn three() -> House {
 }
 
 #[test]
-fn a_survivor_goes_on_alone_and_the_others_may_come_back() {
+fn a_survivor_continues_alone_and_the_others_can_rejoin() {
     let mut house = three();
     let (fork, old) = (house.state.height(), house.state.branch());
     let epoch = survivor(1, 1);
@@ -71,7 +71,7 @@ fn a_survivor_goes_on_alone_and_the_others_may_come_back() {
 }
 
 #[test]
-fn edits_of_the_line_before_count_once_and_saw_no_more_than_the_fork() {
+fn edits_of_the_previous_branch_apply_once_with_their_base_capped_at_the_fork() {
     let mut house = three();
     let old = house.state.branch();
     let fork = house.state.height();
@@ -94,7 +94,7 @@ fn edits_of_the_line_before_count_once_and_saw_no_more_than_the_fork() {
 }
 
 #[test]
-fn edits_of_another_line_do_not_count() {
+fn edits_of_another_branch_are_rejected() {
     let mut house = three();
     let rival = survivor(2, 9);
     let elsewhere = house.state.branch_of(&rival);
@@ -112,7 +112,7 @@ fn edits_of_another_line_do_not_count() {
 }
 
 #[test]
-fn who_has_the_recovery_key_starts_an_epoch_and_the_others_are_removed() {
+fn the_recovery_key_holder_starts_an_epoch_and_the_others_are_removed() {
     let mut house = three();
     let recovery = RecoveryKey::new([1; 32]);
     let household = house.state.branch().household;
@@ -140,7 +140,7 @@ fn who_has_the_recovery_key_starts_an_epoch_and_the_others_are_removed() {
 }
 
 #[test]
-fn an_epoch_stands_alone_and_only_a_member_begins_it() {
+fn an_epoch_start_must_be_alone_in_its_block_and_come_from_a_member() {
     let mut house = three();
     let batch = house.epoch_batch(1, survivor(1, 1));
     assert_eq!(
@@ -161,7 +161,7 @@ fn an_epoch_stands_alone_and_only_a_member_begins_it() {
 }
 
 #[test]
-fn there_are_not_endlessly_many() {
+fn the_number_of_epochs_is_bounded() {
     let mut house = three();
     for nonce in 1..EPOCHS_MAX {
         let block = house.epoch_block(1, survivor(1, nonce as u8));
@@ -173,7 +173,7 @@ fn there_are_not_endlessly_many() {
 
 /// A device may lose its majority again before it is ever restarted.
 #[test]
-fn epochs_that_one_life_begins_are_named_apart() {
+fn epoch_starts_from_one_incarnation_have_distinct_edit_ids() {
     let mut house = three();
     let ids = [1, 2].map(|nonce| {
         let block = house.epoch_block(1, survivor(1, nonce));

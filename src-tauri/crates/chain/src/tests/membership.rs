@@ -226,7 +226,7 @@ fn an_invitation_lets_one_device_in() {
 }
 
 #[test]
-fn a_member_gets_another_name_and_stays_who_it_is() {
+fn a_renamed_member_keeps_its_identity() {
     let mut house = House::of([(0, Role::Voter), (1, Role::Observer)]);
     let name = "Grandma's PC".to_owned();
     let device = id(1);
@@ -249,7 +249,7 @@ fn a_member_gets_another_name_and_stays_who_it_is() {
 }
 
 #[test]
-fn a_voter_that_is_silent_does_not_count_and_comes_back_as_it_was() {
+fn a_silent_voter_stops_counting_and_returns_unchanged() {
     let mut house = House::of([(0, Role::Voter), (1, Role::Voter), (2, Role::Voter)]);
     let before = house.state.clone();
     let edit = house.edit(role(2, Role::Silent));
@@ -270,7 +270,7 @@ fn voters_of(state: &ChainState) -> BTreeSet<DeviceId> {
 }
 
 #[test]
-fn a_void_change_stands_in_the_chain_and_changes_nothing() {
+fn a_void_change_is_recorded_in_the_chain_but_has_no_effect() {
     let mut house = House::of([(0, Role::Voter), (1, Role::Observer)]);
     let config_hash = house.state.config_hash();
     let outdated = Membership {
@@ -321,7 +321,7 @@ fn a_void_change_stands_in_the_chain_and_changes_nothing() {
 }
 
 #[test]
-fn a_bucket_votes_comes_once_and_never_is_the_last_voter() {
+fn only_one_bucket_can_vote_and_it_is_never_the_last_voter() {
     let mut house = House::of([(0, Role::Voter), (1, Role::Voter)]);
     let edit = house.edit(join(7, Role::Bucket));
     let block = house.change(0, edit);
@@ -354,7 +354,7 @@ fn a_bucket_votes_comes_once_and_never_is_the_last_voter() {
 }
 
 #[test]
-fn a_full_household_takes_nobody_in() {
+fn a_full_household_rejects_new_members() {
     let most = u8::try_from(MEMBERS_MAX).unwrap();
     let mut house = House::of((0..most).map(|device| (device, Role::Voter)));
     let edit = house.edit(join(most, Role::Voter));

@@ -56,7 +56,7 @@ fn an_edit_of_an_unknown_kind_is_stored_read_and_passed_on_unchanged() {
 }
 
 #[test]
-fn a_record_of_an_unknown_kind_closes_the_ledger_and_is_no_damage() {
+fn an_unknown_record_kind_prevents_opening_and_is_not_reported_as_damage() {
     let folder = tempfile::tempdir().unwrap();
     let mut author = Author::new();
     let mut store = DiskStore::create(folder.path()).unwrap();

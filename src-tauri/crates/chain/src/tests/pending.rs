@@ -33,7 +33,7 @@ fn fill(folder: &Path, author: &mut Author) -> Vec<(Batch, bool)> {
 }
 
 #[test]
-fn pending_edits_outlive_a_crash_and_leave_when_the_chain_has_them() {
+fn pending_edits_survive_a_crash_and_are_removed_once_committed() {
     let (folder, mut author) = (tempfile::tempdir().unwrap(), Author::new());
     let batches = fill(folder.path(), &mut author);
     let mut log = open(folder.path());

@@ -36,7 +36,7 @@ fn spoiled(path: &[[u8; 32]]) -> Vec<Vec<[u8; 32]>> {
 }
 
 #[test]
-fn audit_paths_hold_for_all_sizes_and_nothing_else_does() {
+fn only_correct_audit_paths_verify_for_all_sizes() {
     let leaves = leaves(LEAVES_MAX);
     for size in 1..=LEAVES_MAX {
         let root = merkle::root(&leaves[..size]);
@@ -62,7 +62,7 @@ fn audit_paths_hold_for_all_sizes_and_nothing_else_does() {
 }
 
 #[test]
-fn consistency_proofs_hold_for_all_sizes_and_nothing_else_does() {
+fn only_correct_consistency_proofs_verify_for_all_sizes() {
     let leaves = leaves(LEAVES_MAX);
     for new in 0..=LEAVES_MAX {
         let new_root = merkle::root(&leaves[..new]);
@@ -88,7 +88,7 @@ fn consistency_proofs_hold_for_all_sizes_and_nothing_else_does() {
 proptest! {
     /// The tree that stores only some roots gives the same paths as the one over all leaves.
     #[test]
-    fn a_history_tree_gives_the_paths_of_the_definition(
+    fn history_tree_paths_match_those_of_the_full_merkle_tree(
         seen in 0..400u64,
         sizes in prop::collection::vec((1..400u64, any::<prop::sample::Index>()), 1..8),
     ) {
@@ -223,7 +223,7 @@ fn an_edit_is_proved_under_every_later_tip_and_under_no_other() {
 }
 
 #[test]
-fn no_altered_inclusion_proof_holds() {
+fn an_altered_inclusion_proof_is_rejected() {
     let mut chain = Chain::of(12);
     for (height, tip) in [(5, 12), (5, 6), (12, 12)] {
         let edit = chain.blocks[height].edits().nth(1).unwrap();
@@ -237,7 +237,7 @@ fn no_altered_inclusion_proof_holds() {
 }
 
 #[test]
-fn tips_are_continued_by_every_later_one_and_no_altered_proof_holds() {
+fn every_later_tip_is_provably_consistent_and_altered_proofs_are_rejected() {
     let mut chain = Chain::of(130);
     let tips = [0, 1, 2, 7, 63, 64, 65, 128, 130];
     for old in tips {
@@ -262,6 +262,6 @@ fn tips_are_continued_by_every_later_one_and_no_altered_proof_holds() {
 }
 
 #[test]
-fn the_root_over_no_blocks_is_the_rfcs() {
+fn the_empty_root_matches_the_rfc() {
     assert_eq!(HistoryRoot::EMPTY.0, merkle::root(&[]));
 }

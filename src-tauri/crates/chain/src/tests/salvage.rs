@@ -163,7 +163,7 @@ fn an_abstention_is_read_from_the_log_and_from_an_index() {
 }
 
 #[test]
-fn whatever_bit_is_flipped_no_vote_is_made_up() {
+fn salvage_invents_no_vote_after_any_bit_flip() {
     let log = Log::written();
     let segments = log.segments();
     assert!(segments.len() > 3, "{segments:?}");
@@ -183,7 +183,7 @@ fn whatever_bit_is_flipped_no_vote_is_made_up() {
 }
 
 #[test]
-fn whatever_segment_is_gone_no_vote_is_made_up() {
+fn salvage_invents_no_vote_after_the_loss_of_any_segment() {
     let log = Log::written();
     let segments = log.segments();
     for (n, path) in segments.iter().enumerate() {
@@ -205,7 +205,7 @@ fn whatever_segment_is_gone_no_vote_is_made_up() {
 /// Earlier lost votes are described by one record at the beginning of a rebuilt log. If that record
 /// is damaged, too, the blocks that other devices have sent since do not reveal those votes.
 #[test]
-fn a_log_that_is_damaged_twice_makes_up_no_vote_either() {
+fn salvage_invents_no_vote_when_the_log_is_damaged_twice() {
     let log = Log::written();
     let (store, _) = DiskStore::open_with(&log.path(), SEGMENT_BYTES).expect("opened");
     let blocks: Vec<_> = (0..=BLOCKS)
@@ -245,7 +245,7 @@ fn a_log_that_is_damaged_twice_makes_up_no_vote_either() {
 
 /// Data of a newer version is never used to rebuild a log, because its votes would be lost.
 #[test]
-fn what_a_newer_version_wrote_is_refused_and_not_salvaged() {
+fn a_log_from_a_newer_version_is_rejected_and_not_salvaged() {
     let log = Log::written();
     for path in log.segments() {
         let sound = std::fs::read(&path).expect("readable");

@@ -84,7 +84,7 @@ fn read_back(state: &ChainState) -> ChainState {
 }
 
 #[test]
-fn of_claims_in_one_block_and_later_the_first_wins() {
+fn the_first_claim_wins_within_a_block_and_across_blocks() {
     let mut house = house();
     let judged = house.say(
         0,
@@ -111,7 +111,7 @@ fn of_claims_in_one_block_and_later_the_first_wins() {
 }
 
 #[test]
-fn a_claim_lapses_by_a_clock_that_is_ahead_and_by_one_that_is_behind() {
+fn a_claim_expires_even_if_a_clock_is_ahead_or_behind() {
     let minute = 60_000;
     for (time, lapsed) in [
         (0, false),
@@ -131,7 +131,7 @@ fn a_claim_lapses_by_a_clock_that_is_ahead_and_by_one_that_is_behind() {
 }
 
 #[test]
-fn what_a_former_holder_says_is_void() {
+fn task_edits_from_a_former_holder_are_void() {
     let mut house = house();
     house.say(0, &[(0, claim("a"))]);
     assert_eq!(house.say(70_000, &[(1, claim("a"))]), [won(2)]);
@@ -167,7 +167,7 @@ fn two_devices_that_claimed_in_one_block_are_told_apart() {
 }
 
 #[test]
-fn whoever_renews_keeps_the_task_even_late_if_nobody_else_has_it() {
+fn a_late_renewal_keeps_the_task_unless_another_device_has_claimed_it() {
     let mut house = house();
     house.say(0, &[(0, claim("a"))]);
     assert_eq!(
@@ -186,7 +186,7 @@ fn whoever_renews_keeps_the_task_even_late_if_nobody_else_has_it() {
 }
 
 #[test]
-fn a_device_that_holds_too_much_wins_no_more_until_something_lapses() {
+fn a_device_at_its_claim_limit_wins_no_task_until_a_claim_expires() {
     let mut house = house();
     let claims = |range: std::ops::Range<usize>| range.map(|n| claim(&n.to_string())).collect();
     let judged = house.say_at_once(0, 0, claims(0..CLAIMS_MAX + 2));
@@ -216,7 +216,7 @@ fn a_device_that_holds_too_much_wins_no_more_until_something_lapses() {
 }
 
 #[test]
-fn what_was_done_long_ago_can_be_claimed_again() {
+fn a_task_finished_long_ago_can_be_claimed_again() {
     let mut house = house();
     let mut n = 0;
     let mut do_some = |house: &mut House, count: usize| {
@@ -242,7 +242,7 @@ fn what_was_done_long_ago_can_be_claimed_again() {
 }
 
 #[test]
-fn a_device_that_is_removed_holds_nothing() {
+fn a_removed_device_loses_its_claims() {
     let mut house = house();
     house.say(0, &[(1, claim("a")), (2, claim("b"))]);
     let removal = Payload::Membership(house.edit(remove(1)));
@@ -256,7 +256,7 @@ fn a_device_that_is_removed_holds_nothing() {
 }
 
 #[test]
-fn names_and_terms_outside_the_limits_are_none() {
+fn names_and_terms_outside_the_limits_are_rejected() {
     for bytes in [0, 201] {
         let refused = TaskName::new(&vec![b'x'; bytes]);
         assert_eq!(refused, Err(TaskLimit::Name { bytes }));

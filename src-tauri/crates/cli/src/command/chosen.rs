@@ -351,7 +351,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_in_the_search_language_is_no_name() {
+    fn a_search_query_is_not_treated_as_a_file_name() {
         let check = |text: &str, expect: (bool, bool)| {
             assert_eq!((is_query(text), is_file_name(text)), expect, "{text}");
         };

@@ -363,7 +363,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn what_is_wrong_with_a_device_is_told_by_its_name_with_what_to_do() {
+    fn a_device_problem_is_reported_with_the_device_name_and_advice() {
         let check = |more: serde_json::Value, expected: &[&str]| {
             let mut member = json!({
                 "id": "aa", "name": "Tiny", "role": "voter", "reachable": true, "placement": "all",
@@ -393,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn a_device_that_does_not_vote_is_told_what_helps() {
+    fn a_non_voting_device_is_shown_advice() {
         let member = |id: &str, reachable: bool| {
             let member = json!({
                 "id": id, "name": id, "role": "voter", "reachable": reachable, "placement": "all",

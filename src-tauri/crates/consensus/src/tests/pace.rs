@@ -30,13 +30,13 @@ fn check(present: &[u8], me: u8, favourite: u8, wait: u64) {
 }
 
 #[test]
-fn the_favourite_bids_at_once_wherever_it_stands_in_the_order() {
+fn the_favourite_bids_immediately_regardless_of_its_position() {
     check(&[1, 2], 3, 3, 0);
     check(&[2, 3], 1, 1, 0);
 }
 
 #[test]
-fn others_wait_for_the_favourite_and_for_who_stands_before_them() {
+fn other_proposers_wait_for_the_favourite_and_for_those_ahead_of_them() {
     check(&[2, 3], 1, 3, TIMEOUT);
     check(&[1, 3], 2, 3, 2 * TIMEOUT);
     check(&[1, 3], 2, 1, TIMEOUT);
@@ -44,14 +44,14 @@ fn others_wait_for_the_favourite_and_for_who_stands_before_them() {
 }
 
 #[test]
-fn the_place_of_who_is_away_is_taken_at_once() {
+fn an_offline_proposer_is_skipped_immediately() {
     check(&[2], 1, 3, 0);
     check(&[3], 2, 1, 0);
     check(&[2], 3, 1, TIMEOUT);
 }
 
 #[test]
-fn another_life_of_the_favourite_is_not_waited_for() {
+fn another_incarnation_of_the_favourite_is_not_waited_for() {
     let mut pace = pace(&[]);
     pace.present(proposer(3, 2));
     pace.want_to_bid(0);
@@ -64,7 +64,7 @@ fn without_edits_nobody_bids() {
 }
 
 #[test]
-fn who_is_seen_to_be_at_it_is_waited_for_again() {
+fn activity_of_another_proposer_restarts_the_timeout() {
     let mut pace = pace(&[2, 3]);
     pace.want_to_bid(0);
     pace.heard(50_000);
@@ -73,7 +73,7 @@ fn who_is_seen_to_be_at_it_is_waited_for_again() {
 }
 
 #[test]
-fn who_was_outbid_waits_a_while_that_the_seed_decides() {
+fn an_outbid_proposer_backs_off_for_a_seeded_random_time() {
     let mut waits = std::collections::BTreeSet::new();
     for seed in 0..20 {
         let mut pace = Pace::<Numbers>::new(seed);
@@ -91,7 +91,7 @@ fn who_was_outbid_waits_a_while_that_the_seed_decides() {
 }
 
 #[test]
-fn patience_follows_the_measured_round_and_forgets_an_hour_without_a_quorum() {
+fn the_timeout_follows_the_measured_round_time_within_bounds() {
     let wait_after = |took: u64| {
         let mut pace = pace(&[2]);
         pace.want_to_bid(0);
@@ -105,7 +105,7 @@ fn patience_follows_the_measured_round_and_forgets_an_hour_without_a_quorum() {
 }
 
 #[test]
-fn a_question_is_asked_again_ever_more_rarely() {
+fn requests_are_retried_with_increasing_backoff() {
     let mut pace = pace(&[2, 3]);
     pace.bid(0);
     let mut waits = Vec::new();
@@ -123,7 +123,7 @@ fn a_question_is_asked_again_ever_more_rarely() {
 /// A ballot in which a bucket votes takes seconds. A device that is outbid repeatedly must wait
 /// that long.
 #[test]
-fn whoever_is_outbid_again_and_again_leaves_time_for_a_slow_ballot() {
+fn a_repeatedly_outbid_proposer_waits_long_enough_for_a_slow_ballot() {
     let mut pace = pace(&[2]);
     let me = proposer(1, 1);
     let mut waits = Vec::new();

@@ -41,14 +41,14 @@ fn a_majority_with_nothing_above_the_tip_is_enough() {
 }
 
 #[test]
-fn who_has_no_vote_is_not_counted() {
+fn answers_from_non_voters_are_not_counted() {
     check(&[(1, 4), (9, 4)], 4, &[1, 2, 3], false);
 }
 
 /// 4 and 5 joined at height 5, and have decided height 6 with 3. Device 2 has only voted for their
 /// joining.
 #[test]
-fn the_answers_are_weighed_with_the_voters_above_the_tip() {
+fn the_read_quorum_uses_the_voters_of_the_next_height() {
     let answers = [(1, 4), (2, 5)];
     check(&answers, 5, &[1, 2, 3, 4, 5], false);
     let asks = asked(&answers).unanswered(5, &voters(&[1, 2, 3, 4, 5]));
@@ -58,7 +58,7 @@ fn the_answers_are_weighed_with_the_voters_above_the_tip() {
 }
 
 #[test]
-fn a_read_is_held_up_only_by_what_a_majority_cannot_rule_out() {
+fn a_read_waits_only_for_blocks_that_a_majority_cannot_rule_out() {
     let who_votes = voters(&[1, 2, 3]);
     assert!(asked(&[(2, 5)]).held_up(4, &who_votes).is_empty());
     assert_eq!(
@@ -69,7 +69,7 @@ fn a_read_is_held_up_only_by_what_a_majority_cannot_rule_out() {
 }
 
 #[test]
-fn a_ballot_that_found_nothing_lets_its_reads_go_and_no_others() {
+fn an_empty_ballot_releases_only_its_own_reads() {
     let who_votes = voters(&[1, 2, 3]);
     let mut reads = asked(&[(1, 4), (2, 5)]);
     reads.ask(2);
@@ -79,7 +79,7 @@ fn a_ballot_that_found_nothing_lets_its_reads_go_and_no_others() {
 }
 
 #[test]
-fn an_answer_of_a_later_life_replaces_what_was_never_durable() {
+fn an_answer_from_a_later_incarnation_replaces_a_non_durable_one() {
     let mut reads = asked(&[(1, 4), (2, 5)]);
     reads.seen(1, 2, 4);
     assert_eq!(reads.ready(4, &voters(&[1, 2, 3])), [1]);

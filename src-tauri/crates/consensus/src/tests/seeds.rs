@@ -93,7 +93,7 @@ fn breaks(faults: FaultRates, mutant: Mutant, invariant: &str) {
 }
 
 #[test]
-fn reads_that_ask_nobody_miss_what_was_acknowledged() {
+fn reads_without_a_quorum_check_miss_acknowledged_writes() {
     breaks(CLIMATE, Mutant::ReadsUnasked, "R");
 }
 

@@ -106,7 +106,7 @@ fn a_restarted_owner_does_not_use_round_0_again() {
 }
 
 #[test]
-fn round_0_of_a_stranger_and_a_ballot_of_another_device_are_not_heard() {
+fn round_0_from_a_non_owner_and_a_ballot_of_another_device_are_ignored() {
     let mut synod = synod(proposer(2, 1));
     let stranger = accept(ballot(0, proposer(1, 1)), block(7, None));
     assert_eq!(receive(&mut synod, 1, stranger), []);
@@ -146,7 +146,7 @@ fn one_ballot_with_two_blocks_raises_the_alarm() {
 }
 
 #[test]
-fn a_newcomer_votes_on_the_block_that_lets_it_in_and_on_no_other() {
+fn a_new_member_votes_only_on_the_block_that_admits_it() {
     let owner = ballot(0, proposer(0, 1));
     let mut newcomer = synod(proposer(3, 1));
     assert_eq!(receive(&mut newcomer, 0, accept(owner, block(7, None))), []);
@@ -159,7 +159,7 @@ fn a_newcomer_votes_on_the_block_that_lets_it_in_and_on_no_other() {
 }
 
 #[test]
-fn a_change_of_voters_needs_majorities_of_both() {
+fn a_change_of_voters_needs_both_the_old_and_the_new_majority() {
     let mut owner = synod(proposer(0, 1));
     let (first, change) = (ballot(0, proposer(0, 1)), block(7, Some(3)));
     let mut out = Vec::new();
@@ -186,7 +186,7 @@ fn a_change_of_voters_needs_majorities_of_both() {
 }
 
 #[test]
-fn questions_that_are_repeated_while_the_disk_hangs_are_answered_once() {
+fn requests_repeated_while_the_disk_hangs_are_answered_once() {
     let mut synod = synod(proposer(2, 1));
     let prepare = Message::Prepare {
         height: 1,
@@ -199,7 +199,7 @@ fn questions_that_are_repeated_while_the_disk_hangs_are_answered_once() {
 }
 
 #[test]
-fn above_the_last_round_nobody_bids() {
+fn no_bid_is_made_after_the_maximum_round() {
     let mut synod = synod(proposer(2, 1));
     let last = Message::Prepare {
         height: 1,
@@ -212,7 +212,7 @@ fn above_the_last_round_nobody_bids() {
 }
 
 #[test]
-fn a_silent_device_neither_votes_nor_says_what_it_has_accepted() {
+fn a_suspended_device_neither_votes_nor_reports_accepted_blocks() {
     let mut replica = Replica::<Numbers>::new(proposer(2, 1), 1);
     replica.suspend_voting();
     replica.step(0, Input::Begin(begin(3)));

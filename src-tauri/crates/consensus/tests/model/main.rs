@@ -177,7 +177,7 @@ fn a_voter_takes_the_place_of_another() {
 }
 
 #[test]
-fn a_disk_goes_back_in_time() {
+fn a_disk_is_rolled_back() {
     let model = Household {
         restores: 1,
         ..THREE
@@ -188,7 +188,7 @@ fn a_disk_goes_back_in_time() {
 /// The other device has all its votes and is in every majority, so the one without its votes may
 /// vote immediately.
 #[test]
-fn a_disk_of_two_goes_back_in_time() {
+fn a_disk_of_one_of_two_voters_is_rolled_back() {
     let model = Household {
         voters: 2,
         devices: 2,
@@ -200,7 +200,7 @@ fn a_disk_of_two_goes_back_in_time() {
 
 /// The restored device votes again at the second height, if it had not voted there.
 #[test]
-fn a_disk_goes_back_in_time_and_votes_again() {
+fn a_disk_is_rolled_back_and_its_device_votes_again() {
     let model = Household {
         heights: 2,
         restores: 1,

@@ -54,42 +54,42 @@ fn breaks(mutant: Mutant, model: &Household, invariant: &'static str) {
 }
 
 #[test]
-fn a_promise_that_is_not_synced() {
+fn an_unsynced_promise_is_caught() {
     breaks(Mutant::PromiseNotSynced, &CRASH, C);
 }
 
 #[test]
-fn an_acceptance_that_is_not_synced() {
+fn an_unsynced_acceptance_is_caught() {
     breaks(Mutant::AcceptanceNotSynced, &CRASH, R_KEPT);
 }
 
 #[test]
-fn an_own_vote_that_is_counted_early() {
+fn counting_the_local_vote_early_is_caught() {
     breaks(Mutant::OwnVoteEarly, &CRASH, R_KEPT);
 }
 
 #[test]
-fn round_0_again() {
+fn reusing_round_0_is_caught() {
     breaks(Mutant::RoundZeroAgain, &CRASH, C);
 }
 
 #[test]
-fn round_0_of_a_stranger() {
+fn round_0_from_a_non_owner_is_caught() {
     breaks(Mutant::RoundZeroOfStranger, &THREE, C);
 }
 
 #[test]
-fn a_ballot_that_is_resumed() {
+fn a_resumed_ballot_is_caught() {
     breaks(Mutant::BallotResumed, &CRASH, B);
 }
 
 #[test]
-fn nothing_is_adopted() {
+fn a_missing_adoption_is_caught() {
     breaks(Mutant::NoAdoption, &THREE, C);
 }
 
 #[test]
-fn the_lowest_is_adopted() {
+fn adopting_the_lowest_ballot_is_caught() {
     let model = Household {
         bidders: &[0, 1, 2],
         ..THREE
@@ -98,27 +98,27 @@ fn the_lowest_is_adopted() {
 }
 
 #[test]
-fn a_vote_that_is_hidden() {
+fn a_hidden_vote_is_caught() {
     breaks(Mutant::VoteHidden, &THREE, C);
 }
 
 #[test]
-fn a_quorum_that_is_too_small() {
+fn an_undersized_quorum_is_caught() {
     breaks(Mutant::QuorumTooSmall, &THREE, A);
 }
 
 #[test]
-fn a_promise_that_is_broken() {
+fn a_broken_promise_is_caught() {
     breaks(Mutant::PromiseBroken, &THREE, P);
 }
 
 #[test]
-fn new_voters_alone() {
+fn a_decision_by_only_the_new_voters_is_caught() {
     breaks(Mutant::NewVotersAlone, &REPLACED, A);
 }
 
 #[test]
-fn a_vote_without_history() {
+fn a_vote_without_history_is_caught() {
     let model = Household {
         heights: 2,
         ..THREE
@@ -127,7 +127,7 @@ fn a_vote_without_history() {
 }
 
 #[test]
-fn a_restored_disk_that_votes() {
+fn a_restored_disk_that_votes_is_caught() {
     let model = Household {
         restores: 1,
         ..THREE

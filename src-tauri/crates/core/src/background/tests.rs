@@ -21,7 +21,7 @@ impl Worker for Scripted {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn pauses_grow_after_errors_and_a_change_ends_only_other_pauses() {
+async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() {
     let folder = tempfile::tempdir().unwrap();
     let (household, device) = ("Test".to_owned(), "Here".to_owned());
     found(folder.path(), &Founding { household, device }).unwrap();

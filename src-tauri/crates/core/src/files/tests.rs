@@ -57,7 +57,7 @@ fn a_state_file_that_cannot_be_used_is_named_and_left_alone() {
 }
 
 #[test]
-fn a_log_keeps_the_records_before_any_cut_or_damage_and_takes_more() {
+fn a_damaged_or_truncated_log_keeps_earlier_records_and_stays_writable() {
     let folder = TempDir::new().unwrap();
     let (path, all) = (folder.path().join("log"), ["one", "two", "six"]);
     open(&path).0.append(all).unwrap();

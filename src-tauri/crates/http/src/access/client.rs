@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn only_trusted_proxies_say_where_a_request_comes_from() {
+    fn only_trusted_proxies_can_set_the_client_address() {
         const FOR: &str = "x-forwarded-for";
         const HTTPS: (&str, &str) = ("x-forwarded-proto", "https");
         const HTTP: (&str, &str) = ("x-forwarded-proto", "http");

@@ -107,7 +107,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_without_a_route_are_open_unless_they_are_the_apis() {
+    fn paths_without_a_route_are_public_except_under_the_api() {
         for path in ["/", "/assets/index.js", "/apiary"] {
             assert_eq!(needed(&Method::GET, None, path), None, "{path}");
         }

@@ -36,7 +36,7 @@ async fn ask(to: &str, request: &str) -> (String, String) {
 }
 
 #[tokio::test]
-async fn only_who_knows_the_whole_address_gets_the_video() {
+async fn the_video_is_served_only_at_its_full_secret_address() {
     let (address, host, secret) = opened().await;
     assert!(host.starts_with("127.0.0.1:"), "{host}");
     assert_eq!(secret.len(), 64);
@@ -75,7 +75,7 @@ async fn only_who_knows_the_whole_address_gets_the_video() {
 }
 
 #[tokio::test]
-async fn an_address_closes_with_its_value() {
+async fn dropping_an_address_closes_its_port() {
     let (address, host, _) = opened().await;
     drop(address);
     let closed = async {

@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn the_longest_idle_one_makes_room_and_one_that_is_answered_does_not() {
+    async fn the_longest_idle_connection_is_evicted_and_busy_ones_are_kept() {
         let mut all = Connections::default();
         let mut open = Vec::new();
         for _ in 0..OPEN_MAX {

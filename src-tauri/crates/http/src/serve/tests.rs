@@ -67,7 +67,7 @@ async fn rest(mut client: DuplexStream) -> (String, Duration) {
 }
 
 #[tokio::test]
-async fn who_sends_no_whole_request_is_hung_up_on() {
+async fn a_client_with_an_incomplete_request_is_disconnected() {
     let whole = "GET / HTTP/1.1\r\nhost: here\r\n\r\n";
     for (sent, answered) in [("", 0), ("GET / HTTP/1.1\r\nhost: he", 0), (whole, 1)] {
         let mut client = connected().await;
@@ -79,7 +79,7 @@ async fn who_sends_no_whole_request_is_hung_up_on() {
 }
 
 #[tokio::test]
-async fn long_answers_and_long_uploads_go_on() {
+async fn long_responses_and_uploads_are_not_interrupted() {
     let mut client = connected().await;
     let ask = b"GET /parts HTTP/1.1\r\nhost: here\r\nconnection: close\r\n\r\n";
     client.write_all(ask).await.unwrap();
@@ -114,7 +114,7 @@ async fn a_refused_request_leaves_its_connection_usable() {
 }
 
 #[tokio::test]
-async fn a_refused_request_that_never_ends_is_hung_up_on() {
+async fn a_rejected_request_that_never_ends_is_disconnected() {
     for expect in ["", "expect: 100-continue\r\n"] {
         let mut client = connected().await;
         let head =

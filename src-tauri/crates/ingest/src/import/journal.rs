@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn plans_are_read_back_and_debris_is_passed_over() {
+    fn plans_are_read_back_and_invalid_files_are_skipped() {
         let dir = tempfile::tempdir().unwrap();
         let folder = dir.path().join("imports");
         assert_eq!(read_all(&folder).unwrap(), []);

@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_path_survives() {
+    fn every_path_round_trips() {
         let check = |bytes: &[u8], expect: &str| {
             let path = platform::path_from_bytes(bytes.to_vec()).unwrap();
             let text = write(&path);

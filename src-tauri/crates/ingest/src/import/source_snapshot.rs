@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_card_is_missed_whatever_is_left_in_its_place() {
+    fn a_removed_card_is_detected_whatever_remains_at_its_path() {
         let dir = tempfile::tempdir().unwrap();
         let card = dir.path().join("media/CARD");
         let photos = card.join("DCIM/100");

@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_the_released_version_has_seen_stays_seen() {
+    fn files_seen_by_the_released_version_stay_seen() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("card.seen");
         fs::write(&path, [1; 20]).unwrap();

@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_byte_gives_an_answer_and_a_missing_one_is_noticed() {
+    fn a_corrupted_archive_never_returns_a_wrong_tile_and_truncation_is_detected() {
         let whole = include_bytes!("../../../../../tests/it/streets.pmtiles");
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("map");

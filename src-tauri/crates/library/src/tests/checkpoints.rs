@@ -44,7 +44,7 @@ async fn photos(library: &Library) -> Vec<PhotoId> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_false_checkpoint_is_found_out_and_gone_after_the_next_start() {
+async fn a_false_checkpoint_is_detected_and_removed_at_the_next_start() {
     let folder = tempfile::tempdir().unwrap();
     let (here, other) = (
         made(&folder, "here", &["one", "two"]).await,
@@ -84,7 +84,7 @@ async fn a_false_checkpoint_is_found_out_and_gone_after_the_next_start() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_true_one_is_proved_and_goes_on() {
+async fn a_valid_checkpoint_is_proved_and_the_library_stays_usable() {
     let folder = tempfile::tempdir().unwrap();
     let here = made(&folder, "here", &["one", "two"]).await;
     fs::write(here.join("catalog/unproven"), "3\n").unwrap();

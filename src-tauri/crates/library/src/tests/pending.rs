@@ -53,7 +53,7 @@ pub(crate) async fn add(library: &Library, name: &'static str) -> PhotoId {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_waits_is_shown_again_by_the_next_process() {
+async fn pending_edits_are_shown_again_after_a_restart() {
     let alone = Alone::found();
     let library = Library::open(&alone.root).await.unwrap();
     let (one, two) = tokio::join!(add(&library, "one"), add(&library, "two"));
@@ -155,7 +155,7 @@ async fn an_edit_builds_on_the_pending_edits_that_its_author_saw() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn both_devices_show_the_same_winner_of_a_conflict_and_deciding_keeps_it() {
+async fn both_devices_show_the_same_conflict_winner_before_and_after_commit() {
     let alone = Alone::found();
     let [one, two] = both(&alone).await;
     let id = add(&one, "one").await;

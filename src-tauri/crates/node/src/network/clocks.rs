@@ -40,7 +40,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_that_differs_from_most_is_off_whoever_compares() {
+    fn the_clock_that_differs_from_the_majority_is_flagged_on_every_device() {
         let check = |others: &[i64], expected: &[(u8, i64)], why: &str| {
             let others = (1..).zip(others).map(|(n, &ahead)| (id(n), ahead));
             let expected = expected.iter().map(|&(n, ahead)| (id(n), ahead));

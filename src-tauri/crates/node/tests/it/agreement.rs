@@ -21,7 +21,7 @@ async fn three_devices_write_at_once_and_hold_one_chain() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_device_that_was_away_catches_up_and_a_read_on_it_sees_all() {
+async fn a_device_that_was_offline_catches_up_and_its_reads_see_every_edit() {
     let mut household = Household::found(3);
     write(&household, 5, 1).await;
     household.close(2).await;

@@ -54,7 +54,7 @@ async fn put_back(household: &mut Household) -> usize {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_backup_that_was_copied_over_the_folder_that_ran_is_noticed() {
+async fn a_backup_copied_over_a_used_folder_is_detected() {
     let mut household = Household::found_with_folder_marks(3);
     let written = put_back(&mut household).await;
     household.start(0);
@@ -70,7 +70,7 @@ async fn a_backup_that_was_copied_over_the_folder_that_ran_is_noticed() {
 /// Without marks outside the library, other blocks are decided at the same heights. A device that
 /// has the lost blocks is outvoted. Their edits were acknowledged, and come back.
 #[tokio::test(flavor = "multi_thread")]
-async fn edits_of_blocks_that_others_have_decided_otherwise_come_back() {
+async fn edits_of_superseded_blocks_are_committed_again() {
     for more in [4, 60] {
         let mut household = Household::found(3);
         let written = put_back(&mut household).await;

@@ -13,7 +13,7 @@ use crate::cluster::{Cluster, SECONDS};
 
 /// Its majority exists, and only comes within reach a moment later.
 #[test]
-fn who_has_just_started_does_not_leave_those_whom_it_has_not_met_yet() {
+fn a_newly_started_device_waits_for_its_majority_before_switching_branches() {
     let mut cluster = Cluster::new(3);
     cluster.recover(0);
     cluster.pass(4 * SECONDS);
@@ -31,7 +31,7 @@ fn who_has_just_started_does_not_leave_those_whom_it_has_not_met_yet() {
 
 /// One of the two devices that continued together is restarted, which takes a while.
 #[test]
-fn who_has_met_its_majority_since_leaves_it_only_by_a_person_s_word() {
+fn a_device_that_met_its_majority_after_the_fork_does_not_switch_automatically() {
     let mut cluster = Cluster::new(3);
     cluster.recover(0);
     cluster.pass(4 * SECONDS);
@@ -49,7 +49,7 @@ fn who_has_met_its_majority_since_leaves_it_only_by_a_person_s_word() {
 
 /// The same, but it was lost before the other one continued.
 #[test]
-fn who_has_not_met_its_majority_since_follows_by_itself() {
+fn a_device_that_has_not_met_its_majority_since_the_fork_switches_automatically() {
     let mut cluster = Cluster::new(3);
     cluster.link(1, 2);
     cluster.pass(SECONDS);
@@ -71,7 +71,7 @@ fn newcomer(role: Role) -> Change {
 
 /// A device is lost before it answers, and the block that adds it as a voter needs its vote.
 #[test]
-fn who_is_lost_while_it_gets_its_vote_holds_up_nobody_for_good() {
+fn a_device_lost_while_becoming_a_voter_does_not_block_the_others_forever() {
     for (count, role) in [(1, Role::Bucket), (1, Role::Voter), (3, Role::Voter)] {
         let mut cluster = Cluster::new(count);
         if count == 3 {
@@ -98,7 +98,7 @@ fn who_is_lost_while_it_gets_its_vote_holds_up_nobody_for_good() {
 
 /// It sees the other branch start while it still waits for its own majority.
 #[test]
-fn who_saw_a_line_begin_follows_once_it_cannot_go_on() {
+fn a_device_that_saw_a_branch_start_follows_it_once_it_cannot_progress() {
     let mut cluster = Cluster::new(5);
     cluster.link(0, 1);
     cluster.pass(SECONDS);
@@ -111,7 +111,7 @@ fn who_saw_a_line_begin_follows_once_it_cannot_go_on() {
 
 /// The author had seen far more of the abandoned branch than the new one has blocks.
 #[test]
-fn edits_of_a_long_line_enter_a_short_one() {
+fn edits_from_a_long_branch_are_accepted_on_a_short_one() {
     let mut cluster = Cluster::new(2);
     let branch = cluster.devices[1].engine.state().branch();
     cluster.recover(0);
@@ -140,7 +140,7 @@ fn edits_of_a_long_line_enter_a_short_one() {
 
 /// It does not know what the others have decided since, and sends them its own block.
 #[test]
-fn a_line_that_begins_is_not_taken_for_a_fork() {
+fn the_start_of_a_branch_is_not_mistaken_for_a_fork() {
     let mut cluster = Cluster::new(5);
     cluster.link(0, 1);
     cluster.pass(SECONDS);
@@ -161,7 +161,7 @@ fn a_line_that_begins_is_not_taken_for_a_fork() {
 /// The last block that it knows was lost together with its votes, before the other device had
 /// received it.
 #[test]
-fn two_devices_go_on_where_one_knows_which_votes_it_has_lost() {
+fn two_devices_continue_if_one_knows_which_votes_it_has_lost() {
     let lacks = MissingVotes::Below {
         height: 2,
         promised: None,
@@ -185,7 +185,7 @@ fn two_devices_go_on_where_one_knows_which_votes_it_has_lost() {
 /// A device that is cut off from the others invites another one and removes it again. The others
 /// have changed the members meanwhile, so both changes are void.
 #[test]
-fn who_was_invited_and_removed_while_apart_does_not_come_in() {
+fn a_device_invited_and_removed_during_a_partition_does_not_become_a_member() {
     let mut cluster = Cluster::new(3);
     cluster.link(0, 1);
     cluster.link(1, 2);
@@ -213,7 +213,7 @@ fn who_was_invited_and_removed_while_apart_does_not_come_in() {
 
 /// The block that removes its vote is its own, and makes it the next proposer.
 #[test]
-fn who_gives_up_its_vote_goes_on_writing() {
+fn a_device_that_gives_up_its_vote_can_still_write() {
     let mut cluster = Cluster::new(3);
     for (one, other) in [(0, 1), (0, 2), (1, 2)] {
         cluster.link(one, other);
@@ -233,7 +233,7 @@ fn who_gives_up_its_vote_goes_on_writing() {
 /// A device that lost votes still accepts messages from all devices that it knew. It must not put
 /// edits of a removed device into its blocks, because the others would refuse them.
 #[test]
-fn who_is_healed_puts_no_edit_of_a_removed_device_into_a_block() {
+fn a_healing_device_proposes_no_edits_of_a_removed_device() {
     let mut cluster = Cluster::with(5, &MissingVotes::Unknown);
     cluster.link(0, 4);
     cluster.write(4);

@@ -101,7 +101,7 @@ async fn a_flipped_bit_is_healed_by_the_others() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_household_of_two_is_healed_by_the_one_that_remembers() {
+async fn a_household_of_two_is_healed_by_the_intact_device() {
     for part in [0.01, 0.5, 0.999] {
         let (mut household, written) = with_one_closed(2, 40).await;
         flip(&household.roots[1], part);
@@ -113,7 +113,7 @@ async fn a_household_of_two_is_healed_by_the_one_that_remembers() {
 /// Cut at the end of a record, it looks like a log after a crash. The other devices detect it,
 /// whichever of them connects first.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_log_that_is_cut_is_healed_by_the_others() {
+async fn a_truncated_log_is_healed_by_the_others() {
     let (mut household, written) = with_one_closed(3, 60).await;
     let path = segment(&household.roots[2]);
     let whole = std::fs::read(&path).expect("readable");
@@ -128,7 +128,7 @@ async fn a_log_that_is_cut_is_healed_by_the_others() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_log_that_was_emptied_is_healed_and_named() {
+async fn an_emptied_log_is_healed_and_reported() {
     for left in [0, 10, 20] {
         let (mut household, written) = with_one_closed(3, 20).await;
         let root = household.roots[2].clone();
@@ -145,7 +145,7 @@ async fn a_log_that_was_emptied_is_healed_and_named() {
 /// Two devices that lost their votes at the same time are no quorum with the third, because only
 /// they may know what was decided. They report that, and treat nothing as decided.
 #[tokio::test(flavor = "multi_thread")]
-async fn too_many_that_have_forgotten_are_no_quorum() {
+async fn there_is_no_quorum_if_too_many_devices_have_lost_their_votes() {
     let (mut household, _) = with_one_closed(3, 20).await;
     household.close(1).await;
     for n in [1, 2] {
@@ -166,7 +166,7 @@ async fn too_many_that_have_forgotten_are_no_quorum() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_segment_that_is_gone_and_a_ledger_that_is_gone_come_back() {
+async fn a_missing_segment_and_a_missing_ledger_are_restored() {
     let (mut household, written) = with_one_closed(3, 60).await;
     let root = household.roots[2].clone();
     std::fs::remove_file(segment(&root)).expect("removed");
@@ -180,7 +180,7 @@ async fn a_segment_that_is_gone_and_a_ledger_that_is_gone_come_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_each_has_lost_another_place_of_is_whole_in_the_end() {
+async fn ledgers_damaged_in_different_places_heal_each_other() {
     let (mut household, written) = with_one_closed(3, 60).await;
     // This is not noticed before somebody requests the block: a running device reads only the end
     // of its log.
@@ -273,7 +273,7 @@ async fn a_household_of_one_names_the_damage_and_changes_nothing() {
 
 /// It may be an earlier copy while the original continues elsewhere, so the user decides.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_household_of_one_goes_on_with_a_ledger_that_was_cut_by_a_person_s_word() {
+async fn a_household_of_one_continues_with_a_truncated_ledger_after_confirmation() {
     let mut household = Household::found(1);
     write(&household, 20, 1).await;
     household.close(0).await;
@@ -321,7 +321,7 @@ async fn a_ledger_that_is_replaced_while_it_is_in_use_is_not_written_to() {
 
 /// No other device has the block. It stays missing, and everything else works.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_household_of_one_goes_on_without_a_block_that_cannot_be_read() {
+async fn a_household_of_one_continues_without_an_unreadable_block() {
     let household = Household::found(1);
     write(&household, 20, 1).await;
     let node = household.node(0);
@@ -352,7 +352,7 @@ async fn a_ledger_that_is_opened_alone_is_not_rebuilt() {
 
 /// A power cut left an empty page where data was not synced yet, and wrote later pages.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_household_of_one_goes_on_after_a_power_cut_that_left_a_hole() {
+async fn a_household_of_one_continues_after_a_power_cut_that_left_a_hole() {
     let household = Household::found(1);
     write(&household, 20, 1).await;
     let (node, root) = (household.node(0), &household.roots[0]);

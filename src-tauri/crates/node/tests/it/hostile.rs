@@ -180,7 +180,7 @@ fn accept(owner: Owner, block: &Arc<Block>) -> PeerMessage {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn lies_are_refused_by_name_and_the_others_are_served() {
+async fn false_messages_are_rejected_with_a_reason_and_other_peers_are_served() {
     // The fourth voter never runs. The attacker has its key.
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
@@ -251,7 +251,7 @@ async fn lies_are_refused_by_name_and_the_others_are_served() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_valid_message_a_million_times_is_dropped_and_the_others_are_served() {
+async fn a_flood_of_valid_messages_is_dropped_and_other_peers_are_served() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
     let device = household.devices[0];

@@ -160,7 +160,7 @@ async fn three_devices_become_one_household_and_find_each_other_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_invitation_lets_in_one_device_in_its_time_and_that_one_again() {
+async fn an_invitation_admits_one_device_before_it_expires_and_lets_that_device_retry() {
     let (_root, study) = founded();
     let (first, second) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let invitation = study
@@ -232,7 +232,7 @@ async fn second_device(root: &Path) -> kinfolio_node::DeviceId {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_a_device_never_gave_out_is_no_invitation() {
+async fn an_invitation_that_the_device_never_issued_is_rejected() {
     let (_root, study) = founded();
     let (_laptop_root, laptop, _) = joined(&study, "Laptop").await;
     // An invitation of another member is invalid here.
@@ -284,7 +284,7 @@ async fn a_removed_device_is_refused_from_that_block_on_and_cannot_come_back_as_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_is_taken_in_without_a_quorum_and_the_invitation_is_good_afterwards() {
+async fn joining_fails_without_a_quorum_and_the_invitation_stays_valid() {
     let (_root, study) = founded();
     let (laptop_root, laptop, _) = joined(&study, "Laptop").await;
     laptop.close().await.unwrap();
@@ -304,7 +304,7 @@ async fn nobody_is_taken_in_without_a_quorum_and_the_invitation_is_good_afterwar
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_done_alone_keeps_its_order_over_a_restart_and_a_pending_removal_holds() {
+async fn offline_edits_keep_their_order_across_a_restart_and_a_pending_removal_applies() {
     let (study_root, study) = founded();
     let (laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (_nas_root, nas, _) = joined(&study, "NAS").await;
@@ -349,7 +349,7 @@ async fn what_was_done_alone_keeps_its_order_over_a_restart_and_a_pending_remova
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nobody_comes_in_with_an_invitation_that_has_expired_or_was_withdrawn() {
+async fn an_expired_or_withdrawn_invitation_is_rejected() {
     let (_root, study) = founded();
     let newcomer = tempfile::tempdir().unwrap();
     let expired = study
@@ -422,7 +422,7 @@ async fn join_with_check_words(delay: Duration) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_shows_other_check_words_is_turned_away_and_who_leaves_is_forgotten() {
+async fn a_joiner_with_wrong_check_words_is_rejected_and_one_that_leaves_is_forgotten() {
     let (_root, study) = founded();
     let invitation = study
         .invite(Role::Voter, Admission::Confirmed, HOUR)

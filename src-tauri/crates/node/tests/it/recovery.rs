@@ -58,7 +58,7 @@ async fn is_one_again(household: &Household, expect: &[&str]) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_survivor_goes_on_and_who_comes_back_brings_what_it_had() {
+async fn a_survivor_continues_and_a_returning_device_delivers_its_edits() {
     let mut household = Household::found(3);
     write(&household.node(0), "of all").await;
     household.agree(1).await;
@@ -115,7 +115,7 @@ async fn a_survivor_goes_on_and_who_comes_back_brings_what_it_had() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_edits_of_who_never_comes_back_are_brought_by_who_had_them() {
+async fn edits_of_a_lost_device_are_delivered_by_a_peer_that_has_them() {
     let mut household = Household::found(3);
     household.close(0).await;
     for n in 0..20 {
@@ -133,7 +133,7 @@ async fn the_edits_of_who_never_comes_back_are_brought_by_who_had_them() {
 
 /// The survivor may have accepted the last block without learning that it was decided.
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_acknowledged_elsewhere_is_with_the_survivor() {
+async fn the_survivor_keeps_edits_that_were_acknowledged_on_another_device() {
     for round in 0..5 {
         let mut household = Household::found(3);
         household.close(0).await;
@@ -150,7 +150,7 @@ async fn what_was_acknowledged_elsewhere_is_with_the_survivor() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_is_recovered_where_a_majority_is_there() {
+async fn recovery_is_refused_while_a_majority_is_reachable() {
     let household = Household::found(3);
     write(&household.node(0), "of all").await;
     until("a quorum", || household.node(1).status().quorum).await;
@@ -160,7 +160,7 @@ async fn nothing_is_recovered_where_a_majority_is_there() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_majority_that_was_there_all_the_time_stays_until_a_person_says_so() {
+async fn an_intact_majority_stays_on_its_branch_until_a_user_switches_it() {
     let mut household = Household::found(3);
     household.close(1).await;
     household.close(2).await;
@@ -197,7 +197,7 @@ async fn a_majority_that_was_there_all_the_time_stays_until_a_person_says_so() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_two_recoveries_a_person_chooses_one() {
+async fn a_user_chooses_between_two_recoveries() {
     let mut household = Household::found(3);
     write(&household.node(0), "of all").await;
     household.agree(1).await;

@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 use crate::pairing::{founded, joined, options, until, write};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_device_that_was_removed_while_it_was_away_learns_it_and_writes_no_more() {
+async fn a_device_removed_while_offline_learns_of_its_removal_and_stops_writing() {
     let (_root, study) = founded();
     let (_laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (nas_root, nas, _) = joined(&study, "NAS").await;
@@ -55,7 +55,7 @@ async fn a_device_that_was_removed_while_it_was_away_learns_it_and_writes_no_mor
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_that_is_removed_while_it_runs_answers_whoever_waits() {
+async fn a_device_removed_while_running_fails_reads_and_writes() {
     let (_root, study) = founded();
     let (_laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (_nas_root, nas, _) = joined(&study, "NAS").await;
@@ -74,7 +74,7 @@ async fn one_that_is_removed_while_it_runs_answers_whoever_waits() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn one_liar_removes_nobody() {
+async fn a_single_lying_peer_cannot_remove_a_device() {
     let (study_root, study) = founded();
     let (_laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (nas_root, nas, _) = joined(&study, "NAS").await;

@@ -53,7 +53,7 @@ impl Registers for Votes {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_block_that_only_the_bucket_s_vote_holds_is_taken_in() {
+async fn a_block_held_only_in_the_bucket_vote_is_restored() {
     let household = Household::found(1);
     let (node, votes) = (household.node(0), Votes::default());
     let member = Box::new(new_bucket("bucket"));

@@ -74,7 +74,7 @@ async fn a_silent_device_stops_counting_and_gets_its_vote_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_heard_outlives_the_process_and_a_household_may_wait_for_ever() {
+async fn last_seen_times_survive_a_restart_and_the_silence_limit_is_optional() {
     let mut household = Household::found(3);
     let nodes: Vec<_> = (0..3).map(|n| household.node(n)).collect();
     all_meet(&nodes).await;

@@ -119,7 +119,7 @@ async fn three_devices_race_for_tasks_and_each_has_one_winner() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_goes_away_loses_its_task_to_another_and_comes_back_too_late() {
+async fn an_offline_device_loses_its_task_to_another_and_returns_too_late() {
     let mut household = Household::found(3);
     let task = name("a memory of last summer");
     let first = try_for(&household.node(0), &task, SECOND).await;
@@ -157,7 +157,7 @@ async fn whoever_goes_away_loses_its_task_to_another_and_comes_back_too_late() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_quorum_no_task_is_claimed_and_what_is_done_is_said_later() {
+async fn claims_need_a_quorum_and_completions_are_committed_once_it_returns() {
     let mut household = Household::found(3);
     let (held, wanted) = (name("held"), name("wanted"));
     let node = household.node(0);

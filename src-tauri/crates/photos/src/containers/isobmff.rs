@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn broken_boxes_end_quietly() {
+    fn parsing_stops_cleanly_at_a_broken_box() {
         fn check(bytes: &[u8]) {
             assert_eq!(canon_metadata(bytes, b"CMT1"), None);
         }
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn boxes_are_made_whole() {
+    fn truncated_boxes_are_padded_and_trailing_garbage_is_dropped() {
         fn check(bytes: &[u8], expect: &[u8]) {
             assert_eq!(*whole_boxes(bytes), *expect);
         }

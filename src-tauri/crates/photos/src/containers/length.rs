@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn containers_say_how_long_they_are() {
+    fn the_expected_length_is_read_from_the_container() {
         let content = [7; 20];
         let windows = [
             &b"\x30\x26\xb2\x75"[..],

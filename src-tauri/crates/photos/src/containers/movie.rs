@@ -395,7 +395,7 @@ mod tests {
     }
 
     #[test]
-    fn phones_say_where_and_with_what() {
+    fn position_and_camera_are_read_from_phone_videos() {
         let android = movie(&[
             mvhd(2_082_844_801),
             boxed(b"udta", &user_data(b"\xa9xyz", "+48.8577+002.2950/")),
@@ -427,7 +427,7 @@ mod tests {
     }
 
     #[test]
-    fn cut_and_bent_movies_do_no_harm() {
+    fn truncated_and_corrupted_movies_do_not_panic() {
         let pairs = [
             ("location.ISO6709", "+48.8577+002.2950/"),
             ("make", "Apple"),
@@ -474,7 +474,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_boxes_end_quietly() {
+    fn parsing_stops_cleanly_at_a_broken_box() {
         for bytes in [
             &b""[..],
             b"\0\0\0\x04moov",

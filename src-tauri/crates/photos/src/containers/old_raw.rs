@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn what_canon_says_becomes_exif() {
+    fn canon_metadata_is_converted_to_exif() {
         let words = |words: [u32; 4]| words.iter().flat_map(|word| word.to_le_bytes()).collect();
         let properties = heap(&[
             (IMAGE, words([3072, 2048, 0, 270])),
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_files_say_nothing() {
+    fn damaged_files_yield_no_metadata() {
         for bytes in [
             &b""[..],
             b"\0MRM",

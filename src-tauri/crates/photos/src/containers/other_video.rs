@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_container_has_its_clock() {
+    fn the_capture_time_is_read_from_each_container() {
         let ticks = (1_216_060_200_000 + WINDOWS_EPOCH_MS) * 10_000;
         let nanoseconds = (1_216_060_200_000 - MATROSKA_EPOCH_MS) * 1_000_000;
         let files = [

@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn values_of_the_first_directory_are_cut_out() {
+    fn values_of_the_first_directory_are_extracted() {
         let mut bytes = tiff(
             &[(700, 1, 6, 50), (33723, 4, 1, 0x0302_011C), (701, 1, 9, 50)],
             0,
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn loops_and_wild_offsets_end() {
+    fn parsing_terminates_on_loops_and_invalid_offsets() {
         // The next directory is the same one; sub-directories and values are outside the file.
         let bytes = tiff(
             &[

@@ -72,7 +72,7 @@ async fn a_video_can_be_read_while_it_is_converted_and_has_an_index_afterwards()
 }
 
 #[tokio::test]
-async fn a_file_that_is_no_video_is_refused_with_a_reason() {
+async fn a_non_video_file_is_rejected_with_a_reason() {
     let folder = tempfile::tempdir().unwrap();
     let videos = ConvertedVideos::open(folder.path()).unwrap();
     let id = PhotoId([7; 32]);
@@ -90,7 +90,7 @@ async fn a_file_that_is_no_video_is_refused_with_a_reason() {
 }
 
 #[test]
-fn the_videos_that_were_not_used_for_long_make_room() {
+fn the_least_recently_used_videos_are_evicted() {
     let folder = tempfile::tempdir().unwrap();
     let videos = ConvertedVideos::open(folder.path()).unwrap();
     let ids = [1, 2, 3, 4].map(|number| PhotoId([number; 32]));

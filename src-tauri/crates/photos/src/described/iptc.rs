@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_sets_end_the_reading() {
+    fn parsing_stops_at_a_broken_data_set() {
         let whole = [set(KEYWORD, b"one"), set(KEYWORD, b"two")].concat();
         for length in 0..whole.len() {
             let keywords = read(&whole[..length]).keywords;

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sidecars_come_out_as_they_went_in() {
+    fn sidecars_round_trip_unchanged() {
         for sidecar in [&b""[..], b"\xff\xfe<\0", &b"<x:xmpmeta/>".repeat(90_000)] {
             let packed = pack(sidecar).unwrap();
             assert_eq!(unpack(&packed).as_deref(), Some(sidecar));

@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn photos_are_called_like_their_json() {
+    fn photo_names_are_derived_from_the_json_name_and_title() {
         let check = |title: &str, json: &str, expect: &[&str]| {
             assert_eq!(names_of(title, Some(json)), expect, "{title} in {json}");
         };

@@ -373,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn others_take_precedence_when_laid_over() {
+    fn overlaid_properties_take_precedence() {
         let packet = |properties: &str| {
             let text = format!(
                 "<r:RDF xmlns:r='{RDF}'><r:Description xmlns:a='urn:a'>{properties}</r:Description></r:RDF>"

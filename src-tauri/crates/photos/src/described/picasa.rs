@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_have_no_notes() {
+    fn unrelated_text_yields_no_notes() {
         for text in [
             "",
             "[",

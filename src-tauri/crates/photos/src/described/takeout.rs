@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_photo_is_told_by_its_json() {
+    fn photo_details_are_read_from_takeout_json() {
         let account = photo(
             br#"{"title": "IMG_1.JPG", "description": "On the pier", "url": "https://x", "imageViews": "3",
                 "photoTakenTime": {"timestamp": "1564610400", "formatted": "31.07.2019"},
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn other_json_is_somebody_elses() {
+    fn unrelated_json_is_ignored() {
         for other in ["[]", "3", "{}", r#"{"title": "a", "version": 2}"#] {
             assert_eq!(photo(other.as_bytes()), Ok(None), "{other}");
             assert_eq!(album(other.as_bytes(), false), None, "{other}");
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn albums_have_a_title_and_are_no_photos() {
+    fn album_json_has_a_title_and_is_not_read_as_a_photo() {
         fn check(json: &str, is_named_so: bool, expect: Option<&str>) {
             assert_eq!(
                 album(json.as_bytes(), is_named_so).as_deref(),

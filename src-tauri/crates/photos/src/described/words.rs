@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn tags_are_joined_parts() {
+    fn tags_are_joined_from_their_parts() {
         fn check(parts: &[&str], expect: Option<&str>) {
             assert_eq!(tag(parts.iter().copied()).as_deref(), expect);
         }
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn keywords_that_are_parts_of_tags_are_no_tags() {
+    fn keywords_that_are_parts_of_tags_are_dropped() {
         fn check(tags: &[&str], keywords: &[&str], expect: &[&str]) {
             let owned = |list: &[&str]| list.iter().map(|&text| text.to_owned()).collect();
             assert_eq!(united_tags(owned(tags), owned(keywords)), expect);
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cameras_fill_in_is_no_caption() {
+    fn default_camera_captions_are_ignored() {
         for filling in [
             "OLYMPUS DIGITAL CAMERA         ",
             "KONICA MINOLTA DIGITAL CAMERA",
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_of_windows_programs_keep_their_letters() {
+    fn text_from_windows_programs_is_decoded_correctly() {
         fn check(bytes: &[u8], expect: &str) {
             assert_eq!(decoded(bytes, false), expect);
         }

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_identifier_is_read_from_sound_notes_only() {
+    fn the_identifier_is_read_only_from_valid_maker_notes() {
         let notes = |at: u8, length: u8| {
             let mut notes = b"Apple iOS\0\0\x01MM\0\x02".to_vec();
             notes.extend([0, 1, 0, 9, 0, 0, 0, 1, 0, 0, 0, 13]);

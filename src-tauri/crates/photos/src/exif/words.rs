@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn captions_can_be_utf8_or_of_windows() {
+    fn captions_can_be_utf8_or_a_windows_encoding() {
         fn check(kind: u16, text: &[u8], expect: Option<&str>) {
             let words = crate::exif::read(&block(kind, text), Format::Tiff).words;
             assert_eq!(

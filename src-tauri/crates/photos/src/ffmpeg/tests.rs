@@ -22,7 +22,7 @@ async fn the_output_is_passed_on() {
 }
 
 #[tokio::test]
-async fn the_last_errors_are_the_reason() {
+async fn the_last_error_lines_are_reported_as_the_reason() {
     let check = async |script: &str, expect: &str| {
         let failed = run_script(script, LONG).await;
         let Err(FfmpegError::Failed { reason }) = failed else {
@@ -39,7 +39,7 @@ async fn the_last_errors_are_the_reason() {
 }
 
 #[tokio::test]
-async fn one_that_makes_no_progress_is_ended() {
+async fn a_stalled_process_is_killed() {
     let timeout = Duration::from_secs(1);
     for script in [
         "printf abc; exec sleep 600",

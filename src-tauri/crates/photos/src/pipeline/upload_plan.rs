@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn the_parts_of_a_takeout_are_one() {
+    fn the_parts_of_a_takeout_are_treated_as_one() {
         check(
             &[
                 "Takeout/Trip/a.jpg",
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn files_of_other_programs_stay_out() {
+    fn files_of_other_programs_are_skipped() {
         for path in [
             "Thumbs.db",
             "card/._a.jpg",

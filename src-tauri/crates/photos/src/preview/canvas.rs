@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn tiles_become_means() {
+    fn tiles_are_downscaled_by_averaging() {
         let budget = Budget::new(1 << 30, 1);
         // 4000 × 3 pixels of two values each, in four tiles. Every pixel says its column, then its row.
         let mut canvas = Canvas::new((4000, 3), (1024, 2), (2, 4095), 0, &budget).unwrap();
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn pictures_beyond_the_memory_are_refused_before_they_are_decoded() {
+    fn pictures_over_the_memory_budget_are_rejected_before_decoding() {
         let budget = Budget::new(1 << 30, 1);
         for (full, decoder_bytes) in [
             ((0, 5), 0),

@@ -248,7 +248,7 @@ mod tests {
 
     /// The same colour in profiles of several names and in code points.
     #[test]
-    fn display_p3_is_told_by_its_primaries() {
+    fn display_p3_is_detected_by_its_primaries() {
         let named = |mut profile: ColorProfile, name: &str| {
             let text = moxcms::LocalizableString::new("en".into(), "US".into(), name.into());
             profile.description = Some(moxcms::ProfileText::Localizable(vec![text]));

@@ -253,7 +253,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn frames_are_read_as_far_as_they_are_whole() {
+    fn only_complete_frames_are_read() {
         fn check(bytes: &[u8], expect: &[Part]) {
             let (sender, receiver) = sync_channel(16);
             assert_eq!(read_frames(&mut &bytes[..], &sender), None);

@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn pictures_fit_without_growing() {
+    fn pictures_are_scaled_to_fit_and_never_enlarged() {
         fn check(size: (u32, u32), expect: (u32, u32)) {
             assert_eq!(fitted(size.0, size.1, 256), expect);
         }
@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn transparency_lies_over_white() {
+    fn transparency_is_composited_over_white() {
         let flat = picture(3, 1, &[0, 0, 0, 0, 200, 100, 0, 255, 0, 0, 0, 128]).flatten();
         assert_eq!(flat.data, [255, 255, 255, 200, 100, 0, 127, 127, 127]);
     }

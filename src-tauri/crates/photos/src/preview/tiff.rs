@@ -240,7 +240,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tables_of_colours_have_eight_bits() {
+    fn colour_palettes_have_eight_bits() {
         let map = [0, 0x8000, 0xFFFF, 0, 0x1234, 0];
         assert_eq!(palette(&map, 2), Some(vec![[0, 255, 0x12], [0x80, 0, 0]]));
         assert_eq!(

@@ -158,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn file_names_hold_dates() {
+    fn dates_are_parsed_from_file_names() {
         fn check(name: &str, expect: &str) {
             assert_eq!(show(from_name(name)), expect, "{name}");
         }

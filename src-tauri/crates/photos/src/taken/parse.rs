@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn dates_in_texts_and_of_news_agencies_are_read() {
+    fn text_and_iptc_dates_are_parsed() {
         let png = |text| show(from_text(text));
         assert_eq!(
             png("Wed, 12 Aug 1998 15:30:00 GMT"),
@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn satellites_count_in_utc() {
+    fn gps_times_are_utc() {
         fn check(date: &str, seconds: f64, expect: &str) {
             assert_eq!(show(from_gps(date, seconds)), expect);
         }

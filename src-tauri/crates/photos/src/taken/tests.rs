@@ -88,7 +88,7 @@ fn check(case: &Case, source: TakenSource, expected: &str) {
 }
 
 #[test]
-fn sources_count_in_their_order() {
+fn date_sources_are_used_in_priority_order() {
     let mut all = DateSources {
         original: said("2011-01-01T10:00:00"),
         xmp: said("2012-01-01T10:00:00"),
@@ -139,7 +139,7 @@ fn sources_count_in_their_order() {
 }
 
 #[test]
-fn a_persons_correction_wins_and_a_repetition_does_not() {
+fn a_corrected_date_overrides_the_camera_date_but_a_repeated_one_does_not() {
     let camera = DateSources {
         original: said("2019-07-31T17:48:27"),
         ..NONE
@@ -352,7 +352,7 @@ fn a_cameras_clock_gets_its_offset() {
 }
 
 #[test]
-fn nothing_was_taken_in_the_future() {
+fn future_capture_dates_are_ignored() {
     let late = DateSources {
         original: said("2199-01-01T10:00:00"),
         sidecar: said("2198-01-01"),

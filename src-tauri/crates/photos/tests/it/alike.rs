@@ -55,7 +55,7 @@ fn encodings_and_sizes_of_one_photo_are_alike() {
 }
 
 #[test]
-fn flat_pictures_are_like_nothing() {
+fn flat_pictures_are_never_similar() {
     let house = House::new();
     for value in [0, 128, 255] {
         let flat = image::RgbImage::from_pixel(320, 240, image::Rgb([value; 3]));

@@ -53,7 +53,7 @@ fn check(name: &str, bytes: &[u8], tags: &[&str], caption: Option<&str>) {
 }
 
 #[test]
-fn jpegs_carry_three_kinds_of_words() {
+fn xmp_iptc_and_exif_details_are_read_from_jpegs() {
     let xmp = [
         b"http://ns.adobe.com/xap/1.0/\0",
         packet("a/b", "from XMP").as_bytes(),
@@ -97,7 +97,7 @@ fn jpegs_carry_three_kinds_of_words() {
 }
 
 #[test]
-fn long_xmp_is_put_together_again() {
+fn extended_xmp_is_reassembled() {
     let main = packet("main", "short");
     let long = packet("extended", &"long ".repeat(100));
     let mut bytes = photo(1);
@@ -120,7 +120,7 @@ fn long_xmp_is_put_together_again() {
 }
 
 #[test]
-fn other_containers_carry_words_too() {
+fn details_are_read_from_other_containers() {
     let picture = DynamicImage::ImageRgb8(image::RgbImage::new(32, 32));
     let xmp = packet("a/b", "here");
     let chunk = |name: &[u8], body: &[u8], big_endian: bool| {
@@ -158,7 +158,7 @@ fn other_containers_carry_words_too() {
 }
 
 #[test]
-fn exiftool_writes_what_is_read() {
+fn details_written_by_exiftool_are_read() {
     let dir = tempfile::tempdir().unwrap();
     let picture = DynamicImage::ImageRgb8(image::RgbImage::new(32, 32));
     let files = [
@@ -204,7 +204,7 @@ fn exiftool_writes_what_is_read() {
 }
 
 #[test]
-fn movies_carry_xmp_where_their_makers_put_it() {
+fn xmp_is_read_from_vendor_specific_locations_in_movies() {
     let boxed = |name: &[u8], body: &[u8]| {
         let length = (body.len() as u32 + 8).to_be_bytes();
         [&length[..], name, body].concat()
@@ -226,7 +226,7 @@ fn movies_carry_xmp_where_their_makers_put_it() {
 }
 
 #[test]
-fn a_sidecar_speaks_of_each_photo_of_its_stem() {
+fn a_sidecar_applies_to_every_photo_with_its_stem() {
     let house = House::new();
     house.put("IMG_1.JPG", &photo(1));
     house.put("IMG_1.CR2", &photo(2));
@@ -261,7 +261,7 @@ fn a_sidecar_speaks_of_each_photo_of_its_stem() {
 }
 
 #[test]
-fn names_that_are_no_text_have_sidecars() {
+fn sidecars_are_found_for_non_utf8_names() {
     use std::os::unix::ffi::OsStrExt;
     let house = House::new();
     let put = |name: &[u8], bytes: &[u8]| {
@@ -296,7 +296,7 @@ fn files_given_one_by_one_have_sidecars_too() {
 }
 
 #[test]
-fn what_a_person_put_right_is_believed() {
+fn corrections_in_a_sidecar_override_embedded_metadata() {
     let house = House::new();
     let facts = Described {
         position: Some(Position {
@@ -335,7 +335,7 @@ fn what_a_person_put_right_is_believed() {
 }
 
 #[test]
-fn a_broken_sidecar_is_named_and_harms_nothing() {
+fn a_broken_sidecar_is_reported_and_the_photo_is_still_imported() {
     let house = House::new();
     house.put("broken.jpg", &photo(1));
     house.put("broken.jpg.xmp", b"<x:xmpmeta><rdf:RDF>");
@@ -380,7 +380,7 @@ fn a_broken_sidecar_is_named_and_harms_nothing() {
 }
 
 #[test]
-fn broken_words_inside_a_file_are_named() {
+fn broken_embedded_details_are_reported() {
     let body = [b"http://ns.adobe.com/xap/1.0/\0", &b"<x:xmpmeta><"[..]].concat();
     let prepared = House::new().import_one("a.jpg", &segment(&photo(1), 0xE1, &body));
     let warning = united(&prepared.metadata.warnings).unwrap();
@@ -407,7 +407,7 @@ fn broken_words_inside_a_file_are_named() {
 }
 
 #[test]
-fn later_copies_bring_their_words() {
+fn details_of_later_duplicates_are_imported() {
     let house = House::new();
     house.put("a/1.jpg", &photo(1));
     house.put("a/1.jpg.xmp", packet("first", "x").as_bytes());
@@ -438,7 +438,7 @@ fn later_copies_bring_their_words() {
 }
 
 #[test]
-fn uploads_have_their_own_words_and_those_that_were_sent_with_them() {
+fn uploads_combine_embedded_details_with_those_sent_alongside() {
     let house = House::new();
     let path = house.put(
         "x.jpg",

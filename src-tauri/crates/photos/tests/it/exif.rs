@@ -82,7 +82,7 @@ fn positions_follow_their_reference_letters() {
 }
 
 #[test]
-fn heights_below_the_sea_are_negative() {
+fn altitudes_below_sea_level_are_negative() {
     fn check(reference: u8, value: (u32, u32), expect: Option<f64>) {
         let fields = [
             field(Tag::GPSAltitudeRef, Value::Byte(vec![reference])),
@@ -171,7 +171,7 @@ fn the_camera_clock_keeps_its_own_offset() {
 }
 
 #[test]
-fn names_and_file_times_speak_last() {
+fn file_names_and_file_times_are_the_last_date_sources() {
     let house = House::new();
     let bytes = jpeg(&quarters(32, 32), 32, 32);
     let taken = house
@@ -198,7 +198,7 @@ fn names_and_file_times_speak_last() {
 }
 
 #[test]
-fn broken_blocks_give_what_can_be_read() {
+fn readable_fields_are_recovered_from_broken_exif_blocks() {
     let block = exif_block(&[
         text(Tag::Make, "A camera with quite a long name"),
         field(Tag::Orientation, Value::Short(vec![6])),

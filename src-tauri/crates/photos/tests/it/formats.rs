@@ -39,7 +39,7 @@ fn check(name: &str, bytes: &[u8], mime: &str, size: (u32, u32)) {
 }
 
 #[test]
-fn jpegs_of_every_make() {
+fn all_jpeg_variants_are_decoded() {
     let rgb = quarters(1600, 1200);
     for subsamp in [
         Subsamp::None,
@@ -68,7 +68,7 @@ fn jpegs_of_every_make() {
 }
 
 #[test]
-fn grey_and_printing_colours() {
+fn greyscale_and_cmyk_are_decoded() {
     let house = House::new();
     let grey: Vec<u8> = vec![90; 640 * 480];
     let bytes = jpeg_with(&grey, 640, 480, PixelFormat::GRAY, Subsamp::Gray, false);
@@ -229,7 +229,7 @@ fn adobe_rgb_of_cameras_is_converted() {
 }
 
 #[test]
-fn wide_colours_are_converted() {
+fn wide_gamut_colours_are_converted() {
     let rgb = [230, 60, 40].repeat(64 * 64);
     let profile = moxcms::ColorProfile::new_display_p3().encode().unwrap();
     let body = [b"ICC_PROFILE\0\x01\x01".as_slice(), &profile].concat();
@@ -290,7 +290,7 @@ fn every_orientation_comes_out_upright() {
 }
 
 #[test]
-fn a_truncated_jpeg_shows_what_is_there() {
+fn a_truncated_jpeg_gets_a_partial_preview() {
     let house = House::new();
     let whole = jpeg(&quarters(1600, 1200), 1600, 1200);
     let prepared = house.import_one("cut.jpg", &whole[..whole.len() * 6 / 10]);
@@ -308,7 +308,7 @@ fn a_truncated_jpeg_shows_what_is_there() {
 }
 
 #[test]
-fn bombs_are_refused_by_their_claims() {
+fn decompression_bombs_are_rejected_by_their_declared_size() {
     fn check(name: &str, bytes: &[u8], expect: &str) {
         let house = House::new();
         let prepared = house.import_one(name, bytes);
@@ -351,7 +351,7 @@ fn bombs_are_refused_by_their_claims() {
 }
 
 #[test]
-fn what_is_no_picture_whatever_its_name_is_kept_and_said_to_be_damaged() {
+fn a_non_image_with_an_image_name_is_kept_and_reported_as_damaged() {
     fn check(name: &str, expect: Option<&str>) {
         let prepared = House::new().import_one(name, &[0xA7; 4000]);
         let metadata = &prepared.metadata;
@@ -542,7 +542,7 @@ fn white_in_an_hdr_video_is_white() {
 }
 
 #[test]
-fn a_damaged_preview_is_made_again() {
+fn a_damaged_preview_is_regenerated() {
     let house = House::new();
     let prepared = house.import_one("a.jpg", &jpeg(&quarters(800, 600), 800, 600));
     let path = house.previews.path(&prepared.id, PreviewSize::Small);

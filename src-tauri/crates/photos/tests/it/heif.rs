@@ -136,7 +136,7 @@ fn check(name: &str, bytes: &[u8], size: (u32, u32), expect: &str) {
 
 /// The container turns the picture; EXIF does not.
 #[test]
-fn pictures_are_turned_as_their_container_says() {
+fn the_container_rotation_is_applied() {
     let rotate = |quarters: u8| boxed(b"irot", &[quarters]);
     let mirror = |axis: u8| boxed(b"imir", &[axis]);
     let cases = [
@@ -165,7 +165,7 @@ fn pictures_are_turned_as_their_container_says() {
 }
 
 #[test]
-fn pictures_are_cropped_as_their_container_says() {
+fn the_container_crop_is_applied() {
     // The left half: 160 pixels of the width, with their middle 80 pixels left of that of the picture.
     let numbers = [160i32, 1, 240, 1, -80, 1, 0, 1];
     let crop = boxed(b"clap", &numbers.map(i32::to_be_bytes).concat());
@@ -179,7 +179,7 @@ fn pictures_are_cropped_as_their_container_says() {
 
 /// Some phones write the description behind the picture, and something else behind that.
 #[test]
-fn the_description_can_be_anywhere() {
+fn the_meta_box_can_follow_the_image_data() {
     for coded in [Some(Coded::hevc()), Coded::av1()].into_iter().flatten() {
         let mut bytes = coded.file(&[], false);
         check("behind.heic", &bytes, coded.size, "rgbw");
@@ -246,7 +246,7 @@ fn photos_of_phones_with_many_megapixels_have_previews() {
 }
 
 #[test]
-fn pictures_beyond_all_cameras_are_refused_at_once() {
+fn implausibly_large_pictures_are_rejected_immediately() {
     let mut bytes = grid((1024, 1024));
     // The size is in the data of the grid, and in a property.
     let small = [1024u16.to_be_bytes(); 2].concat();

@@ -19,7 +19,7 @@ fn photo(n: usize) -> Vec<u8> {
 }
 
 #[test]
-fn folders_are_walked_and_litter_is_passed_over() {
+fn folders_are_walked_and_junk_files_are_skipped() {
     let house = House::new();
     house.put("a.jpg", &photo(1));
     house.put("Trip/b.jpg", &photo(2));
@@ -100,7 +100,7 @@ fn equal_files_are_imported_once() {
 }
 
 #[test]
-fn what_cannot_be_imported_is_named_with_its_reason() {
+fn files_that_cannot_be_imported_are_listed_with_the_reason() {
     let house = House::new();
     house.put("good.jpg", &photo(1));
     house.put("empty.jpg", b"");
@@ -140,7 +140,7 @@ fn what_cannot_be_imported_is_named_with_its_reason() {
 }
 
 #[test]
-fn unreadable_files_are_named() {
+fn unreadable_files_are_reported() {
     use std::os::unix::fs::PermissionsExt;
     let house = House::new();
     let path = house.put("secret.jpg", &photo(1));
@@ -216,7 +216,7 @@ fn a_file_that_is_written_to_is_not_imported() {
 }
 
 #[test]
-fn a_cancelled_import_stops_soon_and_keeps_what_was_ready() {
+fn a_cancelled_import_stops_soon_and_keeps_finished_files() {
     let house = House::new();
     for n in 0..200 {
         house.put(&format!("{n}.jpg"), &photo(n));

@@ -74,7 +74,7 @@ fn a_blob_that_lost_its_bytes_is_healed_by_the_next_copy() {
 }
 
 #[test]
-fn what_a_killed_import_left_in_staging_is_cleared() {
+fn staging_files_of_a_killed_import_are_removed() {
     let house = House::new();
     let left = house.originals.dir().join("staging/abc.part");
     fs::write(&left, b"half a photo").unwrap();

@@ -50,7 +50,7 @@ fn reread(name: &str, bytes: &[u8], earlier: impl FnOnce(&mut Metadata)) -> Opti
 }
 
 #[test]
-fn dates_from_the_file_get_better_and_others_stay() {
+fn only_dates_that_came_from_the_file_are_updated() {
     let plain = jpeg(&quarters(64, 48), 64, 48);
     let check = |name: &str, bytes: &[u8], taken: &str, source, expect: Option<&str>| {
         let now = reread(name, bytes, |metadata| {

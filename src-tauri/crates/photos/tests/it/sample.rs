@@ -16,7 +16,7 @@ fn tiny(count: u64, seed: u64) -> SampleOptions {
 }
 
 #[test]
-fn a_set_is_repeatable_and_every_photo_its_own() {
+fn a_sample_set_is_reproducible_and_every_photo_is_unique() {
     let dir = tempfile::tempdir().unwrap();
     let (a, b, c) = (
         dir.path().join("a"),
@@ -73,7 +73,7 @@ fn a_set_looks_like_a_family_album() {
 }
 
 #[test]
-fn the_size_asked_for_is_kept() {
+fn samples_have_the_requested_size() {
     let (_, jpeg) = photo(
         0,
         &SampleOptions {

@@ -103,7 +103,7 @@ fn each_photo_finds_its_json() {
 }
 
 #[test]
-fn the_moment_and_the_place_are_known() {
+fn capture_time_and_position_are_imported() {
     let check = |name: &str, bytes: &[u8], more: &str, expect: (TakenSource, i64, Option<i16>)| {
         let house = House::new();
         house.put(name, bytes);
@@ -157,7 +157,7 @@ fn the_moment_and_the_place_are_known() {
 }
 
 #[test]
-fn people_and_favourites_are_taken_over() {
+fn people_and_favourites_are_imported() {
     let house = House::new();
     house.put("a.jpg", &photo(1));
     let more = r#", "people": [{"name": "Anna"}, {"name": "Jürgen"}], "favorited": true"#;
@@ -170,7 +170,7 @@ fn people_and_favourites_are_taken_over() {
 }
 
 #[test]
-fn albums_are_folders_but_years_are_not() {
+fn folders_become_albums_except_for_year_folders() {
     let house = House::new();
     let album = |title: &str| {
         format!(r#"{{"title": "{title}", "description": "", "access": "protected"}}"#)

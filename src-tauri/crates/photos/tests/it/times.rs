@@ -88,7 +88,7 @@ fn a_late_evening_stays_in_its_month() {
 }
 
 #[test]
-fn the_satellites_clock_says_the_offset_where_no_place_does() {
+fn gps_time_gives_the_offset_when_there_is_no_position() {
     let late = || original("2019:07:31 23:59:30");
     check(
         &[late(), clock("2019:07:31", 11, 59, 28)],
@@ -218,7 +218,7 @@ fn apple(pairs: &[(&str, &str)]) -> Vec<u8> {
 }
 
 #[test]
-fn videos_in_utc_are_set_to_the_clock_of_their_place() {
+fn utc_video_times_are_converted_to_the_local_time_of_their_position() {
     fn check(name: &str, bytes: &[u8], expect: &str) -> Metadata {
         let metadata = House::new().import_one(name, bytes).metadata;
         assert_eq!(metadata.taken.source, TakenSource::Video);
@@ -291,7 +291,7 @@ fn last_changed(house: &House, name: &str, bytes: &[u8], unix_s: u64) -> Metadat
 
 /// WhatsApp and others write only the date in file names.
 #[test]
-fn a_day_in_the_name_is_no_time() {
+fn a_date_in_the_file_name_has_no_time_of_day() {
     // 2019-07-21 00:00:00.
     let midnight_s = 1_563_667_200;
     // Every hour of that day can be noon in some time zone.
@@ -329,7 +329,7 @@ fn a_day_in_the_name_is_no_time() {
 }
 
 #[test]
-fn a_day_in_the_name_gives_way_to_a_time_on_that_day() {
+fn a_date_in_the_file_name_is_superseded_by_a_time_on_the_same_day() {
     let house = House::new();
     let evening_s = 1_563_739_230; // 2019-07-21 20:00:30.
     let picture = |n: usize| jpeg(&quarters(64 + n, 48), 64 + n, 48);

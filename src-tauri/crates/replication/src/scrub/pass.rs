@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pass_is_due_after_the_household_s_time_whatever_the_clock_does() {
+    fn a_pass_is_due_after_the_configured_interval_despite_clock_changes() {
         let day_ms = 24 * 3600 * 1000;
         let check = |since_ms: i64, every: &str, due: bool| {
             let pass = Pass {

@@ -152,7 +152,7 @@ fn words_find_names_tags_and_cameras() {
 }
 
 #[test]
-fn typos_are_forgiven_and_come_last() {
+fn fuzzy_matches_are_found_and_ranked_last() {
     let library = Library::of(family());
     check(&library, "icebreg ", &["iceberg"]);
     check(&library, "greec ", &["athens", "DSC_0001"]);
@@ -223,7 +223,7 @@ fn check_all(library: &Library, queries: &[&str], expect: &[&str]) {
 }
 
 #[test]
-fn dates_are_those_of_the_camera() {
+fn date_searches_use_camera_local_time() {
     let library = Library::of(family());
     check_all(
         &library,
@@ -253,7 +253,7 @@ fn dates_are_those_of_the_camera() {
 }
 
 #[test]
-fn places_are_exact_on_a_round_earth() {
+fn position_searches_are_exact_on_a_sphere() {
     let place = |name, lat, lon| PhotoAdded {
         metadata: Metadata {
             position: at(lat, lon),
@@ -309,7 +309,7 @@ fn places_are_exact_on_a_round_earth() {
 }
 
 #[test]
-fn what_people_say_is_found_as_soon_as_they_said_it() {
+fn annotations_are_searchable_immediately() {
     let mut library = Library::of(family());
     let caption = |text: &str| Change {
         caption: Some(text.to_owned()),
@@ -356,7 +356,7 @@ fn what_people_say_is_found_as_soon_as_they_said_it() {
 }
 
 #[test]
-fn facets_count_what_was_found() {
+fn facets_count_the_matches() {
     let library = Library::of(family());
     let page = library.page("tag:holiday", Sort::Newest, None, 1);
     let facets = page.facets.unwrap();
@@ -385,7 +385,7 @@ fn facets_count_what_was_found() {
 }
 
 #[test]
-fn pages_follow_on_while_photos_come_in() {
+fn pagination_is_stable_while_photos_are_added() {
     let same = |n: u8| photo(&format!("{}.jpg", char::from(b'a' + n)), "2019-07-14");
     let mut library = Library::of((0..20).map(same));
     for (query, sort) in [
@@ -421,7 +421,7 @@ fn pages_follow_on_while_photos_come_in() {
 }
 
 #[test]
-fn a_cursor_belongs_to_its_sort() {
+fn a_cursor_is_valid_only_for_its_sort_order() {
     let library = Library::of(family());
     let next = library.page("", Sort::Newest, None, 1).next.unwrap();
     let query = crate::query::Query::parse("").unwrap();

@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_order_as_the_sort_says() {
+    fn keys_follow_the_sort_order() {
         use Sort::{Newest, Oldest, Relevance};
         assert!(key(Newest, 1.0, 2, 1) < key(Newest, 9.0, 1, 1));
         assert!(key(Newest, 0.0, 1, 2) < key(Newest, 0.0, 1, 1));
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn cursors_come_back_as_they_went() {
+    fn cursors_round_trip() {
         for sort in [Sort::Newest, Sort::Oldest, Sort::Relevance] {
             let key = key(sort, 6.0, -5, 77);
             let cursor = Cursor { sort, key };
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_no_cursors() {
+    fn invalid_cursors_are_rejected() {
         let newest = Cursor {
             sort: Sort::Newest,
             key: key(Sort::Newest, 0.0, 1, 1),

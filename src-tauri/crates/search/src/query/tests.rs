@@ -58,7 +58,7 @@ fn not(node: Node) -> Node {
 }
 
 #[test]
-fn words_join_and_exclude_and_choose() {
+fn words_combine_with_and_not_and_or() {
     let check = |text: &str, expect: Node| assert_eq!(tree(text), Some(expect), "{text}");
     check("beach", cut_short("beach"));
     check("beach ", words("beach"));
@@ -146,7 +146,7 @@ fn fields_take_values() {
 }
 
 #[test]
-fn periods_are_whole() {
+fn date_filters_cover_whole_periods() {
     let check = |text: &str, start: &str, end: &str| {
         let ms = |text: &str| match text {
             "ever" => i64::MIN,
@@ -167,7 +167,7 @@ fn periods_are_whole() {
 }
 
 #[test]
-fn wrong_queries_say_where_and_why() {
+fn query_errors_give_the_position_and_reason() {
     let check = |text: &str, at: usize, why: &str| {
         let error = Query::parse(text).expect_err(text);
         assert_eq!(error.at, at, "{text}: {error}");
@@ -284,7 +284,7 @@ fn words_are_sorted_by_relevance_and_the_rest_by_time() {
 
 proptest! {
     #[test]
-    fn no_text_stops_the_parser(text in "([a-z:\"()\\-.,0-9<>= ]|OR |tag:|taken:|near:|é|🎂){0,40}") {
+    fn the_parser_never_panics_on_query_like_text(text in "([a-z:\"()\\-.,0-9<>= ]|OR |tag:|taken:|near:|é|🎂){0,40}") {
         match Query::parse(&text) {
             Ok(query) => drop(query.default_sort()),
             Err(error) => assert!(error.at <= text.chars().count() && !error.said.to_string().is_empty()),
@@ -292,7 +292,7 @@ proptest! {
     }
 
     #[test]
-    fn nor_does_any_other(text in ".{0,60}") {
+    fn the_parser_never_panics_on_arbitrary_text(text in ".{0,60}") {
         drop(Query::parse(&text));
     }
 }

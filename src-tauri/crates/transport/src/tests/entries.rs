@@ -95,7 +95,7 @@ async fn each_of_ten_thousand_entries_is_answered_once() {
 }
 
 #[tokio::test]
-async fn a_refused_entry_says_why_and_the_next_one_goes_on() {
+async fn a_rejected_entry_has_a_reason_and_the_next_entry_is_processed() {
     let a = Listening::new(1, &[1], 8, options(Arc::new(Echo))).await;
     let client = EntryClient::connect(a.addr, id(1), TOKEN).await.unwrap();
     let (sender, mut receipts) = client.open().await.unwrap();
@@ -118,7 +118,7 @@ async fn a_refused_entry_says_why_and_the_next_one_goes_on() {
 }
 
 #[tokio::test]
-async fn a_wrong_token_a_closed_door_and_another_device_are_refused() {
+async fn a_wrong_token_a_disabled_endpoint_and_a_wrong_device_are_rejected() {
     let open = Listening::new(1, &[1], 8, options(Arc::new(Echo))).await;
     let closed = Listening::new(1, &[1], 8, None).await;
     for (addr, token, expect) in [
@@ -137,7 +137,7 @@ async fn a_wrong_token_a_closed_door_and_another_device_are_refused() {
 }
 
 #[tokio::test]
-async fn no_more_is_read_than_may_be_unanswered() {
+async fn reading_pauses_at_the_limit_of_unanswered_entries() {
     let silent = Arc::new(Silent::default());
     let a = Listening::new(1, &[1], 8, options(silent.clone())).await;
     let client = EntryClient::connect(a.addr, id(1), TOKEN).await.unwrap();

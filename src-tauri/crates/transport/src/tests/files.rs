@@ -94,7 +94,7 @@ async fn all(opened: OpenedFile) -> io::Result<Vec<u8>> {
 }
 
 #[tokio::test]
-async fn members_get_files_from_any_byte_on_and_strangers_none() {
+async fn only_members_can_fetch_files_and_from_any_offset() {
     let elsewhere = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(1)
         .enable_all()

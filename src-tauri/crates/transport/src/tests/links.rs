@@ -25,7 +25,7 @@ fn dial(seed: u8, expected: u8, addr: SocketAddr) -> (Dialer, mpsc::Receiver<Lin
 }
 
 #[tokio::test]
-async fn two_devices_tell_each_other_everything() {
+async fn two_devices_exchange_every_message() {
     let mut a = Listening::new(1, &[1, 2], 64, None).await;
     let (dialer, mut b) = dial(2, 1, a.addr);
     let (to_b, to_a) = (up(&mut a.events).await, up(&mut b).await);
@@ -47,7 +47,7 @@ async fn two_devices_tell_each_other_everything() {
 }
 
 #[tokio::test]
-async fn a_link_ends_with_its_last_sender() {
+async fn a_link_closes_when_its_last_sender_is_dropped() {
     let mut a = Listening::new(1, &[1, 2], 64, None).await;
     let (_dialer, mut b) = dial(2, 1, a.addr);
     drop(up(&mut a.events).await);
@@ -102,7 +102,7 @@ async fn a_stranger_is_refused_on_both_sides() {
 }
 
 #[tokio::test]
-async fn another_device_than_the_expected_is_refused() {
+async fn an_unexpected_device_is_rejected() {
     let a = Listening::new(1, &[1, 2], 64, None).await;
     let (_dialer, mut b) = dial(2, 9, a.addr);
     let (device, why) = rejected(&mut b).await;

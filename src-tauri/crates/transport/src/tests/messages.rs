@@ -11,7 +11,7 @@ use crate::{
 };
 
 #[test]
-fn every_message_reads_back() {
+fn every_message_round_trips() {
     for message in every_message() {
         let encoded = message.encode().unwrap();
         let read = PeerMessage::decode(encoded.into_bytes());
@@ -76,7 +76,7 @@ const GOLDEN: [&str; 29] = [
 ];
 
 #[test]
-fn what_is_too_long_is_not_sent() {
+fn an_oversized_message_is_not_sent() {
     let large = vec![0; 1 << 20];
     let block = block(vec![batch(&[&large])]);
     let blocks = |count| PeerMessage::Blocks(vec![block.clone(); count]);
@@ -98,7 +98,7 @@ fn what_is_too_long_is_not_sent() {
 }
 
 #[test]
-fn bytes_that_are_no_message_are_told_apart() {
+fn invalid_messages_give_distinct_errors() {
     let check = |bytes: &[u8], expect: fn(&DecodeError) -> bool| {
         let read = PeerMessage::decode(Bytes::copy_from_slice(bytes));
         assert!(read.as_ref().is_err_and(expect), "{bytes:?}: {read:?}");
@@ -129,7 +129,7 @@ fn bytes_that_are_no_message_are_told_apart() {
 }
 
 #[test]
-fn a_refusal_for_a_reason_of_a_newer_version_keeps_its_words() {
+fn a_refusal_with_an_unknown_reason_keeps_its_text() {
     let refused = PeerMessage::decode(Bytes::from_static(b"\x72\x06\x08\x63\x12\x02no"));
     let expected = PeerMessage::Refused {
         code: RefusalCode::Other,
@@ -153,7 +153,7 @@ fn devices_speak_the_highest_version_that_both_know() {
 }
 
 #[test]
-fn the_first_release_is_told_by_the_range_that_it_does_not_say() {
+fn the_first_release_is_recognised_by_its_missing_protocol_range() {
     let Some(PeerMessage::Hello(hello)) = every_message().into_iter().next() else {
         panic!("the first message is a hello");
     };
@@ -170,13 +170,13 @@ fn the_first_release_is_told_by_the_range_that_it_does_not_say() {
 
 proptest! {
     #[test]
-    fn no_bytes_make_it_panic(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
+    fn the_decoder_never_panics_on_arbitrary_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
         let _ = PeerMessage::decode(bytes.into());
     }
 
     /// Nearly valid input reaches more code than random bytes.
     #[test]
-    fn no_damaged_message_makes_it_panic(which in 0..every_message().len(), at in any::<u16>(), byte in any::<u8>(), cut in any::<u16>()) {
+    fn the_decoder_never_panics_on_damaged_messages(which in 0..every_message().len(), at in any::<u16>(), byte in any::<u8>(), cut in any::<u16>()) {
         let bytes = every_message()[which].encode().unwrap().into_bytes();
         let mut bytes = bytes.to_vec();
         let len = bytes.len();
@@ -187,7 +187,7 @@ proptest! {
     }
 
     #[test]
-    fn edits_of_any_content_read_back(payloads in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..300), 1..8)) {
+    fn edits_with_any_content_round_trip(payloads in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..300), 1..8)) {
         let payloads: Vec<&[u8]> = payloads.iter().map(Vec::as_slice).collect();
         let edits = batch(&payloads);
         for message in [

@@ -163,7 +163,7 @@ fn a_group_is_listed_from_five_photos_on_and_stays_hidden_while_it_grows() {
 }
 
 #[test]
-fn whatever_people_decide_each_face_is_in_one_group_and_the_last_decision_holds() {
+fn each_face_is_always_in_one_group_and_the_last_decision_wins() {
     for seed in 0..200 {
         let mut random = fastrand::Rng::with_seed(seed);
         let people: Vec<_> = (0..8).map(|_| [random.u64(..3), random.u64(..3)]).collect();

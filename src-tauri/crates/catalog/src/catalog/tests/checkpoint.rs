@@ -52,7 +52,7 @@ fn receive(dir: &tempfile::TempDir, bytes: &[u8], piece: usize) -> Result<u64, C
 }
 
 #[test]
-fn a_checkpoint_makes_an_equal_catalogue_that_goes_on() {
+fn a_catalogue_loaded_from_a_checkpoint_is_equal_and_accepts_more_blocks() {
     let (here, there) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let (catalog, chain) = some(&here);
     let bytes = given(&catalog);
@@ -76,7 +76,7 @@ fn a_checkpoint_makes_an_equal_catalogue_that_goes_on() {
 }
 
 #[test]
-fn whoever_wants_no_more_gets_no_more() {
+fn writing_a_checkpoint_stops_when_the_consumer_declines_more() {
     let dir = tempfile::tempdir().unwrap();
     let (catalog, _) = some(&dir);
     let mut pieces = 0;
@@ -90,7 +90,7 @@ fn whoever_wants_no_more_gets_no_more() {
 }
 
 #[test]
-fn no_flipped_bit_and_no_missing_end_passes() {
+fn a_corrupted_or_truncated_checkpoint_is_rejected() {
     let (here, there) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let (catalog, _) = some(&here);
     let bytes = given(&catalog);
@@ -113,7 +113,7 @@ fn no_flipped_bit_and_no_missing_end_passes() {
 
 /// A sender can make up content that no catalogue has, with a correct hash.
 #[test]
-fn what_no_catalogue_has_is_refused() {
+fn a_checkpoint_with_invalid_rows_is_rejected() {
     let check = |rows: &[(u8, &[u8], &[u8])], expect: &str| {
         let there = tempfile::tempdir().unwrap();
         let mut bytes = b"kinfolio catalogue".to_vec();

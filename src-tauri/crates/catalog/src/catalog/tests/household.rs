@@ -64,7 +64,7 @@ fn settings(bucket: Option<Option<&str>>, encrypted: Option<bool>) -> SettingsCh
 }
 
 #[test]
-fn of_two_that_change_one_setting_the_later_in_the_chain_wins_and_the_others_stay() {
+fn the_later_change_to_a_setting_wins_and_other_settings_are_kept() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded_by(&[1, 2]);
@@ -95,7 +95,7 @@ fn of_two_that_change_one_setting_the_later_in_the_chain_wins_and_the_others_sta
 }
 
 #[test]
-fn what_cannot_be_a_setting_does_not_come_in() {
+fn invalid_settings_are_not_applied() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -125,7 +125,7 @@ fn what_cannot_be_a_setting_does_not_come_in() {
 }
 
 #[test]
-fn of_devices_that_drop_an_original_at_one_time_the_last_one_keeps_it() {
+fn the_last_device_keeps_an_original_that_all_drop_concurrently() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded_by(&[1, 2, 3]);
@@ -173,7 +173,7 @@ fn of_devices_that_drop_an_original_at_one_time_the_last_one_keeps_it() {
 }
 
 #[test]
-fn what_a_device_looked_at_on_another_line_says_nothing_of_this_one() {
+fn a_verification_on_another_branch_covers_only_the_shared_blocks() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded_by(&[1, 2]);
@@ -196,7 +196,7 @@ fn what_a_device_looked_at_on_another_line_says_nothing_of_this_one() {
 }
 
 #[test]
-fn the_household_s_bucket_is_a_copy_and_another_is_none() {
+fn only_the_configured_bucket_counts_as_a_copy() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
@@ -221,7 +221,7 @@ fn the_household_s_bucket_is_a_copy_and_another_is_none() {
 }
 
 #[test]
-fn a_copy_that_is_lost_counts_no_more_even_the_last_and_the_bucket_is_given_it_again() {
+fn a_lost_copy_stops_counting_even_if_it_is_the_last_and_is_uploaded_again() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded_by(&[1, 2]);
@@ -274,7 +274,7 @@ fn a_copy_that_is_lost_counts_no_more_even_the_last_and_the_bucket_is_given_it_a
 }
 
 #[test]
-fn what_is_purged_is_found_nowhere_until_its_bytes_come_again() {
+fn a_purged_photo_is_absent_until_it_is_imported_again() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded_by(&[1, 2]);
@@ -344,7 +344,7 @@ fn what_is_purged_is_found_nowhere_until_its_bytes_come_again() {
 /// Each generation of a photo has its own copy in the bucket. Late reports apply only to the generation that they
 /// name.
 #[test]
-fn what_a_bucket_holds_of_a_purged_photo_is_left_over_until_it_is_deleted() {
+fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();

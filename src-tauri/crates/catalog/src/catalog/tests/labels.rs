@@ -62,7 +62,7 @@ fn with_photos() -> Chain {
 }
 
 #[test]
-fn what_stands_below_comes_along_and_its_neighbour_stays() {
+fn renaming_a_tag_moves_its_children_but_not_tags_with_the_same_prefix() {
     let mut chain = with_photos();
     chain.acts(1, 1, &[(2, renamed("a", "x/y"))]);
     check(
@@ -82,7 +82,7 @@ fn what_stands_below_comes_along_and_its_neighbour_stays() {
 }
 
 #[test]
-fn two_tags_become_one() {
+fn two_tags_can_be_merged() {
     let mut chain = with_photos();
     chain.acts(1, 1, &[(2, change(&[id(2)], add_tag("a")))]);
     chain.acts(1, 2, &[(3, renamed("ab", "a"))]);
@@ -97,7 +97,7 @@ fn two_tags_become_one() {
 }
 
 #[test]
-fn who_did_not_know_means_the_new_name() {
+fn an_edit_concurrent_with_a_rename_uses_the_new_name() {
     let mut chain = with_photos();
     chain.acts(1, 1, &[(2, renamed("a", "x"))]);
     chain.acts(1, 2, &[(3, renamed("x", "y"))]);
@@ -121,7 +121,7 @@ fn who_did_not_know_means_the_new_name() {
 }
 
 #[test]
-fn a_tag_that_was_put_on_meanwhile_outlives_its_removal() {
+fn a_concurrently_added_tag_survives_the_removal_of_the_tag() {
     let mut chain = with_photos();
     chain.acts(2, 1, &[(1, change(&[id(2)], add_tag("a")))]);
     chain.acts(1, 1, &[(2, moved(LabelKind::Tags, "a", None))]);
@@ -129,7 +129,7 @@ fn a_tag_that_was_put_on_meanwhile_outlives_its_removal() {
 }
 
 #[test]
-fn an_edit_of_labels_is_undone_like_any() {
+fn a_label_edit_can_be_undone() {
     let mut chain = with_photos();
     chain.acts(1, 1, &[(2, made("a/empty")), (3, renamed("a", "ab"))]);
     let all = [("ab", 2), ("ab/b", 1), ("ab/empty", 0)];

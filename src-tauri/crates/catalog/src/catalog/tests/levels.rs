@@ -79,7 +79,7 @@ fn a_label_that_is_removed_later_is_removed_whatever_it_was_called() {
 }
 
 #[test]
-fn what_a_later_version_wrote_is_counted_and_applied_after_the_update() {
+fn edits_from_a_newer_version_are_counted_and_applied_after_the_update() {
     let check = |payload: Vec<u8>, announced: FeatureLevel, expected: (u64, bool)| {
         let mut chain = Chain::founded();
         chain.block(1, 0, &[LibraryEdit::Supports(announced)]);

@@ -252,7 +252,7 @@ proptest! {
     #![proptest_config(proptest::prelude::ProptestConfig::with_cases(48))]
 
     #[test]
-    fn how_a_chain_is_cut_leaves_no_trace(steps in steps(), cuts in prop::collection::vec(1..5usize, 1..8)) {
+    fn the_state_does_not_depend_on_how_blocks_are_batched(steps in steps(), cuts in prop::collection::vec(1..5usize, 1..8)) {
         let chain = chain(&steps);
         let (whole, parts) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         let whole = Catalog::open(whole.path()).unwrap();
@@ -276,7 +276,7 @@ proptest! {
     }
 
     #[test]
-    fn counts_are_what_counting_gives(steps in steps()) {
+    fn stored_counts_match_a_recount(steps in steps()) {
         let chain = chain(&steps);
         let dir = tempfile::tempdir().unwrap();
         let catalog = Catalog::open(dir.path()).unwrap();
@@ -307,7 +307,7 @@ proptest! {
     }
 
     #[test]
-    fn photos_stand_as_in_the_model(steps in plain_steps()) {
+    fn photos_match_the_model(steps in plain_steps()) {
         let chain = chain(&steps);
         let dir = tempfile::tempdir().unwrap();
         let catalog = Catalog::open(dir.path()).unwrap();
@@ -320,7 +320,7 @@ proptest! {
     }
 
     #[test]
-    fn edits_survive_the_chain(edit in prop_oneof![edit(), labels()]) {
+    fn edits_round_trip_through_their_encoding(edit in prop_oneof![edit(), labels()]) {
         let read = LibraryEdit::decode(&edit.encode());
         match edit {
             LibraryEdit::Change { change, .. } if change == Change::default() => {
@@ -335,7 +335,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_stop_the_reader(bytes in prop::collection::vec(any::<u8>(), 0..60), marked in any::<bool>()) {
+    fn the_decoder_never_panics_on_arbitrary_bytes(bytes in prop::collection::vec(any::<u8>(), 0..60), marked in any::<bool>()) {
         let payload = if marked { [b"KFL\x01", bytes.as_slice()].concat() } else { bytes };
         if let Ok(edit) = LibraryEdit::decode(&payload) {
             prop_assert_eq!(LibraryEdit::decode(&edit.encode()).unwrap(), edit);

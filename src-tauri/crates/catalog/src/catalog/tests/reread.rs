@@ -97,7 +97,7 @@ fn better_values_replace_those_from_the_file_once() {
 }
 
 #[test]
-fn it_is_undone_as_one_and_stays_undone() {
+fn a_reread_is_undone_in_one_step_and_stays_undone() {
     let mut chain = household();
     let edits = [id(1), id(2)].map(|id| (2, reread(&[id], "1998-05-01")));
     chain.acts(1, 3, &edits);
@@ -127,7 +127,7 @@ fn it_is_undone_as_one_and_stays_undone() {
 }
 
 #[test]
-fn nothing_happens_before_all_devices_support_it() {
+fn a_reread_has_no_effect_until_all_devices_support_it() {
     let mut chain = Chain::founded_by(&[1, 2]);
     chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
     chain.block(1, 1, &[photo(1, "2019-07-14")]);
@@ -166,7 +166,7 @@ fn entered() -> impl Strategy<Value = Change> {
 proptest! {
     /// People edit the photo before and after it is read again, knowing of that or not.
     #[test]
-    fn what_people_entered_stays_in_any_order(
+    fn user_entered_values_survive_a_reread_in_any_order(
         edits in proptest::collection::vec((1..3u8, entered()), 1..4),
         at in any::<proptest::sample::Index>(),
         behind in 0..2u64,

@@ -82,7 +82,7 @@ const IN_AND_TOLD: (bool, usize) = (false, 1);
 const OUT_AND_TOLD: (bool, usize) = (true, 1);
 
 #[test]
-fn two_who_keep_the_best_keep_at_least_one() {
+fn concurrent_keep_best_actions_keep_at_least_one_photo() {
     check(
         |chain, base| {
             chain.acts(1, base, &keep(1, 2));
@@ -102,7 +102,7 @@ fn two_who_keep_the_best_keep_at_least_one() {
 }
 
 #[test]
-fn a_photo_that_somebody_works_on_stays_out_of_the_trash() {
+fn a_concurrently_edited_photo_stays_out_of_the_trash() {
     let throw = |chain: &mut Chain, base| {
         chain.acts(1, base, &[(2, change(&[id(1), id(2)], trash(true)))]);
     };
@@ -147,7 +147,7 @@ fn a_photo_that_somebody_works_on_stays_out_of_the_trash() {
 }
 
 #[test]
-fn an_import_that_is_undone_leaves_what_others_work_with() {
+fn undoing_an_import_keeps_photos_that_others_have_edited() {
     let into_album = Change {
         add_albums: vec!["Summer".to_owned()],
         ..Change::default()
@@ -165,7 +165,7 @@ fn an_import_that_is_undone_leaves_what_others_work_with() {
 }
 
 #[test]
-fn what_another_imports_does_not_lie_in_the_trash() {
+fn a_concurrently_imported_photo_stays_out_of_the_trash() {
     let throw = |chain: &mut Chain, base| {
         chain.acts(1, base, &[(2, change(&[id(1)], trash(true)))]);
     };
@@ -191,7 +191,7 @@ fn what_another_imports_does_not_lie_in_the_trash() {
 }
 
 #[test]
-fn a_purge_spares_what_somebody_works_on() {
+fn a_purge_skips_concurrently_edited_photos() {
     let purged = |rescue_first: bool, level| {
         let mut chain = household(level);
         chain.acts(1, 2, &[(1, photo(1, "2019-07-14"))]);
@@ -255,7 +255,7 @@ fn people(level: FeatureLevel, story: impl Fn(&mut Chain, u64)) -> [Vec<String>;
 }
 
 #[test]
-fn one_person_stays_one_after_two_renames() {
+fn two_renames_do_not_split_a_person() {
     let of = |text: &str| vec![text.to_owned()];
     let named = |name: &str| Change {
         add_people: vec![name.to_owned()],
@@ -294,7 +294,7 @@ fn one_person_stays_one_after_two_renames() {
 }
 
 #[test]
-fn a_rename_counts_more_than_a_removal_that_its_author_had_not_seen() {
+fn a_rename_wins_over_a_concurrent_removal() {
     let of = |text: &str| vec![text.to_owned()];
     let off = |chain: &mut Chain, base| {
         chain.acts(1, base, &[(3, moved(LabelKind::People, "Ann", None))]);
@@ -326,7 +326,7 @@ fn a_rename_counts_more_than_a_removal_that_its_author_had_not_seen() {
 }
 
 #[test]
-fn a_removal_takes_off_what_its_author_saw() {
+fn a_removal_affects_only_the_labels_that_its_author_saw() {
     let of = |text: &str| vec![text.to_owned()];
     let merge = |chain: &mut Chain, base| {
         chain.acts(
@@ -365,7 +365,7 @@ fn a_removal_takes_off_what_its_author_saw() {
 }
 
 #[test]
-fn what_a_file_says_fills_gaps_and_contradicts_no_one() {
+fn file_metadata_fills_empty_fields_without_causing_conflicts() {
     let mut chain = household(FeatureLevel::NEWEST);
     let both = [(1, photo(1, "2019-07-14")), (1, photo(2, "2019-07-14"))];
     chain.acts(1, 2, &both);
@@ -406,7 +406,7 @@ fn what_a_file_says_fills_gaps_and_contradicts_no_one() {
 }
 
 #[test]
-fn a_saved_search_that_another_replaced_is_told() {
+fn a_concurrently_replaced_saved_search_is_reported_as_a_conflict() {
     let saved = |query: &str| {
         let search = ("Best".to_owned(), Some(query.to_owned()));
         LibraryEdit::Settings(SettingsChange {
@@ -446,7 +446,7 @@ proptest! {
     /// A photo is in the trash only if its author knew all earlier work by others, and everybody who worked on it
     /// later knew that it was there.
     #[test]
-    fn nothing_lands_in_the_trash_behind_anybody_s_back(steps in steps()) {
+    fn no_photo_is_silently_trashed_by_a_concurrent_edit(steps in steps()) {
         struct Wrote { device: u8, height: u64, base: u64, throws: bool }
         let mut chain = household(FeatureLevel::NEWEST);
         let photos = [1, 2, 3].map(|n| (1, photo(n, "2019-07-14")));

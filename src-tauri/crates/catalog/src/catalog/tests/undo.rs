@@ -41,7 +41,7 @@ fn with_photo() -> Chain {
 }
 
 #[test]
-fn what_stood_before_stands_again() {
+fn undo_restores_the_previous_value() {
     let mut chain = with_photo();
     chain.acts(1, 1, &[(2, change(&[id(1)], caption("one")))]);
     chain.acts(2, 2, &[(2, change(&[id(1)], caption("two")))]);
@@ -56,7 +56,7 @@ fn what_stood_before_stands_again() {
 }
 
 #[test]
-fn where_a_later_writer_stands_nothing_happens() {
+fn undo_skips_a_field_that_a_later_edit_changed() {
     let mut chain = with_photo();
     chain.acts(1, 1, &[(2, change(&[id(1)], caption("mine")))]);
     // Whether or not that writer had seen the edit.
@@ -78,7 +78,7 @@ fn where_a_later_writer_stands_nothing_happens() {
 }
 
 #[test]
-fn a_conflict_that_was_settled_is_open_again() {
+fn undo_reopens_a_resolved_conflict() {
     let mut chain = with_photo();
     chain.acts(1, 1, &[(2, change(&[id(1)], caption("mine")))]);
     chain.acts(2, 1, &[(2, change(&[id(1)], caption("yours")))]);
@@ -115,7 +115,7 @@ fn tags_are_undone_one_by_one() {
 }
 
 #[test]
-fn an_import_of_many_edits_goes_to_the_trash_as_one() {
+fn undo_trashes_an_import_of_many_edits_in_one_step() {
     let mut chain = Chain::founded();
     chain.acts(
         1,

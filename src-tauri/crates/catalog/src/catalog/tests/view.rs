@@ -172,7 +172,7 @@ proptest! {
     }
 
     #[test]
-    fn deciding_changes_nothing_that_two_devices_showed(
+    fn committing_pending_edits_does_not_change_the_view_of_two_devices(
         steps in steps(),
         turns in proptest::collection::vec((1..3u8, proptest::bool::ANY, acts()), 1..8),
         per_block in 1..5usize,
@@ -201,7 +201,7 @@ proptest! {
     }
 
     #[test]
-    fn a_batch_that_can_be_appended_has_the_same_effect_in_front(steps in steps(), own in acts(), other in acts()) {
+    fn an_appendable_batch_has_the_same_effect_when_applied_first(steps in steps(), own in acts(), other in acts()) {
         let (_dir, catalog, _) = updated_household(&steps);
         let base = catalog.height().unwrap();
         for (own, other) in own.chunks(1).flat_map(|own| other.chunks(1).map(move |other| (own, other))) {
@@ -215,7 +215,7 @@ proptest! {
 }
 
 #[test]
-fn what_is_pending_says_so() {
+fn pending_changes_are_marked_as_pending() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let chain = chain(&[(

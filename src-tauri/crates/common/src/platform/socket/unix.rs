@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_socket_is_private_replaces_a_dead_one_and_may_lie_deep() {
+    async fn a_socket_is_private_replaces_a_stale_one_and_supports_long_paths() {
         let dir = tempfile::tempdir().unwrap();
         let deep = dir.path().join("d".repeat(100)).join("e".repeat(100));
         fs::create_dir_all(&deep).unwrap();

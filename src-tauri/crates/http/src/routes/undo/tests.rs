@@ -66,7 +66,7 @@ impl Api {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn actions_are_undone_one_after_the_other_until_there_are_none() {
+async fn actions_are_undone_one_by_one_until_none_remain() {
     let api = Api::open().await;
     let (status, problem) = api.ask("POST", "/undo", Value::Null).await;
     assert_eq!(
@@ -125,7 +125,7 @@ async fn actions_are_undone_one_after_the_other_until_there_are_none() {
 
 /// Simultaneous undos take back two different actions, each only once.
 #[tokio::test(flavor = "multi_thread")]
-async fn undos_at_the_same_moment_take_turns() {
+async fn concurrent_undos_are_serialised() {
     let api = Api::open().await;
     let id = api.upload("one").await;
     let path = format!("/photos/{id}");

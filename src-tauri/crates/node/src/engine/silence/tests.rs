@@ -247,7 +247,7 @@ impl House {
 }
 
 #[test]
-fn one_that_is_silent_for_the_whole_time_stops_counting_and_none_sooner() {
+fn a_silent_voter_stops_counting_only_after_the_full_timeout() {
     for silent in [0, 3] {
         let watcher = 1;
         let mut house = House::of(4, 0..4);
@@ -270,7 +270,7 @@ fn one_that_is_silent_for_the_whole_time_stops_counting_and_none_sooner() {
 }
 
 #[test]
-fn it_brings_what_it_wrote_gets_its_vote_back_and_keeps_it() {
+fn a_returning_device_delivers_its_edits_and_regains_and_keeps_its_vote() {
     let mut house = House::of(3, 0..3);
     house.submit(2, "before it left");
     house.stop(2);
@@ -303,7 +303,7 @@ fn it_brings_what_it_wrote_gets_its_vote_back_and_keeps_it() {
 
 /// It was counted as silent until then.
 #[test]
-fn nobody_wakes_for_one_that_was_removed_while_it_was_away() {
+fn a_device_removed_while_offline_leaves_no_overdue_timer() {
     let mut house = House::of(4, 0..3);
     house.pass(DAY);
     let device = house.devices[3].id;
@@ -321,7 +321,7 @@ fn nobody_wakes_for_one_that_was_removed_while_it_was_away() {
 }
 
 #[test]
-fn a_clock_that_jumps_or_a_device_that_sleeps_blames_nobody() {
+fn clock_jumps_and_sleep_do_not_count_as_silence() {
     let mut house = House::of(3, 0..3);
     house.stop(2);
     house.pass(DAY);
@@ -341,7 +341,7 @@ fn a_clock_that_jumps_or_a_device_that_sleeps_blames_nobody() {
 }
 
 #[test]
-fn without_a_quorum_no_silence_counts() {
+fn silence_is_not_counted_without_a_quorum() {
     let mut house = House::of(4, 0..2);
     house.pass(60 * DAY);
     assert!(house.engine(0).missing_voters().is_empty());
@@ -353,7 +353,7 @@ fn without_a_quorum_no_silence_counts() {
 }
 
 #[test]
-fn whoever_was_away_itself_is_waited_for() {
+fn a_restarted_voter_must_also_see_the_full_timeout_before_another_loses_its_vote() {
     let mut house = House::of(4, 0..3);
     house.pass(20 * DAY);
     // Its next incarnation knows nothing of this one.
@@ -370,7 +370,7 @@ fn whoever_was_away_itself_is_waited_for() {
 }
 
 #[test]
-fn one_that_hears_of_it_is_enough_to_keep_its_vote() {
+fn a_device_keeps_its_vote_while_one_peer_hears_from_it() {
     let mut house = found(4, false);
     house.cut = BTreeSet::from([(0, 3), (1, 3)]);
     (0..4).for_each(|n| house.start(n));
@@ -389,7 +389,7 @@ fn one_that_hears_of_it_is_enough_to_keep_its_vote() {
 }
 
 #[test]
-fn of_two_devices_and_a_bucket_nobody_stops_counting() {
+fn no_voter_stops_counting_with_two_devices_and_a_bucket() {
     let mut house = found(2, true);
     house.limit = DAY / 24;
     house.start(0);
@@ -410,7 +410,7 @@ fn of_two_devices_and_a_bucket_nobody_stops_counting() {
 
 /// All others become observers then. A device that the user made an observer stays one.
 #[test]
-fn after_an_epoch_it_gets_its_vote_back_as_well() {
+fn a_device_also_regains_its_vote_after_a_new_epoch() {
     let mut house = House::of(3, 0..3);
     house.stop(2);
     house.pass(31 * DAY);
@@ -434,7 +434,7 @@ fn after_an_epoch_it_gets_its_vote_back_as_well() {
 }
 
 #[test]
-fn what_a_person_made_an_observer_stays_one() {
+fn a_device_that_a_user_made_an_observer_stays_an_observer() {
     let mut house = House::of(3, 0..2);
     let device = house.devices[2].id;
     let change = Change::Role {

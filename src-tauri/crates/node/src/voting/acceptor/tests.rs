@@ -321,7 +321,7 @@ fn two_devices_that_meet_only_in_the_bucket_never_decide_two_blocks() {
 
 /// Makes sure that the test above can fail.
 #[test]
-fn a_store_that_writes_whatever_was_read_splits_them() {
+fn a_store_without_compare_and_swap_lets_two_devices_diverge() {
     let split = (0..SEEDS).filter(|seed| {
         let [one, other] = meet(*seed, false);
         one.iter().zip(&other).any(|(one, other)| one != other)
@@ -342,7 +342,7 @@ fn prepare(height: Height, round: u64, by: Proposer<Ledger>) -> Question {
 }
 
 #[tokio::test]
-async fn what_was_accepted_is_seen_up_to_the_end_of_what_is_stored() {
+async fn the_seen_height_covers_accepted_and_stored_blocks() {
     let shared = Shared::new(1, true);
     let mut acceptor = Acceptor::new(BUCKET, shared.clone());
     let by = device(1);
@@ -381,7 +381,7 @@ async fn what_was_accepted_is_seen_up_to_the_end_of_what_is_stored() {
 }
 
 #[tokio::test]
-async fn a_vote_that_is_damaged_is_not_taken_for_none() {
+async fn a_damaged_vote_is_not_treated_as_absent() {
     let shared = Shared::new(1, true);
     let name = super::name(key(5));
     let damaged = (Bytes::from_static(b"kinfolio\x01..."), 1);

@@ -120,7 +120,7 @@ async fn blocks_and_batches_above_the_limits_are_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn blocks_that_are_not_what_their_header_says_are_refused() {
+async fn blocks_that_do_not_match_their_header_are_rejected() {
     let (household, key, node, mut hostile) = let_in(3).await;
     let mut edits = 0;
     goes_on(&household, &mut edits).await;
@@ -149,7 +149,7 @@ async fn blocks_that_are_not_what_their_header_says_are_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn votes_for_blocks_that_do_not_exist_come_to_nothing() {
+async fn votes_for_nonexistent_blocks_have_no_effect() {
     let (household, key, node, mut hostile) = let_in(3).await;
     let mut edits = 0;
     goes_on(&household, &mut edits).await;
@@ -218,7 +218,7 @@ async fn votes_for_blocks_that_do_not_exist_come_to_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_chain_that_is_only_claimed_holds_nobody_up_who_has_to_catch_up() {
+async fn a_falsely_claimed_tip_does_not_block_catching_up() {
     let (mut household, key, node, _hostile) = let_in(4).await;
     let mut edits = 0;
     household.close(2).await;

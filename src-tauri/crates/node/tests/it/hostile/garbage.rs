@@ -88,7 +88,7 @@ async fn unreadable_messages_are_refused_one_by_one_until_the_link_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn frames_that_are_none_or_too_large_end_their_link_with_a_reason() {
+async fn invalid_or_oversized_frames_close_the_link_with_a_reason() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
     let (mut edits, mut refused) = (0, 0);
@@ -131,7 +131,7 @@ fn compressed() -> Bytes {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_is_no_member_or_speaks_no_tls_is_not_let_in_and_counted() {
+async fn non_members_and_non_tls_clients_are_rejected_and_counted() {
     let household = Household::found(3);
     let node = household.node(0);
     let address = household.addresses[0];
@@ -176,7 +176,7 @@ async fn hangs_up(socket: &mut (impl tokio::io::AsyncRead + Unpin)) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn hundreds_of_megabytes_of_garbage_leave_no_trace_in_memory() {
+async fn hundreds_of_megabytes_of_garbage_do_not_increase_memory_use() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
     let mut edits = 0;

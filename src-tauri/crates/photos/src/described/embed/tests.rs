@@ -128,7 +128,7 @@ fn faces_in_a_file_are_found() {
 }
 
 #[test]
-fn positions_of_further_pictures_in_a_jpeg_stay_right() {
+fn offsets_of_additional_pictures_in_a_jpeg_stay_correct() {
     let original = picture(ImageFormat::Jpeg);
     let segment = |marker: u8, body: &[u8]| {
         let length = u16::try_from(body.len() + 2).unwrap().to_be_bytes();

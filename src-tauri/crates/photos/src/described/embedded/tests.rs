@@ -93,7 +93,7 @@ fn raw_profiles_of_pngs_are_read() {
 }
 
 #[test]
-fn all_packets_of_a_heic_are_heard() {
+fn all_packets_of_a_heic_are_read() {
     let brightness = r#"<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF/></x:xmpmeta>"#;
     let heic = [
         "ftypheic",

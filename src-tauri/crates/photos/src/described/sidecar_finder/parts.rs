@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_top_of_a_takeout_may_have_a_number() {
+    fn the_root_folder_of_a_takeout_may_have_a_number() {
         for (folder, expect) in [
             ("takeout", true),
             ("takeout 2", true),

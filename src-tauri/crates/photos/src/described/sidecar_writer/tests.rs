@@ -162,7 +162,7 @@ const FOREIGN: &str = r#"<crs:ToneCurve xmlns:crs="http://ns.adobe.com/camera-ra
 
 proptest! {
     #[test]
-    fn what_is_written_is_read(facts in facts()) {
+    fn a_written_sidecar_round_trips(facts in facts()) {
         check(&xmp_sidecar(&facts), &facts);
     }
 
@@ -287,7 +287,7 @@ fn exiftool(packet: &str) -> serde_json::Value {
 }
 
 #[test]
-fn exiftool_reads_the_same() {
+fn exiftool_reads_the_same_values() {
     let list = |names: &[&str]| {
         names
             .iter()
@@ -357,7 +357,7 @@ fn exiftool_reads_the_same() {
 }
 
 #[test]
-fn an_empty_sidecar_says_nothing() {
+fn an_empty_sidecar_has_no_details() {
     assert_eq!(
         read_again(&xmp_sidecar(&Described::default())),
         Described::default()

@@ -31,7 +31,7 @@ mod tests {
     use super::super::photo;
 
     #[test]
-    fn both_exports_say_the_same() {
+    fn desktop_and_cli_exports_give_the_same_details() {
         let desktop = r#"{"title": "a.jpg", "caption": "at the pier", "creationTime": {"timestamp": 1329381616},
             "modificationTime": {"timestamp": 1}, "geoData": {"latitude": 52.5, "longitude": 13.4}}"#;
         let command_line = r#"{"title": "a.jpg", "description": "at the pier", "creationTime": "2012-02-16T08:40:16Z",

@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn json_of_others_is_not_taken() {
+    fn the_json_of_another_photo_is_not_matched() {
         fn check(photo: &str, json: &str) {
             let found = candidates(photo);
             assert!(!found.iter().any(|name| name == json), "{photo} {json}");
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn folders_of_years_are_no_albums() {
+    fn year_folders_are_not_albums() {
         for folder in [
             "Photos from 2019",
             "Fotos von 2019",

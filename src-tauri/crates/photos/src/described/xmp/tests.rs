@@ -131,7 +131,7 @@ fn captions_prefer_the_default_language_and_descriptions() {
 }
 
 #[test]
-fn places_are_read_in_both_spellings() {
+fn positions_are_read_in_both_formats() {
     fn check(lat: &str, lon: &str, expect: Option<(f64, f64)>) {
         let attributes = format!(r#"exif:GPSLatitude="{lat}" exif:GPSLongitude="{lon}""#);
         let found = said(&attributes, "").position;
@@ -160,7 +160,7 @@ fn places_are_read_in_both_spellings() {
 }
 
 #[test]
-fn the_moment_comes_before_the_file() {
+fn the_capture_date_is_read_separately_from_the_file_creation_date() {
     let account = said(
         r#"xmp:CreateDate="2020-01-01T10:00:00Z" photoshop:DateCreated="2019-07-31T23:59:30+02:00""#,
         "",
@@ -201,7 +201,7 @@ fn people_are_named_in_three_ways() {
 }
 
 #[test]
-fn names_count_by_their_namespace_only() {
+fn properties_are_matched_by_namespace_only() {
     let odd = r#"<R:RDF xmlns:R="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
         <R:Description xmlns="http://purl.org/dc/elements/1.1/" xmlns:q="http://ns.adobe.com/xap/1.0/" q:Rating="2">
         <subject><R:Seq><R:li>one</R:li></R:Seq></subject></R:Description>
@@ -221,7 +221,7 @@ fn names_count_by_their_namespace_only() {
 }
 
 #[test]
-fn what_is_broken_is_said_and_bounded() {
+fn broken_xmp_is_reported_and_limits_are_enforced() {
     fn check(xml: &str, expect: &str) {
         let error = read(xml.as_bytes()).unwrap_err();
         assert!(error.contains(expect), "{error}");
@@ -273,7 +273,7 @@ fn said_of(properties: &str) -> Account {
 }
 
 #[test]
-fn cut_and_bent_packets_do_no_harm() {
+fn truncated_and_corrupted_packets_do_not_panic() {
     let whole = packet(
         r#"xmp:Rating="4" exif:GPSLatitude="52,30N""#,
         &[
@@ -292,7 +292,7 @@ fn cut_and_bent_packets_do_no_harm() {
 }
 
 #[test]
-fn the_encoding_of_a_sidecar_is_heard() {
+fn the_encoding_of_a_sidecar_is_respected() {
     let xml = |declaration: &str| {
         let tag = bag("dc:subject", &["Grüße"]);
         format!(
@@ -336,7 +336,7 @@ fn the_encoding_of_a_sidecar_is_heard() {
 }
 
 #[test]
-fn the_rest_of_an_older_packet_does_not_count() {
+fn trailing_bytes_of_an_older_packet_are_ignored() {
     let whole = packet(r#"xmp:Rating="4""#, &bag("dc:subject", &["new"]));
     for rest in [
         "ld</rdf:li></rdf:Bag>",
@@ -353,7 +353,7 @@ fn the_rest_of_an_older_packet_does_not_count() {
 }
 
 #[test]
-fn pictures_can_be_turned() {
+fn the_orientation_is_read() {
     for (text, expect) in [
         ("6", Some(6)),
         ("1", Some(1)),

@@ -108,7 +108,7 @@ fn photos_of_two_people_keep_their_own_json() {
 }
 
 #[test]
-fn photos_from_the_trash_of_google_are_passed_over() {
+fn photos_in_the_google_trash_are_skipped() {
     let files = [
         ("Bin/a.jpg", ""),
         ("Bin/a.jpg.json", TRASHED),
@@ -152,7 +152,7 @@ fn exports_of_ente_have_their_json_in_a_folder() {
 }
 
 #[test]
-fn what_other_programs_keep_is_passed_over() {
+fn internal_files_of_other_programs_are_skipped() {
     for path in [
         "$RECYCLE.BIN/S-1-5-21/$RAB12.jpg",
         "RECYCLER/S-1-5-21/Dc1.jpg",
@@ -216,7 +216,7 @@ fn what_other_programs_keep_is_passed_over() {
 }
 
 #[test]
-fn small_copies_of_cameras_belong_to_their_film() {
+fn camera_proxy_files_belong_to_their_video() {
     for (film, helper) in [
         (
             "VID_20250423_082930_00_001.insv",
@@ -256,7 +256,7 @@ fn small_copies_of_cameras_belong_to_their_film() {
 }
 
 #[test]
-fn picasa_knows_some_photos() {
+fn picasa_ini_is_attached_only_to_photos_that_it_describes() {
     let files = [
         ("IMG_1.jpg", "x"),
         ("b.jpg", "x"),

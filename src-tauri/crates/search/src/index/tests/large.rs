@@ -79,7 +79,7 @@ fn totals_and_facets_are_exact_for_few_matches_and_for_many() {
 }
 
 #[test]
-fn one_edit_of_many_photos_counts_as_many() {
+fn index_progress_counts_each_photo_of_a_bulk_edit() {
     let mut library = Library::of((0..2_500).map(numbered));
     let photos = (0..2_400).map(|n| numbered(n).id).collect();
     let change = Change {

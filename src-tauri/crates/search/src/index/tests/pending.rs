@@ -36,7 +36,7 @@ fn find(index: &Index, view: &View, query: &str) -> Vec<String> {
 }
 
 #[test]
-fn pending_edits_are_found_until_their_block_comes() {
+fn pending_edits_are_searchable_until_they_are_committed() {
     let mut library = Library::of([photo("a.jpg", "2019-01-01"), photo("b.jpg", "2018-01-01")]);
     let a = photo("a.jpg", "2019-01-01").id;
     let tagged = LibraryEdit::Change {

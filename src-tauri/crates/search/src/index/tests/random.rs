@@ -592,7 +592,7 @@ proptest! {
     #![proptest_config(proptest::prelude::ProptestConfig::with_cases(harness::size(10, 200)))]
 
     #[test]
-    fn the_index_answers_as_the_records_do(
+    fn index_results_match_a_scan_of_the_records(
         pictures in pictures(),
         queries in prop::collection::vec((prop::collection::vec(ask(), 0..4), any::<bool>()), 30),
         page in 1..6usize,

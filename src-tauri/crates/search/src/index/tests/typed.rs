@@ -12,7 +12,7 @@ fn with(name: &str, taken: &str, change: impl FnOnce(&mut PhotoAdded)) -> PhotoA
 }
 
 #[test]
-fn dates_in_words_find_the_days_and_the_texts() {
+fn dates_in_words_match_both_capture_dates_and_text() {
     let library = Library::of([
         photo("tree", "2020-12-24T18:00:00"),
         photo("goose", "2019-12-26T23:59:59"),
@@ -80,7 +80,7 @@ fn parts_of_names_are_found_after_whole_words() {
 }
 
 #[test]
-fn umlauts_and_their_two_letters_are_alike() {
+fn umlauts_match_their_two_letter_spellings() {
     let labelled = |name, taken, text: &str| {
         with(name, taken, |added| {
             added.tags = tags(&[&format!("Family/{text}")]);
@@ -127,7 +127,7 @@ fn a_part_of_a_tag_or_album_counts_if_none_has_exactly_that_name() {
 }
 
 #[test]
-fn places_have_other_names() {
+fn places_are_found_by_alternative_names() {
     let places = [
         (
             "a",
@@ -162,7 +162,7 @@ fn places_have_other_names() {
 }
 
 #[test]
-fn cameras_have_the_names_under_which_they_are_sold() {
+fn cameras_are_found_by_their_marketing_names() {
     let cameras = [
         (
             "b",

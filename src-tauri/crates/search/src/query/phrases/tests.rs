@@ -30,7 +30,7 @@ fn meant(typed: &str, today: Date) -> String {
 }
 
 #[test]
-fn typed_searches_mean_what_the_table_says() {
+fn typed_phrases_parse_to_the_expected_queries() {
     let found = table().map(|(typed, expect)| (typed, meant(typed, TODAY), expect));
     let wrong: Vec<_> = found.filter(|(_, meant, expect)| meant != expect).collect();
     assert_eq!(wrong, []);
@@ -38,7 +38,7 @@ fn typed_searches_mean_what_the_table_says() {
 }
 
 #[test]
-fn the_last_one_has_ended_and_this_one_may_have_begun_last_year() {
+fn last_means_a_finished_period_and_this_may_start_in_the_previous_year() {
     assert_eq!(
         meant("last christmas", date(2026, 12, 26)),
         "taken:2025-12-24..2025-12-26"
@@ -59,7 +59,7 @@ fn the_last_one_has_ended_and_this_one_may_have_begun_last_year() {
 }
 
 #[test]
-fn quoted_words_are_only_text_and_say_what_they_could_mean() {
+fn quoted_words_match_only_text_and_list_their_possible_meanings() {
     let typed = "beach \"june 2011\" \"june beach\" -\"2012\"";
     let query = Query::typed(typed, TODAY).unwrap();
     assert_eq!(query.root, Query::parse(typed).unwrap().root);
@@ -93,7 +93,7 @@ proptest! {
     }
 
     #[test]
-    fn no_numbers_stop_the_parser(typed in "([0-9]{1,4}|[-./,+ é]|s|er|mb|stars|june|to|ago|years|last){0,12}") {
+    fn the_parser_never_panics_on_arbitrary_numbers(typed in "([0-9]{1,4}|[-./,+ é]|s|er|mb|stars|june|to|ago|years|last){0,12}") {
         drop(Query::typed(&typed, TODAY));
     }
 }
