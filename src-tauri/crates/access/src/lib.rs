@@ -9,7 +9,6 @@ pub mod secrets;
 pub mod sessions;
 pub mod tokens;
 
-use std::ops::Deref;
 use std::sync::Arc;
 
 use kinfolio_core::{Core, background};
@@ -30,8 +29,9 @@ struct State {
 }
 
 /// Who may use an open library; clones share it.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Access {
+    #[deref]
     core: Core,
     secrets: Arc<Secrets>,
     state: Arc<State>,
@@ -55,14 +55,6 @@ impl Access {
             background::start(&access, secrets::Fetching::default());
         }
         access
-    }
-}
-
-impl Deref for Access {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.core
     }
 }
 

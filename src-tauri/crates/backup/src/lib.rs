@@ -42,7 +42,6 @@ mod upload_queue;
 mod voting;
 mod work;
 
-use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -63,8 +62,9 @@ pub use voting::prepare as prepare_to_vote;
 const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
 
 /// The backup of an open library; clones share it.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Backup {
+    #[deref]
     core: Core,
     link: Arc<Link>,
     state: Arc<State>,
@@ -91,14 +91,6 @@ impl Backup {
 
     fn link(&self) -> &Link {
         &self.link
-    }
-}
-
-impl Deref for Backup {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.core
     }
 }
 

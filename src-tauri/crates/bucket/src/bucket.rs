@@ -19,7 +19,8 @@ use crate::mark::Guard;
 use crate::probe::Abilities;
 
 /// A bucket. Clones share its connections.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Display)]
+#[display("{name}")]
 pub struct Bucket {
     pub(crate) store: Arc<dyn ObjectStore>,
     /// Its name in errors.
@@ -58,12 +59,6 @@ impl fmt::Debug for Bucket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // A store's own debug output may contain its credentials.
         write!(f, "Bucket({})", self.name)
-    }
-}
-
-impl fmt::Display for Bucket {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.name)
     }
 }
 

@@ -20,7 +20,8 @@ use crate::range::{self, Verified};
 use crate::sums::Sums;
 
 /// The SHA-256 of an original's bytes, and its generation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, derive_more::Debug)]
+#[debug("OriginalId({self})")]
 pub struct OriginalId {
     pub(crate) sha256: [u8; 32],
     generation: u64,
@@ -50,12 +51,6 @@ impl fmt::Display for OriginalId {
             0 => Ok(()),
             generation => write!(f, "-{generation}"),
         }
-    }
-}
-
-impl fmt::Debug for OriginalId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "OriginalId({self})")
     }
 }
 

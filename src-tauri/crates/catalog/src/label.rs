@@ -3,8 +3,6 @@
 //! A tag consists of parts from general to specific, for example `holiday/greece`; albums and people have plain
 //! names. Upper and lower case are preserved. This module does not know which photo has which label.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 
@@ -14,7 +12,20 @@ pub const LABEL_CHARS_MAX: usize = 200;
 pub const TAG_PARTS_MAX: usize = 16;
 
 /// A list of labels; a photo can have any number of labels from each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    derive_more::Display,
+)]
+#[display("{}", self.noun())]
 pub enum LabelKind {
     /// Tags, which can be nested.
     Tags,
@@ -179,12 +190,6 @@ impl LabelRename {
             return false;
         };
         rest.is_empty() || (self.list == LabelKind::Tags && rest.starts_with('/'))
-    }
-}
-
-impl fmt::Display for LabelKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.noun())
     }
 }
 

@@ -355,47 +355,5 @@ impl<T: Into<FieldValue> + Clone> From<&Entry<T>> for Written {
     }
 }
 
-impl From<String> for FieldValue {
-    fn from(text: String) -> FieldValue {
-        FieldValue::Text(text)
-    }
-}
-
-impl From<u8> for FieldValue {
-    fn from(rating: u8) -> FieldValue {
-        FieldValue::Rating(rating)
-    }
-}
-
-impl From<bool> for FieldValue {
-    fn from(flag: bool) -> FieldValue {
-        FieldValue::Flag(flag)
-    }
-}
-
-impl From<Adjustments> for FieldValue {
-    fn from(adjustments: Adjustments) -> FieldValue {
-        FieldValue::Adjustments(adjustments)
-    }
-}
-
-impl From<WallTime> for FieldValue {
-    fn from(time: WallTime) -> FieldValue {
-        FieldValue::Time(time)
-    }
-}
-
-impl From<Option<Position>> for FieldValue {
-    fn from(position: Option<Position>) -> FieldValue {
-        FieldValue::Position(position)
-    }
-}
-
-impl From<Option<String>> for FieldValue {
-    fn from(value: Option<String>) -> FieldValue {
-        FieldValue::Own(value)
-    }
-}
-
 #[cfg(test)]
 mod tests;

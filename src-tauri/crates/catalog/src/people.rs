@@ -5,7 +5,6 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt;
 use std::str::FromStr;
 
 use jiff::civil::Date;
@@ -62,7 +61,10 @@ impl Recognition {
 }
 
 /// The day on which a person was born.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, derive_more::Display,
+)]
+#[display("{_0:04}-{_1:02}-{_2:02}")]
 pub struct Birthday(i16, i8, i8);
 
 impl Birthday {
@@ -93,12 +95,6 @@ impl FromStr for Birthday {
             .filter(|day| day.year() >= 1700 && day.to_string() == text);
         day.map(|day| Self(day.year(), day.month(), day.day()))
             .ok_or(SettingsError::Birthday)
-    }
-}
-
-impl fmt::Display for Birthday {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:04}-{:02}-{:02}", self.0, self.1, self.2)
     }
 }
 

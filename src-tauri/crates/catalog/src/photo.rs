@@ -123,7 +123,7 @@ pub struct Written {
 }
 
 /// The value of a [`Field`].
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, derive_more::From)]
 pub enum FieldValue {
     /// A caption.
     Text(String),

@@ -1,7 +1,6 @@
 //! The members of a household and their roles.
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 use ed25519_dalek::VerifyingKey;
 use sha2::{Digest, Sha256};
@@ -34,7 +33,8 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
 pub const MEMBERS_MAX: usize = 64;
 
 /// What a member may do.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, derive_more::Display)]
+#[display(rename_all = "lowercase")]
 pub enum Role {
     /// Accepts blocks; counts towards the quorum.
     Voter,
@@ -47,17 +47,6 @@ pub enum Role {
     /// proposes anything. Each device evaluates its own questions against the bucket's stored
     /// votes.
     Bucket,
-}
-
-impl fmt::Display for Role {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Voter => "voter",
-            Self::Observer => "observer",
-            Self::Silent => "silent",
-            Self::Bucket => "bucket",
-        })
-    }
 }
 
 impl Role {

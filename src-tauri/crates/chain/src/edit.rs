@@ -1,7 +1,5 @@
 //! Edits: the entries that devices write into the chain.
 
-use std::fmt;
-
 use bytes::Bytes;
 use ed25519_dalek::VerifyingKey;
 use sha2::{Digest, Sha256};
@@ -23,7 +21,8 @@ pub use task::{TASK_NAME_BYTES_MAX, TERM_MS_MAX, TERM_MS_MIN, Task, TaskLimit, T
 pub const PAYLOAD_BYTES_MAX: usize = 1 << 20;
 
 /// The id of an edit. It ensures that the edit applies only once, even if it is sent again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]
+#[display("{device}-{}-{seq}", incarnation.counter)]
 pub struct EditId {
     /// The author.
     pub device: DeviceId,
@@ -76,16 +75,6 @@ impl EditId {
                 ))
             })
             .collect()
-    }
-}
-
-impl fmt::Display for EditId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{}-{}-{}",
-            self.device, self.incarnation.counter, self.seq
-        )
     }
 }
 

@@ -1,7 +1,5 @@
 //! The ids in the chain. Each kind has its own type, so that they cannot be confused.
 
-use std::fmt;
-
 use kinfolio_common::hex_id;
 use serde::{Deserialize, Serialize};
 
@@ -78,16 +76,23 @@ pub struct Incarnation {
 
 /// A device in one of its incarnations, as the proposer of a block, the owner of a round or the
 /// author of an edit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    derive_more::Display,
+)]
+#[display("{device}#{}", incarnation.counter)]
 pub struct Owner {
     /// The device.
     pub device: DeviceId,
     /// Its incarnation.
     pub incarnation: Incarnation,
-}
-
-impl fmt::Display for Owner {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}#{}", self.device, self.incarnation.counter)
-    }
 }

@@ -2,7 +2,6 @@
 //! and the keys derived from it. Its public half is in the founding edit, so every device can check
 //! whether somebody has the key. The key itself is in no block.
 
-use std::fmt;
 use std::str::FromStr;
 
 use bech32::primitives::decode::{CharError, CheckedHrpstring, CheckedHrpstringError};
@@ -24,14 +23,9 @@ const VERSION: u8 = 0;
 
 /// Brings a household back from its bucket when all its devices are lost. Only
 /// [`RecoveryKey::to_text`] ever prints it.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, derive_more::Debug)]
+#[debug("RecoveryKey")]
 pub struct RecoveryKey([u8; 32]);
-
-impl fmt::Debug for RecoveryKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("RecoveryKey")
-    }
-}
 
 /// Why a text is not a recovery key. The text itself is not repeated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

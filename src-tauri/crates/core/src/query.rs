@@ -1,6 +1,5 @@
 //! Searches for photos, and the data for the map.
 
-use std::ops::Deref;
 use std::sync::Arc;
 
 use jiff::Timestamp;
@@ -19,8 +18,9 @@ pub use kinfolio_search::{Cluster, Facets, Meaning, Phrase, Sort};
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
 
 /// Searches in the index and in what was recognised; clones share both.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Searcher {
+    #[deref]
     core: Core,
     findings: Arc<dyn Findings>,
 }
@@ -29,14 +29,6 @@ impl Searcher {
     /// Searches in this library.
     pub fn new(core: Core, findings: Arc<dyn Findings>) -> Self {
         Self { core, findings }
-    }
-}
-
-impl Deref for Searcher {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.core
     }
 }
 

@@ -1,7 +1,6 @@
 //! The API token. Anyone who has it can use the API over the network. This module does not know
 //! HTTP.
 
-use std::fmt;
 use std::path::Path;
 
 use kinfolio_common::random;
@@ -11,7 +10,8 @@ use crate::error::LibraryError;
 use crate::files::write_durably;
 
 /// A secret for HTTP clients. `Debug` does not print it.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, derive_more::Debug)]
+#[debug("Token(…)")]
 pub struct Token(String);
 
 impl Token {
@@ -53,12 +53,6 @@ impl Token {
     /// The secret itself, for deriving session keys. Never log or show it.
     pub fn secret(&self) -> &str {
         &self.0
-    }
-}
-
-impl fmt::Debug for Token {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Token(…)")
     }
 }
 

@@ -19,7 +19,6 @@ mod template;
 
 use std::collections::HashSet;
 use std::fs;
-use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -197,8 +196,9 @@ impl jobs::Job for Job {
 }
 
 /// The ways out of an open library; clones share them.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Exporter {
+    #[deref(forward)]
     searcher: Searcher,
     files: Arc<dyn PhotoFiles>,
     state: Arc<Exports>,
@@ -218,14 +218,6 @@ impl Exporter {
 
     fn tell(&self, job: Job) {
         (self.listener)(job);
-    }
-}
-
-impl Deref for Exporter {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.searcher
     }
 }
 

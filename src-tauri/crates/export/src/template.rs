@@ -3,7 +3,6 @@
 //! Metadata may come from other people's devices, so it can never create a folder by itself. Only
 //! the slashes in the template separate folders.
 
-use std::fmt;
 use std::path::PathBuf;
 use std::str::FromStr;
 
@@ -21,7 +20,8 @@ const HOLES: [&str; 9] = [
 ];
 
 /// A path with placeholders, such as `{yyyy}/{mm}/{name}`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, derive_more::Display)]
+#[display("{text}")]
 pub struct Template {
     /// The template as the user wrote it.
     text: String,
@@ -64,12 +64,6 @@ impl FromStr for Template {
         let parts = parts.collect::<Result<_, _>>()?;
         let text = text.to_owned();
         Ok(Template { text, parts })
-    }
-}
-
-impl fmt::Display for Template {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text)
     }
 }
 

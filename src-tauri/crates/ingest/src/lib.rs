@@ -18,7 +18,6 @@ pub mod unfinished;
 pub mod upload;
 pub mod watched;
 
-use std::ops::Deref;
 use std::sync::Arc;
 
 use kinfolio_core::event::Listener;
@@ -28,8 +27,9 @@ pub use error::IngestError;
 pub use origin::{Guest, Origin};
 
 /// The ways into an open library; clones share them.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Ingest {
+    #[deref]
     core: Core,
     state: Arc<State>,
     listener: Listener<import::Job>,
@@ -69,13 +69,5 @@ impl Ingest {
 
     fn tell(&self, job: import::Job) {
         (self.listener)(job);
-    }
-}
-
-impl Deref for Ingest {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.core
     }
 }

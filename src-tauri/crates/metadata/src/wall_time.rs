@@ -211,7 +211,8 @@ impl FromStr for WallTime {
 }
 
 /// A calendar month in local time; its text form is `2019-07`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]
+#[display("{year:04}-{month:02}")]
 pub struct YearMonth {
     /// 0 to 9999.
     pub year: i16,
@@ -261,12 +262,6 @@ fn first_ms(month: YearMonth) -> i64 {
 fn start_ms(day: Date) -> i64 {
     let days = day.duration_since(Date::constant(1970, 1, 1)).as_hours() / 24;
     days * DAY_MS
-}
-
-impl fmt::Display for YearMonth {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:04}-{:02}", self.year, self.month)
-    }
 }
 
 /// A text that is not a month.

@@ -35,15 +35,11 @@ const NAME: u8 = b'n';
 const WORDS: usize = 3;
 
 /// The secret that only the two devices know.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, derive_more::Debug)]
+#[debug("Secret(…)")]
 pub(crate) struct Secret(pub(crate) [u8; 16]);
 
 /// Keeps it out of logs.
-impl fmt::Debug for Secret {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Secret(…)")
-    }
-}
 
 /// What is required before a new device may join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

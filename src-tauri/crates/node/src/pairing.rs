@@ -9,7 +9,6 @@
 mod invitations;
 mod join;
 
-use std::fmt;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -38,6 +37,8 @@ const ATTEMPTS: usize = 20;
 pub const INVITATION_TIME_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
 /// The listening side: accepts devices that have an invitation.
+#[derive(derive_more::Debug)]
+#[debug("PairingListener")]
 pub(crate) struct PairingListener {
     invitations: Weak<Invitations>,
     node: Box<dyn Fn() -> Option<Node> + Send + Sync>,
@@ -50,12 +51,6 @@ impl PairingListener {
             invitations: Arc::downgrade(invitations),
             node: Box::new(node.weak()),
         }
-    }
-}
-
-impl fmt::Debug for PairingListener {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("PairingListener").finish_non_exhaustive()
     }
 }
 

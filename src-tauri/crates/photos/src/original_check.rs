@@ -1,7 +1,6 @@
 //! Verifies stored originals: hashes every file again and compares it with the expected id. Writes nothing.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -97,18 +96,13 @@ pub fn measure(originals: &OriginalStore, id: PhotoId, size: u64) -> Option<Orig
 }
 
 /// Hashes an original incrementally. On processors without SHA instructions, `ring` is much faster than `sha2`.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Hash")]
 pub struct Hash(Context);
 
 impl Default for Hash {
     fn default() -> Self {
         Self(Context::new(&SHA256))
-    }
-}
-
-impl fmt::Debug for Hash {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Hash").finish_non_exhaustive()
     }
 }
 

@@ -48,6 +48,8 @@ pub struct Stored {
 }
 
 /// A range of an original, opened for reading.
+#[derive(derive_more::Debug)]
+#[debug("OriginalRange({range:?} of {size})")]
 pub struct OriginalRange {
     /// Length of the whole original in bytes.
     pub size: u64,
@@ -55,15 +57,6 @@ pub struct OriginalRange {
     pub range: Range<u64>,
     /// The bytes, in chunks.
     pub stream: BoxStream<'static, Result<Bytes, OriginalError>>,
-}
-
-impl fmt::Debug for OriginalRange {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("BlobRange")
-            .field("size", &self.size)
-            .field("range", &self.range)
-            .finish_non_exhaustive()
-    }
 }
 
 /// Why an original could not be stored or read.

@@ -84,7 +84,8 @@ pub trait EarlierParts: Send + Sync {
 }
 
 /// Imports files into one library; clones share it.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Pipeline({originals:?}, {options:?})")]
 pub struct Pipeline {
     originals: OriginalStore,
     previews: PreviewStore,
@@ -93,15 +94,6 @@ pub struct Pipeline {
     skipped: Option<Arc<Known>>,
     entry: Option<LibraryEntry>,
     options: PipelineOptions,
-}
-
-impl std::fmt::Debug for Pipeline {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Pipeline")
-            .field("originals", &self.originals)
-            .field("options", &self.options)
-            .finish_non_exhaustive()
-    }
 }
 
 /// A file whose original is durably stored and that has its previews.

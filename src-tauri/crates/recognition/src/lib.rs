@@ -15,7 +15,6 @@ mod status;
 mod store;
 mod switches;
 
-use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -75,8 +74,9 @@ fn model_folders(layout: &Layout) -> Vec<PathBuf> {
 }
 
 /// Recognition in an open library; clones share it.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Recognizer {
+    #[deref]
     core: Core,
     state: Arc<State>,
     files: Arc<dyn PhotoFiles>,
@@ -110,13 +110,5 @@ impl Recognizer {
 
     fn tell(&self) {
         (self.listener)(());
-    }
-}
-
-impl Deref for Recognizer {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.core
     }
 }

@@ -30,7 +30,8 @@ const PIECE_BYTES: usize = 256 << 10;
 const PIECES_WAITING: usize = 8;
 
 /// Serves files to the household's other devices.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("FileProvider")]
 pub struct FileProvider {
     served: Served,
     checkpoints: Arc<Semaphore>,
@@ -40,12 +41,6 @@ pub struct FileProvider {
 }
 
 type Opening = BoxFuture<'static, Result<OpenedFile, FileRefused>>;
-
-impl fmt::Debug for FileProvider {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("FileProvider")
-    }
-}
 
 impl Files for FileProvider {
     fn open(

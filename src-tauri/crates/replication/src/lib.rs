@@ -23,7 +23,6 @@ mod repair;
 pub mod scrub;
 pub mod video;
 
-use std::ops::Deref;
 use std::sync::Arc;
 
 use kinfolio_core::services::BackupCopies;
@@ -36,8 +35,9 @@ use preview::fetch as preview;
 pub use file_provider::FileProvider;
 
 /// The copies of an open library's files; clones share them.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Replication {
+    #[deref]
     core: Core,
     backup: Arc<dyn BackupCopies>,
     state: Arc<State>,
@@ -68,13 +68,5 @@ impl Replication {
         background::start(&replication, renewal::RenewingPreviews::default());
         scrub::start(&replication);
         replication
-    }
-}
-
-impl Deref for Replication {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        &self.core
     }
 }

@@ -1,7 +1,6 @@
 //! Where a device listens: an IP address or a DNS name, with a port. A name is looked up at each
 //! attempt to connect, so it may point to another IP address at any time.
 
-use std::fmt;
 use std::net::{IpAddr, SocketAddr};
 use std::str::FromStr;
 
@@ -12,11 +11,13 @@ const NAME_BYTES_MAX: usize = 253;
 const LABEL_BYTES_MAX: usize = 63;
 
 /// An address of a device.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, derive_more::Display, derive_more::From)]
 pub enum Address {
     /// An IP address and a port.
+    #[from]
     Ip(SocketAddr),
     /// A DNS name and a port.
+    #[display("{}:{_1}", _0.0)]
     Name(HostName, u16),
 }
 
@@ -68,12 +69,6 @@ impl Address {
     }
 }
 
-impl From<SocketAddr> for Address {
-    fn from(socket: SocketAddr) -> Self {
-        Self::Ip(socket)
-    }
-}
-
 impl FromStr for Address {
     type Err = ParseAddressError;
 
@@ -84,15 +79,6 @@ impl FromStr for Address {
         };
         let address = text.parse().ok().map(Self::Ip).or_else(named);
         address.ok_or_else(|| ParseAddressError(text.to_owned()))
-    }
-}
-
-impl fmt::Display for Address {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Ip(socket) => socket.fmt(f),
-            Self::Name(name, port) => write!(f, "{}:{port}", name.0),
-        }
     }
 }
 

@@ -33,7 +33,8 @@ pub struct EntryOptions {
 }
 
 /// A secret that programs must send. Clones share it.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Token(…)")]
 pub struct Token(Arc<RwLock<String>>);
 
 impl Token {
@@ -56,11 +57,6 @@ impl Token {
 }
 
 /// Keeps the secret out of logs.
-impl fmt::Debug for Token {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Token(…)")
-    }
-}
 
 /// Writes entries into the ledger.
 pub trait Entries: fmt::Debug + Send + Sync + 'static {

@@ -24,19 +24,13 @@ pub struct FileRef {
 }
 
 /// An open file at some offset.
+#[derive(derive_more::Debug)]
+#[debug("OpenedFile({size} bytes)")]
 pub struct OpenedFile {
     /// Size of the whole file in bytes.
     pub size: u64,
     /// Its bytes, from the offset to the end.
     pub pieces: BoxStream<'static, io::Result<Bytes>>,
-}
-
-impl fmt::Debug for OpenedFile {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("OpenedFile")
-            .field("size", &self.size)
-            .finish_non_exhaustive()
-    }
 }
 
 /// All rows of a device's catalogue at one height, in pieces.

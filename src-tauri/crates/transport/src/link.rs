@@ -3,7 +3,6 @@
 //! The reader waits for the node. If the node is slow, the reader stops, and the HTTP/2 windows
 //! slow the peer down. This module does not check whether a message makes sense.
 
-use std::fmt;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,14 +31,9 @@ pub(crate) const REMOVED: &[u8] = b"removed";
 pub(crate) const FRAME_READ_BYTES_MAX: usize = MESSAGE_BYTES_MAX + (1 << 10);
 
 /// The id of a link, unique in this process. A later link has a greater one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]
+#[display("link {_0}")]
 pub struct LinkId(pub(crate) u64);
-
-impl fmt::Display for LinkId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "link {}", self.0)
-    }
-}
 
 /// An event of the network.
 ///

@@ -1,7 +1,5 @@
 //! What the models find in one picture. Devices store and exchange these values, so their order of fields is a format.
 
-use std::fmt;
-
 use kinfolio_metadata::Area;
 use serde::{Deserialize, Serialize};
 
@@ -39,14 +37,21 @@ impl Job {
 }
 
 /// The start of a hash of a job's model files. Only embeddings of one model can be compared.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    derive_more::Display,
+)]
+#[display("{:016x}", u64::from_be_bytes(*_0))]
 pub struct ModelId(pub [u8; 8]);
-
-impl fmt::Display for ModelId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:016x}", u64::from_be_bytes(self.0))
-    }
-}
 
 /// A human face.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -8,7 +8,6 @@ mod decided;
 mod names;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::fmt;
 use std::str::FromStr;
 
 use kinfolio_metadata::{Area, PeopleInPhoto, PhotoId};
@@ -22,11 +21,13 @@ pub use decided::named_areas;
 const LISTED_PHOTOS_MIN: usize = 5;
 
 /// Identifies a group.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]
 pub enum GroupId {
     /// A person with a name.
+    #[display("person:{_0}")]
     Person(String),
     /// A person without one.
+    #[display("{_0:016x}")]
     Unnamed(u64),
 }
 
@@ -36,15 +37,6 @@ impl GroupId {
         match self {
             GroupId::Person(name) => Some(name),
             GroupId::Unnamed(_) => None,
-        }
-    }
-}
-
-impl fmt::Display for GroupId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            GroupId::Person(name) => write!(f, "person:{name}"),
-            GroupId::Unnamed(number) => write!(f, "{number:016x}"),
         }
     }
 }

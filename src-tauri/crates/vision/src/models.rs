@@ -54,6 +54,8 @@ fn unusable(path: &Path, why: impl fmt::Display) -> VisionError {
 }
 
 /// The models in some folders. All methods block.
+#[derive(derive_more::Debug)]
+#[debug("Models({folders:?})")]
 pub struct Models {
     folders: Vec<PathBuf>,
     /// For each job, the result of the trial run.
@@ -159,12 +161,6 @@ impl Models {
         let id =
             self.tried[job as usize].with(vec![files.clone()], trial, |result| result.clone())?;
         Ok(Usable { id, files, runtime })
-    }
-}
-
-impl fmt::Debug for Models {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Models").field(&self.folders).finish()
     }
 }
 

@@ -10,7 +10,6 @@ mod people;
 mod undoing;
 
 use std::collections::BTreeMap;
-use std::ops::Deref;
 
 use super::pending::{self, BatchRow};
 use super::{Catalog, CatalogError, Snapshot};
@@ -27,20 +26,13 @@ use kinfolio_metadata::Adjustments;
 pub type Revision = u64;
 
 /// One revision of the view. It has all reads of a [`Snapshot`], with the pending edits included.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct View {
+    #[deref]
     shown: Snapshot,
     decided: Snapshot,
     pub(super) last_batch: Option<BatchRow>,
     revision: Revision,
-}
-
-impl Deref for View {
-    type Target = Snapshot;
-
-    fn deref(&self) -> &Snapshot {
-        &self.shown
-    }
 }
 
 impl View {

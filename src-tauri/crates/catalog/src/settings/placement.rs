@@ -1,6 +1,5 @@
 //! Which originals a device keeps, and its text form.
 
-use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
@@ -8,17 +7,22 @@ use serde::{Deserialize, Serialize};
 use super::{RECENT_DAYS, RECENT_DAYS_MAX, SettingsError};
 
 /// Which originals a device keeps. Every device has all previews.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, derive_more::Display,
+)]
 pub enum Placement {
     /// All of them.
     #[default]
+    #[display("all")]
     All,
     /// Favourites, and photos taken or added within this many days.
+    #[display("recent:{days}")]
     Recent {
         /// Number of days.
         days: u32,
     },
     /// Only originals that have no other copy yet.
+    #[display("on-demand")]
     OnDemand,
 }
 
@@ -29,16 +33,6 @@ impl Placement {
                 Err(SettingsError::Recent(days))
             }
             placement => Ok(placement),
-        }
-    }
-}
-
-impl fmt::Display for Placement {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Placement::All => f.write_str("all"),
-            Placement::Recent { days } => write!(f, "recent:{days}"),
-            Placement::OnDemand => f.write_str("on-demand"),
         }
     }
 }

@@ -2,7 +2,6 @@
 //! they take effect.
 
 use std::collections::BTreeSet;
-use std::fmt;
 
 use bytes::Bytes;
 
@@ -20,9 +19,10 @@ pub struct Membership {
 }
 
 /// The kinds of changes.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, derive_more::Display)]
 pub enum Change {
     /// Adds a device that was never a member, or the bucket.
+    #[display("{} joins as {}: {}", member.id, member.role, member.name)]
     Join {
         /// The new member.
         member: Box<Member>,
@@ -30,6 +30,7 @@ pub enum Change {
         invitation: InvitationId,
     },
     /// Changes the name of a member.
+    #[display("{device} is now called {name}")]
     Name {
         /// The member.
         device: DeviceId,
@@ -37,6 +38,7 @@ pub enum Change {
         name: String,
     },
     /// Changes the role of a member.
+    #[display("{device} becomes {role}")]
     Role {
         /// The member.
         device: DeviceId,
@@ -44,6 +46,7 @@ pub enum Change {
         role: Role,
     },
     /// Removes a member for good. Its id can never be used again.
+    #[display("{device} leaves")]
     Remove {
         /// The member.
         device: DeviceId,
@@ -85,19 +88,6 @@ impl Change {
             voters.insert(device);
         } else {
             voters.remove(&device);
-        }
-    }
-}
-
-impl fmt::Display for Change {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Join { member, .. } => {
-                write!(f, "{} joins as {}: {}", member.id, member.role, member.name)
-            }
-            Self::Name { device, name } => write!(f, "{device} is now called {name}"),
-            Self::Role { device, role } => write!(f, "{device} becomes {role}"),
-            Self::Remove { device } => write!(f, "{device} leaves"),
         }
     }
 }

@@ -132,9 +132,10 @@ pub enum TaskLimit {
 }
 
 /// An edit about a task.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, derive_more::Display)]
 pub enum Task {
     /// The device wants to do the task.
+    #[display("claims “{task}” for {} ms", term.ms)]
     Claim {
         /// The task.
         task: TaskName,
@@ -142,6 +143,7 @@ pub enum Task {
         term: Term,
     },
     /// The device is still working on the task.
+    #[display("renews “{task}”, claimed at {token}, for {} ms", term.ms)]
     Renew {
         /// The task.
         task: TaskName,
@@ -151,6 +153,7 @@ pub enum Task {
         term: Term,
     },
     /// The device has done the task.
+    #[display("has done “{task}”, claimed at {token}")]
     Done {
         /// The task.
         task: TaskName,
@@ -210,17 +213,5 @@ impl Task {
         };
         from.end("a task edit")?;
         Ok(edit)
-    }
-}
-
-impl fmt::Display for Task {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Claim { task, term } => write!(f, "claims “{task}” for {} ms", term.ms),
-            Self::Renew { task, token, term } => {
-                write!(f, "renews “{task}”, claimed at {token}, for {} ms", term.ms)
-            }
-            Self::Done { task, token } => write!(f, "has done “{task}”, claimed at {token}"),
-        }
     }
 }

@@ -1,6 +1,5 @@
 //! Files that are read or written by WebDAV.
 
-use std::fmt;
 use std::io::{self, SeekFrom};
 use std::time::SystemTime;
 
@@ -31,6 +30,8 @@ fn about(entry: Entry) -> FsFuture<'static, Box<dyn DavMetaData>> {
 }
 
 /// A file that is opened with its first read, because an original may have to come from another device.
+#[derive(derive_more::Debug)]
+#[debug("{entry:?}")]
 pub(super) struct Reading {
     library: Library,
     entry: Entry,
@@ -122,6 +123,8 @@ impl DavFile for Reading {
 }
 
 /// A file that appears in the inbox only when all of it has arrived.
+#[derive(derive_more::Debug)]
+#[debug("{path}")]
 pub(super) struct Writing {
     inbox: Inbox,
     path: String,
@@ -203,17 +206,5 @@ impl DavFile for Writing {
 
     fn seek(&mut self, _: SeekFrom) -> FsFuture<'_, u64> {
         refused()
-    }
-}
-
-impl fmt::Debug for Reading {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.entry.fmt(f)
-    }
-}
-
-impl fmt::Debug for Writing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.path)
     }
 }
