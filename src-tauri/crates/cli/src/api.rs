@@ -22,7 +22,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::progress;
 
 /// How long to wait for another command that has the library open.
@@ -46,7 +46,7 @@ enum Connection {
 impl Api {
     /// Connects to the node that owns the library in `root`, or opens the library here. If another command has it
     /// open, waits a few seconds for it.
-    pub(crate) async fn open(root: &Path) -> Result<Self, Failure> {
+    pub(crate) async fn open(root: &Path) -> Result<Self> {
         let reporter = Reporter::default();
         progress::rebuilding(
             &reporter,
@@ -57,7 +57,7 @@ impl Api {
     }
 
     /// As [`Api::open`], but a library that is opened here connects to the household's other devices.
-    pub(crate) async fn open_and_meet(root: &Path) -> Result<Self, Failure> {
+    pub(crate) async fn open_and_meet(root: &Path) -> Result<Self> {
         let reporter = Reporter::default();
         progress::rebuilding(
             &reporter,
@@ -70,7 +70,7 @@ impl Api {
     async fn open_by<F: Future<Output = Result<Library, LibraryError>>>(
         root: &Path,
         open: impl Fn() -> F,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self> {
         let layout = Layout::new(root);
         layout.expect_access()?;
         let path = layout.socket();
@@ -120,11 +120,11 @@ impl Api {
         }
     }
 
-    pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T, Failure> {
+    pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
         self.ask(Method::GET, path, Bytes::new()).await
     }
 
-    pub(crate) async fn delete<T: DeserializeOwned>(&self, path: &str) -> Result<T, Failure> {
+    pub(crate) async fn delete<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
         self.ask(Method::DELETE, path, Bytes::new()).await
     }
 
@@ -132,7 +132,7 @@ impl Api {
         &self,
         path: &str,
         body: &B,
-    ) -> Result<T, Failure> {
+    ) -> Result<T> {
         self.send(Method::POST, path, body).await
     }
 
@@ -140,7 +140,7 @@ impl Api {
         &self,
         path: &str,
         body: &B,
-    ) -> Result<T, Failure> {
+    ) -> Result<T> {
         self.send(Method::PATCH, path, body).await
     }
 
@@ -150,10 +150,8 @@ impl Api {
         path: &str,
         body: &B,
         out: &mut impl Write,
-    ) -> Result<(), Failure> {
-        let body = serde_json::to_vec(body).map_err(|error| Failure::NotUnderstood {
-            detail: error.to_string(),
-        })?;
+    ) -> Result<()> {
+        let body = serde_json::to_vec(body).map_err(Failure::not_understood)?;
         let (status, mut body) = self.begin(Method::POST, path, body.into()).await?;
         if !status.is_success() {
             return answer(status, &self.whole(body).await?);
@@ -172,24 +170,17 @@ impl Api {
         method: Method,
         path: &str,
         body: &B,
-    ) -> Result<T, Failure> {
-        let body = serde_json::to_vec(body).map_err(|error| Failure::NotUnderstood {
-            detail: error.to_string(),
-        })?;
+    ) -> Result<T> {
+        let body = serde_json::to_vec(body).map_err(Failure::not_understood)?;
         self.ask(method, path, body.into()).await
     }
 
-    async fn ask<T: DeserializeOwned>(
-        &self,
-        method: Method,
-        path: &str,
-        body: Bytes,
-    ) -> Result<T, Failure> {
+    async fn ask<T: DeserializeOwned>(&self, method: Method, path: &str, body: Bytes) -> Result<T> {
         let (status, body) = self.begin(method, path, body).await?;
         answer(status, &self.whole(body).await?)
     }
 
-    async fn whole(&self, body: Body) -> Result<Bytes, Failure> {
+    async fn whole(&self, body: Body) -> Result<Bytes> {
         let collected = body.collect().await;
         let collected = collected.map_err(|error| self.broke_off(&error))?;
         Ok(collected.to_bytes())
@@ -207,20 +198,13 @@ impl Api {
         }
     }
 
-    async fn begin(
-        &self,
-        method: Method,
-        path: &str,
-        body: Bytes,
-    ) -> Result<(StatusCode, Body), Failure> {
+    async fn begin(&self, method: Method, path: &str, body: Bytes) -> Result<(StatusCode, Body)> {
         let request = Request::builder()
             .method(method)
             .uri(path)
             .header(header::HOST, "localhost")
             .header(header::CONTENT_TYPE, "application/json");
-        let not_understood = |error: axum::http::Error| Failure::NotUnderstood {
-            detail: error.to_string(),
-        };
+        let not_understood = Failure::not_understood::<axum::http::Error>;
         match &self.way {
             Connection::Here { router, .. } => {
                 let request = request.body(Body::from(body)).map_err(not_understood)?;
@@ -235,10 +219,7 @@ impl Api {
     }
 }
 
-async fn over_socket(
-    path: &Path,
-    request: Request<Full<Bytes>>,
-) -> Result<(StatusCode, Body), Failure> {
+async fn over_socket(path: &Path, request: Request<Full<Bytes>>) -> Result<(StatusCode, Body)> {
     let gone = |detail: String| Failure::NodeGone {
         path: path.to_path_buf(),
         detail,
@@ -265,7 +246,7 @@ async fn over_socket(
     Ok((response.status(), Body::new(response.into_body())))
 }
 
-fn answer<T: DeserializeOwned>(status: StatusCode, body: &[u8]) -> Result<T, Failure> {
+fn answer<T: DeserializeOwned>(status: StatusCode, body: &[u8]) -> Result<T> {
     let not_understood = |error: serde_json::Error| Failure::NotUnderstood {
         detail: format!("{status}: {error}"),
     };

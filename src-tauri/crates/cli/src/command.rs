@@ -43,7 +43,7 @@ use clap::Subcommand;
 use kinfolio_library::layout::default_folder;
 
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::Output;
 use crate::usage::Usage;
 use labels::{ALBUMS, CAMERAS, PEOPLE, TAGS};
@@ -132,7 +132,7 @@ pub(crate) enum Command {
     Manual(manual::ManualArgs),
 }
 
-pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
     let root = || {
         usage
             .data

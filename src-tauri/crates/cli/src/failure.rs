@@ -24,8 +24,8 @@ pub(crate) const PARTLY_DONE: u8 = 3;
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Failure {
     /// The async runtime did not start.
-    #[error("cannot start: {source}")]
-    Runtime { source: io::Error },
+    #[error("cannot start: {0}")]
+    Runtime(io::Error),
     /// Neither the user nor the platform specifies a library folder.
     #[error(
         "this platform has no default data folder: give the library's folder with --data DIR or KINFOLIO_DATA"
@@ -120,8 +120,8 @@ pub(crate) enum Failure {
         source: io::Error,
     },
     /// A benchmark cannot continue.
-    #[error("the benchmark stopped: {reason}")]
-    Bench { reason: String },
+    #[error("the benchmark stopped: {0}")]
+    Bench(String),
     /// A node of a benchmark failed.
     #[error("a node of the benchmark stopped: {0}")]
     Node(#[from] NodeError),
@@ -146,7 +146,14 @@ pub(crate) enum Failure {
     Sample(#[from] SampleError),
 }
 
+pub(crate) type Result<T, E = Failure> = std::result::Result<T, E>;
+
 impl Failure {
+    pub(crate) fn not_understood<E: std::error::Error>(error: E) -> Self {
+        let detail = error.to_string();
+        Self::NotUnderstood { detail }
+    }
+
     /// Prints the error to stderr and returns the exit code.
     pub(crate) fn report(&self) -> ExitCode {
         if matches!(self, Self::Print(source) if source.kind() == io::ErrorKind::BrokenPipe) {

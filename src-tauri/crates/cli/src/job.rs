@@ -1,16 +1,14 @@
 //! Starts jobs of the library and reports their progress until they end.
 
-use std::io::IsTerminal;
 use std::time::Duration;
 
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kinfolio_http::dto::export::{ExportJob, ExportState};
 use kinfolio_http::dto::import::ImportJob;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, safe};
 
 /// First polling interval. It is short, so that small jobs are reported at once.
@@ -89,10 +87,10 @@ pub(crate) async fn watched<J: Job>(
     api: &Api,
     body: &impl Serialize,
     output: &Output,
-) -> Result<J, Failure> {
+) -> Result<J> {
     let mut job: J = api.post(J::PATH, body).await?;
     let path = format!("{}/{}", J::PATH, job.id());
-    let bar = bar(output);
+    let bar = output.bar("{bar:30} {human_pos}/{human_len}  {per_sec}  {eta} left  {wide_msg}");
     let interrupted = tokio::signal::ctrl_c();
     tokio::pin!(interrupted);
     let mut pause = LOOK_FIRST;
@@ -112,17 +110,4 @@ pub(crate) async fn watched<J: Job>(
     }
     bar.finish_and_clear();
     Ok(job)
-}
-
-/// Shows a progress bar at a terminal.
-fn bar(output: &Output) -> ProgressBar {
-    let bar = ProgressBar::new(0);
-    if output.is_json() || !std::io::stderr().is_terminal() {
-        bar.set_draw_target(ProgressDrawTarget::hidden());
-    }
-    let template = "{bar:30} {human_pos}/{human_len}  {per_sec}  {eta} left  {wide_msg}";
-    if let Ok(style) = ProgressStyle::with_template(template) {
-        bar.set_style(style);
-    }
-    bar
 }

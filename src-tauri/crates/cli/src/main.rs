@@ -38,7 +38,7 @@ fn main() -> ExitCode {
         .build()
     {
         Ok(runtime) => runtime,
-        Err(source) => return Failure::Runtime { source }.report(),
+        Err(source) => return Failure::Runtime(source).report(),
     };
     let result = runtime.block_on(command::run(usage, &output));
     // A blocked read from a disk or terminal must not keep the process running.

@@ -2,10 +2,10 @@
 
 use std::io::{self, IsTerminal, Write};
 
-use indicatif::HumanCount;
+use indicatif::{HumanCount, ProgressBar, ProgressStyle};
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 
 /// What becomes of a pending change to photos.
 pub(crate) const PASSED_ON: &str =
@@ -27,6 +27,16 @@ impl Output {
         self.json
     }
 
+    /// A progress bar that only people at a terminal see.
+    pub(crate) fn bar(self, template: &str) -> ProgressBar {
+        match ProgressStyle::with_template(template) {
+            Ok(style) if !self.json && io::stderr().is_terminal() => {
+                ProgressBar::new(0).with_style(style)
+            }
+            _ => ProgressBar::hidden(),
+        }
+    }
+
     /// Whether to ask for confirmation: only at a terminal, and not after `--yes`.
     pub(crate) fn asks(self, yes: bool) -> bool {
         !yes && !self.json && io::stdin().is_terminal() && io::stderr().is_terminal()
@@ -36,7 +46,7 @@ impl Output {
     ///
     /// # Errors
     /// [`Failure::NotAgreed`] if the user declines.
-    pub(crate) async fn agreed(self, question: &str) -> Result<(), Failure> {
+    pub(crate) async fn agreed(self, question: &str) -> Result<()> {
         let question = format!("{question} [y/N] ");
         let ask = move || {
             let mut answer = String::new();
@@ -59,12 +69,10 @@ impl Output {
         self,
         value: &T,
         text: impl FnOnce(&T) -> String,
-    ) -> Result<(), Failure> {
+    ) -> Result<()> {
         let printed = if self.json {
             let mut printed =
-                serde_json::to_string_pretty(value).map_err(|error| Failure::NotUnderstood {
-                    detail: error.to_string(),
-                })?;
+                serde_json::to_string_pretty(value).map_err(Failure::not_understood)?;
             printed.push('\n');
             printed
         } else {
@@ -76,6 +84,14 @@ impl Output {
             .map_err(Failure::Print)
     }
 }
+
+/// Like `writeln!`, for a `String`, where it cannot fail.
+macro_rules! push_line {
+    ($text:ident, $($line:tt)*) => {
+        $text.extend([&*format!($($line)*), "\n"])
+    };
+}
+pub(crate) use push_line;
 
 /// Prints a line to stderr.
 pub(crate) fn print_error(line: &str) {

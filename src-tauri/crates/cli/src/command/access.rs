@@ -12,7 +12,7 @@ use qrcode::render::unicode::Dense1x2;
 use serde_json::json;
 
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::Output;
 
 const PASSWORD: &str = "/api/v1/household/password";
@@ -39,7 +39,7 @@ pub(crate) async fn password(
     root: &Path,
     command: &PasswordCommand,
     output: &Output,
-) -> Result<ExitCode, Failure> {
+) -> Result<ExitCode> {
     let new = match command {
         PasswordCommand::Set => Some(NewPassword {
             password: read_password()?,
@@ -60,7 +60,7 @@ pub(crate) async fn password(
 }
 
 /// It is no argument, because other accounts can see those.
-fn read_password() -> Result<String, Failure> {
+fn read_password() -> Result<String> {
     let unread =
         |error| Failure::NoPassword(format!("cannot read the password ({error}): try again"));
     if !io::stdin().is_terminal() {
@@ -81,11 +81,7 @@ fn read_password() -> Result<String, Failure> {
     }
 }
 
-pub(crate) async fn sign_in_code(
-    api: &Api,
-    args: &SignInCodeArgs,
-    output: &Output,
-) -> Result<(), Failure> {
+pub(crate) async fn sign_in_code(api: &Api, args: &SignInCodeArgs, output: &Output) -> Result<()> {
     let body = NewSignInCode {
         address: Some(args.address.clone()),
     };
@@ -101,7 +97,7 @@ pub(crate) async fn sign_in_code(
     })
 }
 
-pub(crate) async fn sign_out(api: &Api, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn sign_out(api: &Api, output: &Output) -> Result<()> {
     api.delete::<()>("/api/v1/sessions").await?;
     output.print(&json!({ "signed_out": true }), |_| {
         "All browsers are signed out.\n".to_owned()

@@ -1,15 +1,13 @@
 //! `kinfolio alike`: lists photos that look alike, and keeps the best of a group.
 
-use std::fmt::Write;
-
 use clap::Args;
 use kinfolio_http::dto::alike::{AlikeBody, KeepBody};
 use kinfolio_http::dto::change::EditsDone;
 use kinfolio_library::catalog::PhotoId;
 
 use crate::api::Api;
-use crate::failure::Failure;
-use crate::output::{Output, counted, safe};
+use crate::failure::Result;
+use crate::output::{Output, counted, push_line, safe};
 
 #[derive(Debug, Args)]
 pub(crate) struct AlikeArgs {
@@ -25,7 +23,7 @@ pub(crate) struct AlikeArgs {
     pub(crate) others: Vec<PhotoId>,
 }
 
-pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<()> {
     if let Some(keep) = args.keep {
         let others = args.others.clone();
         let body = KeepBody {
@@ -49,8 +47,7 @@ fn describe(found: &AlikeBody) -> String {
     for group in &found.groups {
         for (at, photo) in group.photos.iter().enumerate() {
             let mark = if at == 0 { "best" } else { "" };
-            // Writing to a String cannot fail.
-            let _ = writeln!(
+            push_line!(
                 text,
                 "{mark:<4}  {}  {:>5} × {:<5}  {}",
                 photo.id,
@@ -62,6 +59,6 @@ fn describe(found: &AlikeBody) -> String {
         text.push('\n');
     }
     let groups = counted(found.total, "group", "groups");
-    text.push_str(&format!("{groups} of photos that look alike.\n"));
+    push_line!(text, "{groups} of photos that look alike.");
     text
 }

@@ -14,7 +14,7 @@ use std::time::Duration;
 use kinfolio_library::node::{Block, Node, Payload};
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, counted};
 use clap::{Args, Subcommand};
 use cluster::Cluster;
@@ -96,7 +96,7 @@ struct Measured {
     idle_cpu_percent: Option<f64>,
 }
 
-pub(crate) async fn ledger(args: &BenchLedgerArgs, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) async fn ledger(args: &BenchLedgerArgs, output: &Output) -> Result<ExitCode> {
     let fdatasync_p50_ms = cluster::fdatasync_p50_ms()?;
     let mut cluster = Cluster::start(args.nodes).await?;
     let load = Load::run(args, &mut cluster).await?;
@@ -172,7 +172,7 @@ fn text(measured: &Measured) -> String {
 }
 
 /// Whether the ledgers in `roots` contain the same blocks, and every acknowledged string once.
-fn chains_equal(roots: &[&Path], load: &Load) -> Result<bool, Failure> {
+fn chains_equal(roots: &[&Path], load: &Load) -> Result<bool> {
     let mut tips = Vec::new();
     for root in roots {
         let node = Node::open(root)?;

@@ -1,13 +1,11 @@
 //! `kinfolio blocks`: lists the blocks of the chain.
 
-use std::fmt::Write;
-
 use clap::Args;
 use kinfolio_http::dto::ledger::BlockBody;
 
 use crate::api::{Api, with_parameters};
-use crate::failure::Failure;
-use crate::output::Output;
+use crate::failure::Result;
+use crate::output::{Output, push_line};
 
 #[derive(Debug, Args)]
 pub(crate) struct BlocksArgs {
@@ -20,7 +18,7 @@ pub(crate) struct BlocksArgs {
     pub(crate) limit: u32,
 }
 
-pub(crate) async fn run(api: &Api, args: &BlocksArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &BlocksArgs, output: &Output) -> Result<()> {
     let (from, limit) = (args.from.to_string(), args.limit.to_string());
     let path = with_parameters(
         "/api/v1/ledger/blocks",
@@ -37,8 +35,7 @@ fn describe(blocks: &[BlockBody]) -> String {
     );
     for block in blocks {
         let short = |hash: &str, digits: usize| hash.get(..digits).unwrap_or(hash).to_owned();
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{:>8}  {:<24}  {}  {}  {}  {}",
             block.height,

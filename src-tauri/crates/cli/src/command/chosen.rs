@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 
 use super::search::with_query;
 use crate::api::{Api, with_parameters};
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, print_error, safe};
 use crate::progress;
 
@@ -66,7 +66,7 @@ pub(super) async fn chosen(
     api: &Api,
     arguments: &[String],
     meant: NameMatch,
-) -> Result<PhotoSelection, Failure> {
+) -> Result<PhotoSelection> {
     let mut ids = BTreeSet::new();
     let mut others = Vec::new();
     for text in arguments {
@@ -123,12 +123,7 @@ pub(super) async fn chosen(
 impl QueryWords {
     /// Confirms that the photos found by plain words are the intended ones. At a terminal it asks. Elsewhere it
     /// refuses if the words look like the name of a file that is not in the library. Returns whether it asked.
-    pub(super) async fn are_meant(
-        &self,
-        api: &Api,
-        output: &Output,
-        yes: bool,
-    ) -> Result<bool, Failure> {
+    pub(super) async fn are_meant(&self, api: &Api, output: &Output, yes: bool) -> Result<bool> {
         let asks = output.asks(yes);
         if yes || (!asks && self.unnamed.is_none()) {
             return Ok(false);
@@ -190,7 +185,7 @@ impl Found {
         arguments: &[&str],
         joined: &str,
         meant: NameMatch,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self> {
         let names = arguments.iter().copied().filter(|text| !is_query(text));
         let mut names: Vec<_> = names.collect();
         if arguments.len() > 1 && !is_query(joined) {
@@ -228,12 +223,7 @@ impl Found {
         Ok(found)
     }
 
-    async fn ask(
-        api: &Api,
-        names: &[&str],
-        query: Option<&str>,
-        meant: NameMatch,
-    ) -> Result<Self, Failure> {
+    async fn ask(api: &Api, names: &[&str], query: Option<&str>, meant: NameMatch) -> Result<Self> {
         if names.is_empty() {
             return Ok(Self(HashMap::new()));
         }

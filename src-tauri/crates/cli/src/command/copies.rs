@@ -7,7 +7,7 @@ use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_library::backup;
 
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, counted, print_error, safe};
 
 /// How long to wait until originals are counted. A library that this command opens starts the count first.
@@ -16,7 +16,7 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The household's devices, with the number of originals on each.
-pub(super) async fn counted_devices(api: &Api) -> Result<Vec<MemberBody>, Failure> {
+pub(super) async fn counted_devices(api: &Api) -> Result<Vec<MemberBody>> {
     let begun = Instant::now();
     loop {
         let status: LedgerStatus = api.get("/api/v1/ledger").await?;
@@ -29,11 +29,7 @@ pub(super) async fn counted_devices(api: &Api) -> Result<Vec<MemberBody>, Failur
 }
 
 /// Before `device` is removed: warns about originals that exist only there.
-pub(super) async fn before_removal(
-    device: &MemberBody,
-    output: &Output,
-    yes: bool,
-) -> Result<(), Failure> {
+pub(super) async fn before_removal(device: &MemberBody, output: &Output, yes: bool) -> Result<()> {
     let name = safe(&device.name);
     let Some(sole @ 1..) = device.sole_originals else {
         return Ok(());
@@ -56,7 +52,7 @@ pub(super) async fn before_placing(
     placements: &BTreeMap<String, String>,
     output: &Output,
     yes: bool,
-) -> Result<(), Failure> {
+) -> Result<()> {
     if placements.values().all(|placement| placement == "all") {
         return Ok(());
     }
@@ -103,7 +99,7 @@ async fn last_to_keep_all(
     api: &Api,
     devices: &[MemberBody],
     placements: &BTreeMap<String, String>,
-) -> Result<Option<String>, Failure> {
+) -> Result<Option<String>> {
     let keeps_now = |one: &&MemberBody| one.placement == "all" && one.role != "bucket";
     let keeping: Vec<_> = devices.iter().filter(keeps_now).collect();
     let stays = |one: &&&MemberBody| placements.get(&one.id).is_none_or(|to| to == "all");

@@ -1,7 +1,6 @@
 //! `kinfolio devices`: lists the household's devices. `remove` removes one permanently, `recover` continues without a
 //! lost majority, and `follow` follows a device that was recovered.
 
-use std::fmt::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -15,8 +14,8 @@ use serde::Serialize;
 use super::copies::{before_removal, counted_devices};
 use super::status::troubles;
 use crate::api::Api;
-use crate::failure::Failure;
-use crate::output::{Output, grouped, print_error, safe};
+use crate::failure::{Failure, Result};
+use crate::output::{Output, grouped, print_error, push_line, safe};
 use clap::{Args, Subcommand};
 
 #[derive(Debug, Args)]
@@ -68,11 +67,7 @@ struct Listed {
     device: String,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &DevicesArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, args: &DevicesArgs, output: &Output) -> Result<ExitCode> {
     let api = match &args.command {
         // Recovery has to ask every device that can be reached.
         Some(DevicesCommand::Recover | DevicesCommand::Remove(RemoveArgs { gone: true, .. })) => {
@@ -92,7 +87,7 @@ pub(crate) async fn run(
     done.map(|()| ExitCode::SUCCESS)
 }
 
-async fn list(api: &Api, output: &Output) -> Result<(), Failure> {
+async fn list(api: &Api, output: &Output) -> Result<()> {
     let status: LedgerStatus = api.get("/api/v1/ledger").await?;
     let listed = Listed {
         household: status.household,
@@ -103,7 +98,7 @@ async fn list(api: &Api, output: &Output) -> Result<(), Failure> {
     output.print(&listed, describe)
 }
 
-async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<(), Failure> {
+async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<()> {
     let devices = counted_devices(api).await?;
     let device = named(&devices, &args.device.id)?;
     before_removal(device, output, args.yes).await?;
@@ -128,7 +123,7 @@ async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<(), Fai
     })
 }
 
-async fn recover(api: &Api, output: &Output) -> Result<(), Failure> {
+async fn recover(api: &Api, output: &Output) -> Result<()> {
     let body = RecoverBody::default();
     let begun: RecoveredBody = api.post("/api/v1/devices/recover", &body).await?;
     output.print(&begun, |begun| {
@@ -147,7 +142,7 @@ struct Followed<'a> {
     follows: &'a str,
 }
 
-async fn follow(api: &Api, args: &DeviceArgs, output: &Output) -> Result<(), Failure> {
+async fn follow(api: &Api, args: &DeviceArgs, output: &Output) -> Result<()> {
     let devices: Vec<MemberBody> = api.get("/api/v1/devices").await?;
     let device = named(&devices, &args.id)?;
     let path = format!("/api/v1/devices/{}/follow", device.id);
@@ -162,12 +157,7 @@ async fn follow(api: &Api, args: &DeviceArgs, output: &Output) -> Result<(), Fai
 }
 
 /// Accepts or dismisses the late changes of a removed device.
-async fn settle(
-    api: &Api,
-    args: &DeviceArgs,
-    accept: bool,
-    output: &Output,
-) -> Result<(), Failure> {
+async fn settle(api: &Api, args: &DeviceArgs, accept: bool, output: &Output) -> Result<()> {
     let status: LedgerStatus = api.get("/api/v1/ledger").await?;
     let mut late = status.bucket.into_iter().flat_map(|bucket| bucket.late);
     let listed = late.find(|late| {
@@ -196,7 +186,7 @@ async fn settle(
 const ID_DIGITS_MIN: usize = 8;
 
 /// Finds the one device with this name, or whose id starts with this text.
-pub(super) fn named<'a>(devices: &'a [MemberBody], text: &str) -> Result<&'a MemberBody, Failure> {
+pub(super) fn named<'a>(devices: &'a [MemberBody], text: &str) -> Result<&'a MemberBody> {
     let begins = |one: &&MemberBody| text.len() >= ID_DIGITS_MIN && one.id.starts_with(text);
     let called = devices.iter().filter(|one| one.name == text);
     let mut those = called
@@ -252,8 +242,7 @@ fn describe(listed: &Listed) -> String {
         let height = device
             .height
             .map_or_else(String::new, |height| format!(", block {}", grouped(height)));
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{}  {:8}  {} ({reach}{height})",
             device.id,
@@ -261,18 +250,19 @@ fn describe(listed: &Listed) -> String {
             safe(&device.name),
         );
         if let Some(silence) = silence(device) {
-            let _ = writeln!(text, "    {}: {silence}", safe(&device.name));
+            push_line!(text, "    {}: {silence}", safe(&device.name));
         }
         for trouble in troubles(device) {
-            let _ = writeln!(text, "    {}", safe(&trouble));
+            push_line!(text, "    {}", safe(&trouble));
         }
     }
     let open = listed.invitations.iter();
     for one in open.filter(|one| one.state == InvitationState::Open) {
-        let _ = writeln!(
+        push_line!(
             text,
             "an invitation is valid until {}; to withdraw it: kinfolio invite --withdraw {}",
-            one.expires_at, one.id
+            one.expires_at,
+            one.id
         );
     }
     for one in &listed.invitations {
@@ -280,15 +270,15 @@ fn describe(listed: &Listed) -> String {
             continue;
         };
         let name = safe(name);
-        let _ = match one.state {
-            InvitationState::Asking => writeln!(
+        match one.state {
+            InvitationState::Asking => push_line!(
                 text,
                 "{name} waits to be admitted; if it shows the check words {words}: kinfolio invite --let-in \
                 {words}; if not: kinfolio invite --withdraw {}",
                 one.id
             ),
-            _ => writeln!(text, "{name} joined by invitation; check words: {words}"),
-        };
+            _ => push_line!(text, "{name} joined by invitation; check words: {words}"),
+        }
     }
     text
 }

@@ -7,7 +7,7 @@ use kinfolio_http::dto::change::{ChangeBody, EditsBody, EditsDone};
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, grouped};
 use crate::progress;
 use crate::usage::{OnOff, query};
@@ -94,11 +94,11 @@ fn position(text: &str) -> Result<[f64; 2], NotAPosition> {
     }
 }
 
-pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<()> {
     output.print(&apply(api, args, output).await?, describe)
 }
 
-async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone, Failure> {
+async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone> {
     let change = ChangeBody {
         add_tags: args.add_tags.clone(),
         remove_tags: args.remove_tags.clone(),

@@ -12,9 +12,9 @@ use serde::Serialize;
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
-use crate::failure::{Failure, PARTLY_DONE};
+use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::job::watched;
-use crate::output::{Output, counted, grouped, print_error, safe};
+use crate::output::{Output, counted, grouped, print_error, push_line, safe};
 use crate::usage::query;
 use clap::Args;
 use kinfolio_library::export::TEMPLATE;
@@ -88,11 +88,7 @@ struct Exported {
     failed_count: u64,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &ExportArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, args: &ExportArgs, output: &Output) -> Result<ExitCode> {
     let api = Api::open(root).await?;
     let job = exporting(&api, args, output).await;
     api.close().await;
@@ -121,14 +117,14 @@ pub(crate) async fn run(
     }
 }
 
-async fn exporting(api: &Api, args: &ExportArgs, output: &Output) -> Result<ExportJob, Failure> {
+async fn exporting(api: &Api, args: &ExportArgs, output: &Output) -> Result<ExportJob> {
     let body = asked(api, args).await?;
     let job = watched::<ExportJob>(api, &body, output).await;
     job.map_err(|failure| with_query(failure, body.query.as_deref().unwrap_or_default()))
 }
 
 /// Builds the request. Paths become absolute, because the node has another working directory.
-async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody, Failure> {
+async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
     let named = &args.photos;
     let (ids, query) = match named.iter().all(|text| text.trim().is_empty()) {
         true => (None, Some(String::new())),
@@ -191,34 +187,38 @@ fn describe(done: &Exported) -> String {
     if done.failed_count > 0 {
         text.push_str(&format!(", {} failed", done.failed_count));
     }
-    text.push_str(&format!(", of {} found.\n", done.found));
+    push_line!(text, ", of {} found.", done.found);
     if done.edited > 0 {
         let edited = counted(done.edited, "edited photo was", "edited photos were");
-        text.push_str(&format!(
-            "{edited} written as JPEG. To get the originals, add --originals.\n"
-        ));
+        push_line!(
+            text,
+            "{edited} written as JPEG. To get the originals, add --originals."
+        );
     }
     if done.sidecars_left > 0 {
-        text.push_str(&format!(
-            "{} of other programs were not overwritten.\n",
+        push_line!(
+            text,
+            "{} of other programs were not overwritten.",
             counted(done.sidecars_left, "sidecar", "sidecars")
-        ));
+        );
     }
     if done.not_embedded > 0 {
-        text.push_str(&format!(
-            "{} cannot contain the details and got an XMP file instead.\n",
+        push_line!(
+            text,
+            "{} cannot contain the details and got an XMP file instead.",
             counted(done.not_embedded, "file", "files")
-        ));
+        );
     }
     if done.sidecars_damaged > 0 {
-        text.push_str(&format!(
-            "{} exported as imported, beside the new one, with the ending .damaged.\n",
+        push_line!(
+            text,
+            "{} exported as imported, beside the new one, with the ending .damaged.",
             counted(
                 done.sidecars_damaged,
                 "damaged sidecar was",
                 "damaged sidecars were"
             )
-        ));
+        );
     }
     text
 }

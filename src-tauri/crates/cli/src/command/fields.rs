@@ -1,14 +1,12 @@
 //! `kinfolio fields`: lists the household's custom fields, and defines or removes one.
 
-use std::fmt::Write;
-
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::labels::{Defined, FieldBody, FieldKind, Fields};
 
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, grouped, safe};
+use crate::failure::Result;
+use crate::output::{Output, grouped, push_line, safe};
 
 #[derive(Debug, Args)]
 pub(crate) struct FieldsArgs {
@@ -53,7 +51,7 @@ fn kind(text: &str) -> Result<FieldKind, ParseFieldKindError> {
     }
 }
 
-pub(crate) async fn run(api: &Api, args: &FieldsArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &FieldsArgs, output: &Output) -> Result<()> {
     let path = "/api/v1/fields";
     let done: Defined = match &args.command {
         None => {
@@ -86,8 +84,7 @@ fn describe_all(fields: &Fields) -> String {
             FieldKind::Date => "date".to_owned(),
             FieldKind::Choice => format!("choice: {}", field.choices.join(", ")),
         };
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{:>9}  {} ({})",
             grouped(field.count),
@@ -112,8 +109,7 @@ fn describe_offered(fields: &Fields) -> String {
         };
         let name = safe(&field.name);
         let count = grouped(field.count);
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{count:>9}  {name}: kinfolio fields define {name} --type {of}"
         );

@@ -8,10 +8,10 @@ use kinfolio_http::dto::history::{ConflictBody, History, HistoryItem, WrittenBod
 use serde_json::Value;
 
 use crate::api::Api;
-use crate::failure::Failure;
-use crate::output::{Output, grouped, safe};
+use crate::failure::Result;
+use crate::output::{Output, grouped, push_line, safe};
 
-pub(super) async fn show(api: &Api, path: &str, output: &Output) -> Result<(), Failure> {
+pub(super) async fn show(api: &Api, path: &str, output: &Output) -> Result<()> {
     let history: History = api.get(&format!("{path}/history")).await?;
     output.print(&history, describe)
 }
@@ -24,8 +24,7 @@ fn describe(history: &History) -> String {
             || "pending".to_owned(),
             |height| format!("block {}", grouped(height)),
         );
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{:<24}  {:<12}  {}: {}",
             at.unwrap_or("-"),
@@ -34,7 +33,7 @@ fn describe(history: &History) -> String {
             safe(&done(entry))
         );
         for one in &entry.unseen {
-            let _ = writeln!(text, "    made without knowing {}", safe(&by(one)));
+            push_line!(text, "    made without knowing {}", safe(&by(one)));
         }
     }
     text

@@ -1,7 +1,6 @@
 //! `kinfolio household`: shows the household's settings; its options change them.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 use std::path::Path;
 
 use clap::Args;
@@ -15,8 +14,8 @@ use kinfolio_library::backup::setup::{Address, is_on_library_disk, typed_address
 use super::copies::before_placing;
 use super::devices::named;
 use crate::api::Api;
-use crate::failure::Failure;
-use crate::output::{Output, print_error, safe};
+use crate::failure::Result;
+use crate::output::{Output, print_error, push_line, safe};
 use crate::usage::{OnOff, YesNo};
 
 #[derive(Debug, Args)]
@@ -82,7 +81,7 @@ pub(crate) async fn run(
     root: &Path,
     args: &HouseholdArgs,
     output: &Output,
-) -> Result<(), Failure> {
+) -> Result<()> {
     if args.changes_anything() {
         let typed = args.bucket.as_deref().filter(|bucket| *bucket != "none");
         let address = typed.map(typed_address).and_then(Result::ok);
@@ -143,10 +142,7 @@ fn warn_about(folder: &Path, root: &Path) {
 }
 
 /// Resolves device names and id prefixes to devices.
-async fn placements(
-    api: &Api,
-    given: &[(String, String)],
-) -> Result<BTreeMap<String, String>, Failure> {
+async fn placements(api: &Api, given: &[(String, String)]) -> Result<BTreeMap<String, String>> {
     if given.is_empty() {
         return Ok(BTreeMap::new());
     }
@@ -169,19 +165,18 @@ fn describe(agreed: &HouseholdBody) -> String {
         (Some(bucket), true) => format!("{}, encrypted", safe(bucket)),
         (Some(bucket), false) => format!("{}, not encrypted", safe(bucket)),
     };
-    // Writing to a String cannot fail.
-    let _ = writeln!(text, "bucket       {bucket}");
+    push_line!(text, "bucket       {bucket}");
     let vote = if agreed.bucket_voter { "yes" } else { "no" };
-    let _ = writeln!(text, "bucket votes {vote}");
-    let _ = writeln!(text, "scrub every  {}", agreed.scrub_every);
-    let _ = writeln!(text, "prune after  {}", agreed.prune_after);
+    push_line!(text, "bucket votes {vote}");
+    push_line!(text, "scrub every  {}", agreed.scrub_every);
+    push_line!(text, "prune after  {}", agreed.prune_after);
     let zone = agreed.time_zone.as_deref().unwrap_or("none");
-    let _ = writeln!(text, "time zone    {}", safe(zone));
+    push_line!(text, "time zone    {}", safe(zone));
     if let Some(address) = &agreed.public_address {
-        let _ = writeln!(text, "public at    {}", safe(address));
+        push_line!(text, "public at    {}", safe(address));
     }
     for device in &agreed.placements {
-        let _ = writeln!(
+        push_line!(
             text,
             "originals    {} on {}",
             device.placement,
@@ -189,7 +184,7 @@ fn describe(agreed: &HouseholdBody) -> String {
         );
     }
     for conflict in &agreed.conflicts {
-        let _ = writeln!(text, "{}", disagreement(conflict));
+        push_line!(text, "{}", disagreement(conflict));
     }
     text
 }

@@ -1,6 +1,5 @@
 //! `kinfolio import`: starts an import job and reports its progress until it ends.
 
-use std::fmt::Write;
 use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -12,9 +11,9 @@ use kinfolio_library::import::path_text;
 use serde::Serialize;
 
 use crate::api::Api;
-use crate::failure::{Failure, PARTLY_DONE};
+use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::job::watched;
-use crate::output::{Output, counted, grouped, print_error, safe};
+use crate::output::{Output, counted, grouped, print_error, push_line, safe};
 use clap::Args;
 
 #[derive(Debug, Args)]
@@ -66,11 +65,7 @@ struct Receipt {
     ids: Vec<String>,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &ImportArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Result<ExitCode> {
     if args.give_up {
         return give_up(root, output).await;
     }
@@ -93,20 +88,15 @@ pub(crate) async fn run(
     let hindrance = super::copies::why_no_backup(&api).await;
     api.close().await;
     let job = job?;
-    for file in &job.rejected {
-        print_error(&format!(
-            "rejected: {}: {}",
-            safe(&file.path),
-            safe(&file.reason)
-        ));
-    }
-    for file in &job.warned {
-        let (path, what) = (safe(&file.path), safe(&file.reason));
-        print_error(&format!("imported with a warning: {path}: {what}"));
-    }
-    for file in &job.differing {
-        let (path, what) = (safe(&file.path), safe(&file.reason));
-        print_error(&format!("details differ: {path}: {what}"));
+    let lists = [
+        ("rejected", &job.rejected),
+        ("imported with a warning", &job.warned),
+        ("details differ", &job.differing),
+    ];
+    for (what, files) in lists {
+        for file in files {
+            print_error(&safe(&format!("{what}: {}: {}", file.path, file.reason)));
+        }
     }
     for note in &job.notes {
         print_error(&safe(&note.text));
@@ -141,7 +131,7 @@ pub(crate) async fn run(
 }
 
 /// Arguments are visible to other accounts, so the key is none.
-fn immich_key() -> Result<String, Failure> {
+fn immich_key() -> Result<String> {
     let key = match io::stdin().is_terminal() {
         true => rpassword::prompt_password("API key of Immich: "),
         false => io::read_to_string(io::stdin().take(4096)),
@@ -152,7 +142,7 @@ fn immich_key() -> Result<String, Failure> {
 }
 
 /// Cancels all waiting imports.
-async fn give_up(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
+async fn give_up(root: &Path, output: &Output) -> Result<ExitCode> {
     let api = Api::open(root).await?;
     let given_up = api.delete::<Imports>("/api/v1/imports").await;
     api.close().await;
@@ -166,7 +156,7 @@ async fn give_up(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
 
 /// Makes the paths absolute, because the node has another working directory. Paths that do not exist are listed in
 /// the receipt. If none exists, this is an error, because the arguments are probably wrong.
-fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
+fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
     let bad = |path: &Path, source| Failure::BadPath {
         path: path.display().to_string(),
         source,
@@ -203,8 +193,7 @@ fn receipt(job: ImportJob) -> Receipt {
 
 fn describe(receipt: &Receipt) -> String {
     let mut text = String::new();
-    // Writing to a String cannot fail.
-    let _ = writeln!(
+    push_line!(
         text,
         "{} found: {} added + {} duplicate + {} rejected, in {:.1} s",
         counted(receipt.found, "file", "files"),
@@ -213,34 +202,26 @@ fn describe(receipt: &Receipt) -> String {
         grouped(receipt.rejected.len() as u64),
         receipt.seconds
     );
-    if receipt.returned > 0 {
-        let _ = writeln!(
-            text,
-            "{} of the duplicates had no original on any device: their originals are restored",
-            grouped(receipt.returned)
-        );
-    }
-    if receipt.mended > 0 {
-        let _ = writeln!(
-            text,
-            "{} of the duplicates were damaged on this device: their originals are repaired",
-            grouped(receipt.mended)
-        );
-    }
-    if receipt.completed > 0 {
-        let _ = writeln!(
-            text,
-            "{} of the duplicates had details that their photos lacked: they were added",
-            grouped(receipt.completed)
-        );
-    }
-    if receipt.trashed > 0 {
-        let _ = writeln!(
-            text,
-            "{} of the duplicates are in the trash; to restore everything there: kinfolio edit is:trashed --trash \
-            off",
-            grouped(receipt.trashed)
-        );
+    let notes = [
+        (
+            receipt.returned,
+            "had no original on any device: their originals are restored",
+        ),
+        (
+            receipt.mended,
+            "were damaged on this device: their originals are repaired",
+        ),
+        (
+            receipt.completed,
+            "had details that their photos lacked: they were added",
+        ),
+        (
+            receipt.trashed,
+            "are in the trash; to restore everything there: kinfolio edit is:trashed --trash off",
+        ),
+    ];
+    for (count, note) in notes.into_iter().filter(|(count, _)| *count > 0) {
+        push_line!(text, "{} of the duplicates {note}", grouped(count));
     }
     text
 }

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use kinfolio_library::{Founding, device_name, founding};
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, safe};
 use clap::Args;
 
@@ -27,7 +27,7 @@ struct Made<'a> {
     path: String,
 }
 
-pub(crate) fn run(root: &Path, args: &InitArgs, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) fn run(root: &Path, args: &InitArgs, output: &Output) -> Result<ExitCode> {
     let device = args.device.clone().unwrap_or_else(device_name);
     let names = Founding {
         household: args.name.clone(),

@@ -13,7 +13,7 @@ use qrcode::{EcLevel, QrCode};
 use serde::Serialize;
 
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, print_error, safe};
 
 #[derive(Debug, Args)]
@@ -36,7 +36,7 @@ pub(crate) struct InviteArgs {
     pub(crate) withdraw: Option<String>,
 }
 
-pub(crate) async fn run(api: &Api, args: &InviteArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &InviteArgs, output: &Output) -> Result<()> {
     if let Some(text) = &args.withdraw {
         return withdraw(api, text, output).await;
     }
@@ -64,7 +64,7 @@ struct Admitted {
 }
 
 /// Admits the waiting device that shows these check words.
-async fn let_in(api: &Api, words: &str, output: &Output) -> Result<(), Failure> {
+async fn let_in(api: &Api, words: &str, output: &Output) -> Result<()> {
     let check_words = words.split_whitespace().collect::<Vec<_>>().join("-");
     let name = let_in_by(api, &check_words).await?;
     output.print(&Admitted { name, check_words }, |done| {
@@ -72,7 +72,7 @@ async fn let_in(api: &Api, words: &str, output: &Output) -> Result<(), Failure> 
     })
 }
 
-async fn let_in_by(api: &Api, check_words: &str) -> Result<String, Failure> {
+async fn let_in_by(api: &Api, check_words: &str) -> Result<String> {
     let given: Vec<InvitationListed> = api.get("/api/v1/invitations").await?;
     let mut asking = given
         .into_iter()
@@ -98,7 +98,7 @@ struct Withdrawn {
 }
 
 /// Withdraws the invitation given by its text or id.
-async fn withdraw(api: &Api, text: &str, output: &Output) -> Result<(), Failure> {
+async fn withdraw(api: &Api, text: &str, output: &Output) -> Result<()> {
     let id = match text.parse::<InvitationId>() {
         Ok(id) => id,
         Err(_) => text.parse::<Invitation>().map_err(LibraryError::from)?.id(),

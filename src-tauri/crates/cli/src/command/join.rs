@@ -9,7 +9,7 @@ use kinfolio_library::founding::Joining;
 use kinfolio_library::node::{Invitation, Joined};
 use kinfolio_library::{Code, LibraryError, device_name};
 
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, print_error, safe};
 use clap::Args;
 
@@ -29,11 +29,7 @@ const NAMES_MAX: usize = 64;
 /// Several times the length of the longest invitation.
 const INVITATION_BYTES_MAX: u64 = 8192;
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &JoinArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, args: &JoinArgs, output: &Output) -> Result<ExitCode> {
     let text = match args.invitation.as_str() {
         "-" => read_stdin().map_err(|source| Failure::InvitationUnread {
             from: "stdin".to_owned(),

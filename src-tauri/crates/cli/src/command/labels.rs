@@ -1,7 +1,6 @@
 //! `kinfolio tags`, `albums` and `people`: list, add, rename, merge and remove labels. `kinfolio cameras` only lists.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
@@ -9,8 +8,8 @@ use kinfolio_http::dto::change::EditsDone;
 use kinfolio_http::dto::labels::{Counted, LabelChange, NewLabel};
 
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, PASSED_ON, counted, grouped, safe};
+use crate::failure::Result;
+use crate::output::{Output, PASSED_ON, counted, grouped, push_line, safe};
 use crate::progress;
 
 #[derive(Debug, Default, Args)]
@@ -58,7 +57,7 @@ pub(crate) async fn run(
     CountedList(route): CountedList,
     args: &LabelsArgs,
     output: &Output,
-) -> Result<(), Failure> {
+) -> Result<()> {
     let path = format!("/api/v1/{route}");
     let one = |name: &str| format!("{path}/{}", encoded(name));
     let done: EditsDone = match &args.command {
@@ -86,8 +85,7 @@ pub(crate) async fn run(
 fn describe_all(labels: &[Counted]) -> String {
     let mut text = String::new();
     for label in labels {
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "{:>9}  {}", grouped(label.count), safe(&label.name));
+        push_line!(text, "{:>9}  {}", grouped(label.count), safe(&label.name));
     }
     text
 }

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 use clap::Subcommand;
 use kinfolio_library::verify;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{counted, print_error, safe};
 
 #[derive(Debug, Subcommand)]
@@ -17,7 +17,7 @@ pub(crate) enum Ledger {
 }
 
 /// Prints a line for each block, and a last one that shows that the dump is complete.
-pub(crate) fn dump(root: &Path) -> Result<ExitCode, Failure> {
+pub(crate) fn dump(root: &Path) -> Result<ExitCode> {
     let mut out = BufWriter::new(io::stdout().lock());
     let mut printed = Ok(());
     let mut tip = None;

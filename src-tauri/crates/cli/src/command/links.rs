@@ -1,7 +1,5 @@
 //! `kinfolio links`: lists the links to albums, and adds or revokes one.
 
-use std::fmt::Write;
-
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::labels::Defined;
@@ -9,8 +7,8 @@ use kinfolio_http::dto::links::{LinkCreated, Links, NewLinkBody};
 use kinfolio_library::catalog::Span;
 
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, print_error, safe};
+use crate::failure::Result;
+use crate::output::{Output, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/links";
 
@@ -45,7 +43,7 @@ enum LinksCommand {
     },
 }
 
-pub(crate) async fn run(api: &Api, args: &LinksArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &LinksArgs, output: &Output) -> Result<()> {
     let warn = |state| {
         if state == State::Pending {
             print_error("Other devices learn of this when a majority of them can be reached.");
@@ -88,8 +86,7 @@ fn describe(all: &Links) -> String {
             if link.expired { "expired" } else { "until  " },
             link.expires_at.get(..10),
         );
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{}  {state} {}  {}",
             link.id,

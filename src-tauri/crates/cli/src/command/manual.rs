@@ -7,7 +7,7 @@ use clap::{Args, CommandFactory};
 use clap_complete::Shell;
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, safe};
 use crate::usage::Usage;
 
@@ -34,7 +34,7 @@ struct Written {
     path: String,
 }
 
-pub(crate) fn completions(args: &CompletionsArgs, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) fn completions(args: &CompletionsArgs, output: &Output) -> Result<ExitCode> {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut Usage::command(), "kinfolio", &mut script);
     let script = String::from_utf8_lossy(&script).into_owned();
@@ -42,7 +42,7 @@ pub(crate) fn completions(args: &CompletionsArgs, output: &Output) -> Result<Exi
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) fn pages(args: &ManualArgs, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) fn pages(args: &ManualArgs, output: &Output) -> Result<ExitCode> {
     std::fs::create_dir_all(&args.to)
         .and_then(|()| clap_mangen::generate_to(Usage::command(), &args.to))
         .map_err(|source| Failure::Io {

@@ -1,6 +1,5 @@
 //! `kinfolio phones`: lists the phones that upload, allows or refuses them, and adds or revokes one.
 
-use std::fmt::Write;
 use std::io::IsTerminal;
 
 use clap::{Args, Subcommand};
@@ -10,8 +9,8 @@ use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
 
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, print_error, safe};
+use crate::failure::Result;
+use crate::output::{Output, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/phones";
 
@@ -41,7 +40,7 @@ enum PhonesCommand {
     },
 }
 
-pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result<()> {
     match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(switch @ (PhonesCommand::On | PhonesCommand::Off)) => {
@@ -95,12 +94,11 @@ fn describe(all: &Phones) -> String {
         true => "Phones are allowed. Connect one with `kinfolio phones add NAME`.\n".to_owned(),
         false => "Phones are not allowed. Allow them with `kinfolio phones on`.\n".to_owned(),
     };
-    // Writing to a String cannot fail.
     if let Some(trouble) = &all.trouble {
-        let _ = writeln!(text, "They cannot reach this device: {}", safe(trouble));
+        push_line!(text, "They cannot reach this device: {}", safe(trouble));
     }
     for address in all.addresses.iter().filter(|_| all.allowed) {
-        let _ = writeln!(
+        push_line!(
             text,
             "address  {}  {}",
             safe(&address.url),
@@ -108,7 +106,7 @@ fn describe(all: &Phones) -> String {
         );
     }
     for phone in &all.phones {
-        let _ = writeln!(
+        push_line!(
             text,
             "phone    {}  last upload: {}",
             safe(&phone.name),

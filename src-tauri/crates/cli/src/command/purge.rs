@@ -9,7 +9,7 @@ use kinfolio_library::catalog::PhotoId;
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, grouped, print_error, safe};
 use crate::usage::query;
 
@@ -26,11 +26,11 @@ pub(crate) struct PurgeArgs {
     pub(crate) yes: bool,
 }
 
-pub(crate) async fn run(api: &Api, args: &PurgeArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &PurgeArgs, output: &Output) -> Result<()> {
     output.print(&purge(api, args, output).await?, describe)
 }
 
-async fn purge(api: &Api, args: &PurgeArgs, output: &Output) -> Result<EditsDone, Failure> {
+async fn purge(api: &Api, args: &PurgeArgs, output: &Output) -> Result<EditsDone> {
     let (ids, words) = match chosen(api, &args.photos, NameMatch::Trashed).await? {
         PhotoSelection::Photos(ids) => (Some(ids), None),
         PhotoSelection::QueryWords(words) => (None, Some(words)),
@@ -65,7 +65,7 @@ async fn purge(api: &Api, args: &PurgeArgs, output: &Output) -> Result<EditsDone
 
 /// Warns about unreachable devices, which may still restore photos from the trash, and reports the number of photos.
 /// At a terminal, the user decides whether to wait for these devices.
-async fn warn(api: &Api, body: &PurgeBody) -> Result<Option<String>, Failure> {
+async fn warn(api: &Api, body: &PurgeBody) -> Result<Option<String>> {
     let foreseen: Result<_, _> = api.post("/api/v1/purge/preview", body).await;
     let foreseen: PurgeForeseen = match foreseen {
         // The running node has an older version, which cannot report this.

@@ -1,16 +1,15 @@
 //! `kinfolio recognition`: says how many photos are analysed, and switches faces, things and text on or off.
 
-use std::fmt::Write;
-
-use clap::{Args, ValueEnum};
+use clap::Args;
 use kinfolio_http::dto::labels::Defined;
 use kinfolio_http::dto::recognition::{
     JobName, ModelProblemCode, RecognitionChange, RecognitionStatus, WaitingFor,
 };
 
 use crate::api::Api;
-use crate::failure::Failure;
-use crate::output::{Output, grouped, safe};
+use crate::failure::Result;
+use crate::output::{Output, grouped, push_line, safe};
+use crate::usage::OnOff;
 
 const PATH: &str = "/api/v1/recognition";
 
@@ -18,24 +17,17 @@ const PATH: &str = "/api/v1/recognition";
 pub(crate) struct RecognitionArgs {
     /// Find and group faces. Switching off deletes what was found, on all devices. Names stay
     #[arg(long, value_name = "on|off", hide_possible_values = true)]
-    faces: Option<Switch>,
+    faces: Option<OnOff>,
     /// Find things and similar photos
     #[arg(long, value_name = "on|off", hide_possible_values = true)]
-    things: Option<Switch>,
+    things: Option<OnOff>,
     /// Read the text in pictures
     #[arg(long, value_name = "on|off", hide_possible_values = true)]
-    text: Option<Switch>,
+    text: Option<OnOff>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Switch {
-    On,
-    Off,
-}
-
-pub(crate) async fn run(api: &Api, args: &RecognitionArgs, output: &Output) -> Result<(), Failure> {
-    let [faces, things, text] =
-        [args.faces, args.things, args.text].map(|one| one.map(|one| one == Switch::On));
+pub(crate) async fn run(api: &Api, args: &RecognitionArgs, output: &Output) -> Result<()> {
+    let [faces, things, text] = [args.faces, args.things, args.text].map(|one| one.map(bool::from));
     let change = RecognitionChange {
         faces,
         things,
@@ -83,10 +75,9 @@ fn describe(status: &RecognitionStatus, is_running: bool) -> String {
         } else {
             "off".to_owned()
         };
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "{name:<7} {}", safe(&state));
+        push_line!(text, "{name:<7} {}", safe(&state));
     }
-    let _ = writeln!(text, "models  {}", safe(&status.folder));
+    push_line!(text, "models  {}", safe(&status.folder));
     text + match status.waiting_for {
         Some(WaitingFor::Battery) => "This device waits until it is plugged in.\n",
         Some(WaitingFor::Import) => "This device waits until its import is done.\n",

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use kinfolio_library::restore::recovery_key;
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, print_error};
 
 #[derive(Serialize)]
@@ -14,7 +14,7 @@ struct KeyBody {
     recovery_key: String,
 }
 
-pub(crate) fn run(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) fn run(root: &Path, output: &Output) -> Result<ExitCode> {
     let key = recovery_key(root)?;
     let body = KeyBody {
         recovery_key: key.to_text(),

@@ -8,7 +8,7 @@ use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::reindex::{Reindexed, reindex};
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, counted};
 use crate::progress;
 
@@ -21,7 +21,7 @@ struct ReindexedBody {
     seconds: f64,
 }
 
-pub(crate) async fn run(root: &Path, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, output: &Output) -> Result<ExitCode> {
     let begun = Instant::now();
     let reporter = Reporter::default();
     let Reindexed {

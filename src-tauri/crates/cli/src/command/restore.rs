@@ -1,14 +1,12 @@
 //! `kinfolio restore`: restores everything in the household's bucket to this empty folder, as a new device. The
 //! library is usable as soon as the ledger is restored; the originals follow.
 
-use std::fmt::Write;
-use std::io::{IsTerminal, Read};
+use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
 
 use clap::Args;
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kinfolio_http::dto::moment;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
@@ -16,8 +14,8 @@ use kinfolio_library::restore::{self, Restored};
 use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
 use serde::Serialize;
 
-use crate::failure::{Failure, PARTLY_DONE};
-use crate::output::{Output, counted, safe};
+use crate::failure::{Failure, PARTLY_DONE, Result};
+use crate::output::{Output, counted, push_line, safe};
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
@@ -70,18 +68,14 @@ struct MissingBody {
     reason: String,
 }
 
-pub(crate) async fn run(
-    root: &Path,
-    args: &RestoreArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Result<ExitCode> {
     let begun = Instant::now();
     let key = key(&args.key)?;
     let address = existing_backup(root, typed_address(&args.bucket)?)
         .await
         .to_string();
     let device = args.device.clone().unwrap_or_else(device_name);
-    let bar = bar(*output);
+    let bar = output.bar("{wide_bar} {human_pos}/{human_len} originals  {msg}");
     let (mut from_checkpoint, others, left_out) = match restore::is_made_from(root, &address, &key)?
     {
         true => (false, Vec::new(), Vec::new()),
@@ -153,7 +147,7 @@ pub(crate) async fn run(
 }
 
 /// Reads the key from a file or stdin. Errors never repeat the content.
-fn key(file: &Path) -> Result<RecoveryKey, Failure> {
+fn key(file: &Path) -> Result<RecoveryKey> {
     let unread = |source| Failure::KeyUnread {
         path: file.display().to_string(),
         source,
@@ -183,27 +177,13 @@ fn open_to_use(output: Output, root: &Path, household: &str) {
     }
 }
 
-/// Shows a progress bar at a terminal.
-fn bar(output: Output) -> ProgressBar {
-    let bar = ProgressBar::new(0);
-    if output.is_json() || !std::io::stderr().is_terminal() {
-        bar.set_draw_target(ProgressDrawTarget::hidden());
-    }
-    let template = "{wide_bar} {human_pos}/{human_len} originals  {msg}";
-    if let Ok(style) = ProgressStyle::with_template(template) {
-        bar.set_style(style);
-    }
-    bar
-}
-
 fn describe(body: &RestoredBody) -> String {
     let mut text = String::new();
     for missing in &body.missing {
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "MISSING  {}", safe(&missing.reason));
+        push_line!(text, "MISSING  {}", safe(&missing.reason));
     }
     if let Some(trouble) = &body.trouble {
-        let _ = writeln!(text, "STOPPED  {}", safe(trouble));
+        push_line!(text, "STOPPED  {}", safe(trouble));
     }
     if !body.missing.is_empty() || body.trouble.is_some() {
         text.push_str(
@@ -211,17 +191,17 @@ fn describe(body: &RestoredBody) -> String {
         );
     }
     for why in &body.left_out {
-        let _ = writeln!(text, "Incomplete: {}.", safe(why));
+        push_line!(text, "Incomplete: {}.", safe(why));
     }
     for other in &body.others {
-        let _ = writeln!(
+        push_line!(
             text,
             "The backup holds more than one history of this household. The newest was restored. The other:\n{}.",
             safe(other)
         );
     }
     if let Some(bucket) = &body.configured_bucket {
-        let _ = writeln!(
+        push_line!(
             text,
             "The household's settings name another backup, {}. Originals may have come from there too. If it has \
             moved, set the new address with `kinfolio household --bucket`.",
@@ -229,13 +209,13 @@ fn describe(body: &RestoredBody) -> String {
         );
     }
     if let Some(as_of) = &body.as_of {
-        let _ = writeln!(
+        push_line!(
             text,
             "The newest entry in this backup is from {as_of}; later changes are not in it. If the household has \
             another backup disk, that one may be newer."
         );
     }
-    let _ = writeln!(
+    push_line!(
         text,
         "The household {:?} is restored in {}: {}, {}, in {:.1} s.",
         safe(&body.household),
@@ -244,7 +224,7 @@ fn describe(body: &RestoredBody) -> String {
         counted(body.originals, "original", "originals"),
         body.seconds
     );
-    let _ = writeln!(
+    push_line!(
         text,
         "Not restored, because no backup holds them: {}. Set up again those that you used.",
         body.not_restored.join(", ").replace('_', " ")

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use kinfolio_library::sample::{SampleOptions, generate};
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, bytes, counted, safe};
 use clap::Args;
 use std::path::PathBuf;
@@ -34,7 +34,7 @@ struct Made {
     seed: u64,
 }
 
-pub(crate) fn run(args: &SampleArgs, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &SampleArgs, output: &Output) -> Result<ExitCode> {
     let count = u64::from(args.count);
     let small = SampleOptions::new(count, args.seed);
     let options = SampleOptions {

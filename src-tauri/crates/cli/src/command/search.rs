@@ -1,6 +1,5 @@
 //! `kinfolio search`.
 
-use std::fmt::Write;
 use std::io;
 
 use clap::Args;
@@ -9,8 +8,8 @@ use kinfolio_http::dto::ledger::LedgerStatus;
 use kinfolio_http::dto::search::SearchResults;
 
 use crate::api::{Api, with_parameters};
-use crate::failure::Failure;
-use crate::output::{Output, counted, grouped, print_error, safe};
+use crate::failure::{Failure, Result};
+use crate::output::{Output, counted, grouped, print_error, push_line, safe};
 use crate::progress;
 use crate::usage::query;
 
@@ -33,7 +32,7 @@ pub(crate) struct SearchArgs {
 /// Default number of photos to list.
 const LIMIT: u32 = 100;
 
-pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result<()> {
     let query = args.query.join(" ");
     warn_if_behind(api).await;
     if args.csv {
@@ -56,7 +55,7 @@ async fn warn_if_behind(api: &Api) {
 }
 
 /// Prints the results as CSV.
-async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<(), Failure> {
+async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
     let body = ListBody {
         query: Some(query.to_owned()),
         limit: args.limit.map(u64::from),
@@ -69,7 +68,7 @@ async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<(), Failure> 
 }
 
 /// Fetches the first results. An error in the query is shown with its position.
-async fn find(api: &Api, query: &str, limit: u32) -> Result<SearchResults, Failure> {
+async fn find(api: &Api, query: &str, limit: u32) -> Result<SearchResults> {
     let limit = limit.to_string();
     let parameters = [("q", query), ("limit", limit.as_str())];
     let path = with_parameters("/api/v1/search", &parameters);
@@ -109,30 +108,29 @@ fn describe(results: &SearchResults) -> String {
             safe(&photo.name),
             tags.join(" ")
         );
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "{}", line.trim_end());
+        push_line!(text, "{}", line.trim_end());
     }
     for phrase in results.phrases.iter().filter(|phrase| !phrase.quoted) {
         let words = safe(&phrase.text);
-        let _ = match &phrase.term {
-            Some(term) => writeln!(
+        match &phrase.term {
+            Some(term) => push_line!(
                 text,
                 "`{words}` also means {term}. Put it in quotes to search only texts."
             ),
-            None => writeln!(
+            None => push_line!(
                 text,
                 "`{words}` is no day of the calendar, so only texts were searched."
             ),
-        };
+        }
     }
     let shown = results.photos.len() as u64;
-    let _ = match results.total {
-        0 => writeln!(text, "No photo matches."),
+    match results.total {
+        0 => push_line!(text, "No photo matches."),
         total if shown < total => {
             let total = counted(total, "photo", "photos");
-            writeln!(text, "{} of {total} (more with --limit)", grouped(shown))
+            push_line!(text, "{} of {total} (more with --limit)", grouped(shown));
         }
-        total => writeln!(text, "{}", counted(total, "photo", "photos")),
-    };
+        total => push_line!(text, "{}", counted(total, "photo", "photos")),
+    }
     text
 }

@@ -14,7 +14,7 @@ use kinfolio_library::node::{Address, NetworkOptions, ParseAddressError, expect_
 use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::{Library, LibraryError};
 
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::progress;
 
 #[derive(Debug, Args)]
@@ -62,9 +62,9 @@ fn advertised(text: &str) -> Result<Advertised, BadAddress> {
     }
 }
 
-pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failure> {
+pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode> {
     // The first process of a container does not get signals for which it does not listen.
-    let mut stop = StopSignals::listen().map_err(|source| Failure::Runtime { source })?;
+    let mut stop = StopSignals::listen().map_err(Failure::Runtime)?;
     if !args.setup.makes_library() {
         Layout::new(root).expect_library()?;
     }
@@ -101,14 +101,14 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode, Failu
 
 /// The folder for the record of the last run. It is checked before the library is touched, because a device that
 /// starts without its record gives up its votes.
-fn record_folder() -> Result<PathBuf, Failure> {
+fn record_folder() -> Result<PathBuf> {
     let folder = folder_marks().ok_or(Failure::NoStateFolder)?;
     expect_writable_record(&folder).map_err(LibraryError::Node)?;
     Ok(folder)
 }
 
 /// Binds the port for the household's other devices before anything else is opened.
-fn listen_for_peers(address: SocketAddr) -> Result<(std::net::TcpListener, SocketAddr), Failure> {
+fn listen_for_peers(address: SocketAddr) -> Result<(std::net::TcpListener, SocketAddr)> {
     let failed = |source| Failure::CannotListen {
         address: address.to_string(),
         option: "--peer",

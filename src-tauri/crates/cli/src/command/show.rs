@@ -1,15 +1,13 @@
 //! `kinfolio show`: prints the details of one photo.
 
-use std::fmt::Write;
-
 use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::photo::{PhotoRecord, TakenPrecision};
 
 use super::history;
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, bytes, safe};
+use crate::failure::Result;
+use crate::output::{Output, bytes, push_line, safe};
 
 #[derive(Debug, Args)]
 pub(crate) struct ShowArgs {
@@ -21,7 +19,7 @@ pub(crate) struct ShowArgs {
     pub(crate) history: bool,
 }
 
-pub(crate) async fn run(api: &Api, args: &ShowArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &ShowArgs, output: &Output) -> Result<()> {
     let path = format!("/api/v1/photos/{}", encoded(args.id.trim()));
     match args.history {
         true => history::show(api, &path, output).await,
@@ -29,7 +27,7 @@ pub(crate) async fn run(api: &Api, args: &ShowArgs, output: &Output) -> Result<(
     }
 }
 
-async fn record(api: &Api, path: &str, output: &Output) -> Result<(), Failure> {
+async fn record(api: &Api, path: &str, output: &Output) -> Result<()> {
     let record: PhotoRecord = api.get(path).await?;
     output.print(&record, describe)
 }
@@ -98,8 +96,7 @@ fn describe(photo: &PhotoRecord) -> String {
     ));
     let mut text = String::new();
     for (name, value) in rows.iter().filter(|(_, value)| !value.is_empty()) {
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "{name:<9} {}", safe(value));
+        push_line!(text, "{name:<9} {}", safe(value));
     }
     text
 }

@@ -1,16 +1,14 @@
 //! `kinfolio status`.
 
-use std::fmt::Write;
-
 use kinfolio_http::dto::import::Imports;
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_http::dto::tasks::BucketBody;
 
 use crate::api::Api;
-use crate::failure::Failure;
-use crate::output::{Output, counted, grouped, safe};
+use crate::failure::Result;
+use crate::output::{Output, counted, grouped, push_line, safe};
 
-pub(crate) async fn run(api: &Api, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, output: &Output) -> Result<()> {
     let status = api.get::<LedgerStatus>("/api/v1/ledger").await;
     let imports = api.get::<Imports>("/api/v1/imports").await;
     let unfinished = imports
@@ -24,17 +22,14 @@ fn unfinished(imports: &Imports) -> String {
     let all = imports.imports.iter().filter(|job| !job.state.is_over());
     all.fold(String::new(), |mut text, job| {
         for path in &job.waiting_for {
-            // Writing to a String cannot fail.
-            let _ = writeln!(
-                text,
+            push_line!(text,
                 "import     waits for {}: connect it again while Kinfolio runs, or cancel the import: kinfolio \
                 import --give-up",
                 safe(path)
             );
         }
         if job.waiting_for.is_empty() {
-            let _ = writeln!(
-                text,
+            push_line!(text,
                 "import     of {} is not finished: it continues while the app or `kinfolio serve` runs",
                 safe(&job.paths.join(", "))
             );
@@ -65,8 +60,7 @@ fn describe(status: &LedgerStatus) -> String {
         Some(at) => format!("last completed {at}"),
         None => "not completed yet".to_owned(),
     };
-    // Writing to a String cannot fail.
-    let _ = writeln!(
+    push_line!(
         text,
         "scrub      {now}; {} checked, {} repaired, {} missing; {last}",
         grouped(scrub.checked),
@@ -77,7 +71,7 @@ fn describe(status: &LedgerStatus) -> String {
         text.push_str(&in_bucket(bucket));
     }
     if let Some(proving) = &status.proving {
-        let _ = writeln!(
+        push_line!(
             text,
             "verifying  blocks up to {} of {} are confirmed to match what is shown here",
             grouped(proving.height),
@@ -85,7 +79,7 @@ fn describe(status: &LedgerStatus) -> String {
         );
     }
     if let Some(coming) = status.coming.filter(|coming| *coming > 0) {
-        let _ = writeln!(
+        push_line!(
             text,
             "originals  {} still to download",
             counted(coming, "original", "originals")
@@ -94,7 +88,7 @@ fn describe(status: &LedgerStatus) -> String {
     // A removed device counts the originals of the others, not its own.
     let counts = !status.restored && status.standing != "removed";
     if let Some(lost) = status.lost.filter(|lost| *lost > 0 && counts) {
-        let _ = writeln!(
+        push_line!(
             text,
             "lost       {} on no device of the household and not in its bucket: import the files again from their \
             source, from a backup, or from the folder `blobs` in the library of a removed device",
@@ -103,7 +97,7 @@ fn describe(status: &LedgerStatus) -> String {
     }
     text.push_str(&versions(status));
     if status.restored {
-        let _ = writeln!(
+        push_line!(
             text,
             "restored   from a bucket: this device shows what the bucket held. The first change here makes this \
             device the household's only member, unless another restored device made one first; other devices can \
@@ -111,7 +105,7 @@ fn describe(status: &LedgerStatus) -> String {
         );
     }
     if let Some(standing) = advice(&status.standing, &device.id, &status.members) {
-        let _ = writeln!(text, "standing   {standing}");
+        push_line!(text, "standing   {standing}");
     }
     for member in &status.members {
         let reach = if member.reachable {
@@ -122,8 +116,7 @@ fn describe(status: &LedgerStatus) -> String {
         let height = member
             .height
             .map_or_else(String::new, |height| format!(", block {}", grouped(height)));
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "member     {} ({}, {reach}{height}{})",
             safe(&member.name),
@@ -131,7 +124,7 @@ fn describe(status: &LedgerStatus) -> String {
             told(member)
         );
         for trouble in troubles(member) {
-            let _ = writeln!(text, "           {}", safe(&trouble));
+            push_line!(text, "           {}", safe(&trouble));
         }
     }
     text
@@ -186,7 +179,7 @@ fn safety(status: &LedgerStatus) -> String {
 fn versions(status: &LedgerStatus) -> String {
     let mut text = String::new();
     if status.needs_update {
-        let _ = writeln!(
+        push_line!(
             text,
             "update     the household uses a newer version of Kinfolio: {} here until you update this device; \
             nothing is lost",
@@ -200,7 +193,7 @@ fn versions(status: &LedgerStatus) -> String {
         );
     }
     if !status.unknown_settings.is_empty() {
-        let _ = writeln!(
+        push_line!(
             text,
             "settings   library.toml has settings that this version does not know and ignores: {}",
             safe(&status.unknown_settings.join(", "))
@@ -246,11 +239,10 @@ fn in_bucket(bucket: &BucketBody) -> String {
             (false, None) => "never connected to this device".to_owned(),
         };
         let originals = counted(disk.originals, "original", "originals");
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "           disk {}: {originals}, {here}", disk.disk);
+        push_line!(text, "           disk {}: {originals}, {here}", disk.disk);
     }
     for late in &bucket.late {
-        let _ = writeln!(
+        push_line!(
             text,
             "           the removed device {} has left photos or changes here that the library lacks: if they are your family's, run `kinfolio devices accept {}`, otherwise `kinfolio devices dismiss {1}`",
             safe(&late.name),
@@ -258,8 +250,7 @@ fn in_bucket(bucket: &BucketBody) -> String {
         );
     }
     if let Some(trouble) = &bucket.trouble {
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "           {}", safe(trouble));
+        push_line!(text, "           {}", safe(trouble));
     }
     text
 }

@@ -1,7 +1,5 @@
 //! `kinfolio tokens`: lists the household's named tokens, adds or revokes one, and renews the admin token.
 
-use std::fmt::Write;
-
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::access::{
@@ -11,8 +9,8 @@ use kinfolio_http::dto::labels::Defined;
 use kinfolio_library::catalog::Span;
 
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, print_error, safe};
+use crate::failure::Result;
+use crate::output::{Output, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/tokens";
 
@@ -46,7 +44,7 @@ enum TokensCommand {
     RenewAdmin,
 }
 
-pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result<()> {
     match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(TokensCommand::Add {
@@ -96,8 +94,7 @@ fn describe(all: &Tokens) -> String {
         .unwrap_or(0);
     let mut text = String::new();
     for token in &all.tokens {
-        // Writing to a String cannot fail.
-        let _ = writeln!(
+        push_line!(
             text,
             "{:width$}  {:7}  {}",
             safe(&token.name),

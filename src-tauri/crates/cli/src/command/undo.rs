@@ -7,7 +7,7 @@ use kinfolio_http::dto::foreseen::UndoForeseen;
 
 use super::history::{changed, relabelled};
 use crate::api::Api;
-use crate::failure::Failure;
+use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, print_error, safe};
 use crate::progress;
 
@@ -18,11 +18,11 @@ pub(crate) struct UndoArgs {
     pub(crate) yes: bool,
 }
 
-pub(crate) async fn run(api: &Api, args: &UndoArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &UndoArgs, output: &Output) -> Result<()> {
     output.print(&undo(api, args, output).await?, describe)
 }
 
-async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone, Failure> {
+async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
     // A node of an older version has no preview. Any other error is reported by the undo itself.
     if let Ok(foreseen) = api.get::<UndoForeseen>("/api/v1/undo").await
         && foreseen.gone > 0

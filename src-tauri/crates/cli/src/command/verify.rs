@@ -1,7 +1,6 @@
 //! `kinfolio verify`: checks the chain and the originals. It writes nothing and needs no node.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::path::Path;
 use std::process::ExitCode;
 use std::time::Instant;
@@ -9,8 +8,8 @@ use std::time::Instant;
 use kinfolio_library::verify::{Report, verify};
 use serde::Serialize;
 
-use crate::failure::Failure;
-use crate::output::{Output, counted, safe};
+use crate::failure::Result;
+use crate::output::{Output, counted, push_line, safe};
 use clap::Args;
 
 #[derive(Debug, Args)]
@@ -38,7 +37,7 @@ struct FaultBody {
     detail: String,
 }
 
-pub(crate) fn run(root: &Path, args: &VerifyArgs, output: &Output) -> Result<ExitCode, Failure> {
+pub(crate) fn run(root: &Path, args: &VerifyArgs, output: &Output) -> Result<ExitCode> {
     let begun = Instant::now();
     let report = verify(root, args.deep)?;
     let verified = shaped(report, begun.elapsed().as_secs_f64());
@@ -74,8 +73,7 @@ fn describe(verified: &Verified, deep: bool) -> String {
     let mut text = String::new();
     for fault in &verified.faults {
         let (what, place, detail) = (safe(&fault.what), safe(&fault.place), safe(&fault.detail));
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "FAULT  {what} at {place}: {detail}");
+        push_line!(text, "FAULT  {what} at {place}: {detail}");
     }
     let originals = counted(verified.originals, "original", "originals");
     let looked = match deep {
@@ -86,7 +84,7 @@ fn describe(verified: &Verified, deep: bool) -> String {
         true => "checked as far as possible",
         false => "every hash and signature checked",
     };
-    let _ = writeln!(
+    push_line!(
         text,
         "{}, {}: {checked}; {originals} {looked}; {:.1} s",
         counted(verified.blocks, "block", "blocks"),
@@ -94,17 +92,17 @@ fn describe(verified: &Verified, deep: bool) -> String {
         verified.seconds
     );
     let advice: BTreeSet<_> = verified.faults.iter().map(FaultBody::advice).collect();
-    let _ = match verified.faults.len() {
-        0 => writeln!(text, "No fault found."),
+    match verified.faults.len() {
+        0 => push_line!(text, "No fault found."),
         count => {
             let advice = Vec::from_iter(advice).join(" ");
-            writeln!(
+            push_line!(
                 text,
                 "{} found. {advice}",
                 counted(count as u64, "fault", "faults")
-            )
+            );
         }
-    };
+    }
     text
 }
 

@@ -2,7 +2,6 @@
 //! does, until it is stopped.
 
 use std::collections::HashMap;
-use std::fmt::Write;
 use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -15,16 +14,12 @@ use kinfolio_library::{Library, watched};
 
 use super::import::ImportArgs;
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, counted, print_error, safe};
+use crate::failure::{Failure, Result};
+use crate::output::{Output, counted, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/watched";
 
-pub(super) async fn run(
-    root: &Path,
-    args: &ImportArgs,
-    output: &Output,
-) -> Result<ExitCode, Failure> {
+pub(super) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Result<ExitCode> {
     let stays = args.watch && !args.paths.is_empty();
     let api = if stays {
         Api::open_and_meet(root).await?
@@ -43,7 +38,7 @@ pub(super) async fn run(
     done.map(|()| ExitCode::SUCCESS)
 }
 
-async fn change(api: &Api, args: &ImportArgs) -> Result<(), Failure> {
+async fn change(api: &Api, args: &ImportArgs) -> Result<()> {
     for given in &args.paths {
         let absolute = std::path::absolute(given).map_err(|source| Failure::BadPath {
             path: given.display().to_string(),
@@ -72,8 +67,8 @@ async fn change(api: &Api, args: &ImportArgs) -> Result<(), Failure> {
 }
 
 /// Watches until a signal comes, and answers other commands meanwhile.
-async fn watch(library: &Library, api: &Api) -> Result<(), Failure> {
-    let mut stop = StopSignals::listen().map_err(|source| Failure::Runtime { source })?;
+async fn watch(library: &Library, api: &Api) -> Result<()> {
+    let mut stop = StopSignals::listen().map_err(Failure::Runtime)?;
     let path = library.layout().socket();
     let listener = socket::bind(&path).map_err(|source| Failure::Io {
         doing: "listen on",
@@ -130,8 +125,7 @@ fn describe(all: &WatchedFolders) -> String {
         return "No folder is watched. Add one with `kinfolio import --watch PATH`.\n".to_owned();
     }
     all.folders.iter().fold(String::new(), |mut text, folder| {
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "{}", line(folder));
+        push_line!(text, "{}", line(folder));
         text
     })
 }

@@ -1,14 +1,12 @@
 //! `kinfolio webhooks`: lists the household's webhooks, and adds or removes one.
 
-use std::fmt::Write;
-
 use clap::{Args, Subcommand};
 use kinfolio_http::dto::access::{NewWebhook, WebhookCreated, Webhooks};
 use serde_json::json;
 
 use crate::api::{Api, encoded};
-use crate::failure::Failure;
-use crate::output::{Output, safe};
+use crate::failure::Result;
+use crate::output::{Output, push_line, safe};
 
 const PATH: &str = "/api/v1/webhooks";
 
@@ -37,7 +35,7 @@ enum WebhooksCommand {
     },
 }
 
-pub(crate) async fn run(api: &Api, args: &WebhooksArgs, output: &Output) -> Result<(), Failure> {
+pub(crate) async fn run(api: &Api, args: &WebhooksArgs, output: &Output) -> Result<()> {
     match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(WebhooksCommand::Add { name, url }) => {
@@ -70,8 +68,7 @@ fn describe(all: &Webhooks) -> String {
             webhook.origin,
             trouble.unwrap_or_default()
         );
-        // Writing to a String cannot fail.
-        let _ = writeln!(text, "{}", safe(&line));
+        push_line!(text, "{}", safe(&line));
     }
     text
 }

@@ -11,7 +11,7 @@ use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 
 use super::node::State;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 
 /// Time limit for the nodes to connect to each other.
 const START: Duration = Duration::from_secs(60);
@@ -49,7 +49,7 @@ struct Process {
 
 impl Cluster {
     /// Creates a household of `size` devices and starts them. Returns once all can reach each other.
-    pub(super) async fn start(size: u8) -> Result<Self, Failure> {
+    pub(super) async fn start(size: u8) -> Result<Self> {
         let folder = tempfile::Builder::new().prefix("kinfolio-bench-").tempdir();
         let folder =
             folder.map_err(|source| io("create a folder in", &std::env::temp_dir(), source))?;
@@ -110,8 +110,8 @@ impl Cluster {
     }
 
     /// Starts node `n` and waits until it serves requests.
-    pub(super) async fn launch(&mut self, n: usize) -> Result<(), Failure> {
-        let program = std::env::current_exe().map_err(|source| Failure::Runtime { source })?;
+    pub(super) async fn launch(&mut self, n: usize) -> Result<()> {
+        let program = std::env::current_exe().map_err(Failure::Runtime)?;
         let mut command = Command::new(program);
         command.arg("bench").arg("node");
         command.arg("--data").arg(&self.folders.roots[n]);
@@ -128,9 +128,7 @@ impl Cluster {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .kill_on_drop(true);
-        let mut child = command
-            .spawn()
-            .map_err(|source| Failure::Runtime { source })?;
+        let mut child = command.spawn().map_err(Failure::Runtime)?;
         let (Some(stdin), Some(stdout)) = (child.stdin.take(), child.stdout.take()) else {
             return Err(gone(n));
         };
@@ -151,17 +149,13 @@ impl Cluster {
     }
 
     /// Kills node `n` as a power cut would.
-    pub(super) async fn kill(&mut self, n: usize) -> Result<(), Failure> {
+    pub(super) async fn kill(&mut self, n: usize) -> Result<()> {
         let mut process = self.members[n].process.take().ok_or_else(|| gone(n))?;
-        process
-            .child
-            .kill()
-            .await
-            .map_err(|source| Failure::Runtime { source })
+        process.child.kill().await.map_err(Failure::Runtime)
     }
 
     /// The state of every node.
-    pub(super) async fn states(&mut self) -> Result<Vec<State>, Failure> {
+    pub(super) async fn states(&mut self) -> Result<Vec<State>> {
         let mut states = Vec::new();
         for (n, member) in self.members.iter_mut().enumerate() {
             let process = member.process.as_mut().ok_or_else(|| gone(n))?;
@@ -172,13 +166,13 @@ impl Cluster {
     }
 
     /// Waits until all chains end in the same block and stay there.
-    pub(super) async fn agree(&mut self, within: Duration) -> Result<Vec<State>, Failure> {
+    pub(super) async fn agree(&mut self, within: Duration) -> Result<Vec<State>> {
         let equal = |states: &[State]| states.windows(2).all(|pair| pair[0].tip == pair[1].tip);
         self.wait(within, "reached the same tip", equal).await
     }
 
     /// CPU use of the busiest node while idle, in percent of one core.
-    pub(super) async fn idle_cpu_percent(&mut self, lasts: Duration) -> Result<f64, Failure> {
+    pub(super) async fn idle_cpu_percent(&mut self, lasts: Duration) -> Result<f64> {
         // Let the nodes finish the work that the load left behind.
         tokio::time::sleep(Duration::from_secs(3)).await;
         let before = self.states().await?;
@@ -192,20 +186,15 @@ impl Cluster {
     }
 
     /// Stops all nodes cleanly and keeps their folders.
-    pub(super) async fn stop(self) -> Result<Folders, Failure> {
+    pub(super) async fn stop(self) -> Result<Folders> {
         for (n, member) in self.members.into_iter().enumerate() {
             let Process {
                 mut child, stdin, ..
             } = member.process.ok_or_else(|| gone(n))?;
             drop(stdin);
-            let ended = child
-                .wait()
-                .await
-                .map_err(|source| Failure::Runtime { source })?;
+            let ended = child.wait().await.map_err(Failure::Runtime)?;
             if !ended.success() {
-                return Err(Failure::Bench {
-                    reason: format!("node {n} ended with {ended}"),
-                });
+                return Err(Failure::Bench(format!("node {n} ended with {ended}")));
             }
         }
         Ok(self.folders)
@@ -216,7 +205,7 @@ impl Cluster {
         within: Duration,
         what: &str,
         done: impl Fn(&[State]) -> bool,
-    ) -> Result<Vec<State>, Failure> {
+    ) -> Result<Vec<State>> {
         let deadline = Instant::now() + within;
         loop {
             let states = self.states().await?;
@@ -224,9 +213,9 @@ impl Cluster {
                 return Ok(states);
             }
             if Instant::now() > deadline {
-                return Err(Failure::Bench {
-                    reason: format!("the nodes have not {what} within {within:?}: {states:?}"),
-                });
+                return Err(Failure::Bench(format!(
+                    "the nodes have not {what} within {within:?}: {states:?}"
+                )));
             }
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
@@ -234,7 +223,7 @@ impl Cluster {
 }
 
 impl Process {
-    async fn hears(&mut self, n: usize) -> Result<State, Failure> {
+    async fn hears(&mut self, n: usize) -> Result<State> {
         let line = self.stdout.next_line().await.ok().flatten();
         let state = line.and_then(|line| serde_json::from_str(&line).ok());
         state.ok_or_else(|| gone(n))
@@ -242,18 +231,18 @@ impl Process {
 }
 
 /// Ports that were free a moment ago.
-fn free_addresses(count: usize) -> Result<Vec<SocketAddr>, Failure> {
+fn free_addresses(count: usize) -> Result<Vec<SocketAddr>> {
     let bound: Result<Vec<_>, _> = (0..count)
         .map(|_| TcpListener::bind("127.0.0.1:0"))
         .collect();
-    let bound = bound.map_err(|source| Failure::Runtime { source })?;
+    let bound = bound.map_err(Failure::Runtime)?;
     let addresses = bound.iter().map(TcpListener::local_addr);
     let addresses: Result<_, _> = addresses.collect();
-    addresses.map_err(|source| Failure::Runtime { source })
+    addresses.map_err(Failure::Runtime)
 }
 
 /// Median time of one durable append in the nodes' folder.
-pub(super) fn fdatasync_p50_ms() -> Result<f64, Failure> {
+pub(super) fn fdatasync_p50_ms() -> Result<f64> {
     let place = std::env::temp_dir();
     let failed = |source| io("sync a file in", &place, source);
     let file = tempfile::tempfile_in(&place).map_err(failed)?;
@@ -278,7 +267,5 @@ fn io(doing: &'static str, path: &Path, source: std::io::Error) -> Failure {
 }
 
 fn gone(n: usize) -> Failure {
-    Failure::Bench {
-        reason: format!("node {n} has exited"),
-    }
+    Failure::Bench(format!("node {n} has exited"))
 }

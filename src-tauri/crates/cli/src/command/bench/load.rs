@@ -13,7 +13,7 @@ use tokio::sync::{Mutex, mpsc, oneshot};
 
 use super::cluster::Cluster;
 use crate::command::bench::BenchLedgerArgs;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 
 /// How long a client retries a string that no node acknowledges.
 const ANSWER: Duration = Duration::from_secs(30);
@@ -38,10 +38,7 @@ struct Done {
 }
 
 impl Load {
-    pub(super) async fn run(
-        args: &BenchLedgerArgs,
-        cluster: &mut Cluster,
-    ) -> Result<Self, Failure> {
+    pub(super) async fn run(args: &BenchLedgerArgs, cluster: &mut Cluster) -> Result<Self> {
         let mut connections = Vec::new();
         for n in 0..cluster.size() {
             connections.push(Arc::new(NodeConnection::open(cluster, n).await?));
@@ -113,7 +110,7 @@ async fn write_one(
     connections: &[Arc<NodeConnection>],
     chance: &mut Rng,
     size: usize,
-) -> Result<(Done, Vec<Vec<u8>>), Failure> {
+) -> Result<(Done, Vec<Vec<u8>>)> {
     let mut unknown = Vec::new();
     let first = Instant::now();
     loop {
@@ -129,7 +126,7 @@ async fn write_one(
                 let took = at - began;
                 return Ok((Done { payload, at, took }, unknown));
             }
-            Err(reason) if at - first > ANSWER => return Err(Failure::Bench { reason }),
+            Err(reason) if at - first > ANSWER => return Err(Failure::Bench(reason)),
             Err(_) => {
                 unknown.push(payload);
                 tokio::time::sleep(Duration::from_millis(1)).await;
@@ -157,7 +154,7 @@ struct NodeConnection {
 }
 
 impl NodeConnection {
-    async fn open(cluster: &Cluster, n: usize) -> Result<Self, Failure> {
+    async fn open(cluster: &Cluster, n: usize) -> Result<Self> {
         let lane = Self {
             sender: Mutex::new(None),
             waiting: Arc::default(),
@@ -167,11 +164,9 @@ impl NodeConnection {
         Ok(lane)
     }
 
-    async fn reopen(&self, cluster: &Cluster, n: usize) -> Result<(), Failure> {
+    async fn reopen(&self, cluster: &Cluster, n: usize) -> Result<()> {
         let (address, device) = cluster.endpoint(n);
-        let failed = |what: String| Failure::Bench {
-            reason: format!("node {n} accepts no entries: {what}"),
-        };
+        let failed = |what: String| Failure::Bench(format!("node {n} accepts no entries: {what}"));
         let device = device
             .parse()
             .map_err(|_| failed("its device id is not valid".to_owned()))?;

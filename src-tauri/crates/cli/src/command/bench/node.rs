@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 
 use crate::command::bench::BenchNodeArgs;
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 
 /// State of a node.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -27,7 +27,7 @@ pub(super) struct State {
     pub(super) cpu_ms: u64,
 }
 
-pub(crate) async fn node(root: &Path, args: BenchNodeArgs) -> Result<ExitCode, Failure> {
+pub(crate) async fn node(root: &Path, args: BenchNodeArgs) -> Result<ExitCode> {
     let mut lines = BufReader::new(tokio::io::stdin()).lines();
     // The token is not an argument, because every process can read those.
     let token = lines.next_line().await.map_err(Failure::Print)?;
@@ -98,11 +98,9 @@ fn cpu_ms() -> u64 {
     spent.sum::<u64>() / 1_000_000
 }
 
-fn other(text: &str) -> Result<(DeviceId, Vec<std::net::SocketAddr>), Failure> {
+fn other(text: &str) -> Result<(DeviceId, Vec<std::net::SocketAddr>)> {
     let parsed = text
         .split_once('=')
         .and_then(|(device, address)| Some((device.parse().ok()?, vec![address.parse().ok()?])));
-    parsed.ok_or_else(|| Failure::Bench {
-        reason: format!("“{text}” is not DEVICE=ADDR"),
-    })
+    parsed.ok_or_else(|| Failure::Bench(format!("“{text}” is not DEVICE=ADDR")))
 }

@@ -21,7 +21,7 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 use crate::command::status::{advice, troubles};
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{print_error, safe};
 
 #[derive(Debug, Args)]
@@ -98,7 +98,7 @@ impl Prepared {
 }
 
 /// Reads the token and starts logging, so that errors on opening the library are logged.
-pub(super) fn prepare(root: &Path, args: &ApiArgs) -> Result<Prepared, Failure> {
+pub(super) fn prepare(root: &Path, args: &ApiArgs) -> Result<Prepared> {
     let layout = Layout::new(root);
     let token = Token::read(args.web_token_file.as_ref().unwrap_or(&layout.token()))?;
     let headers = std::env::var("OTEL_EXPORTER_OTLP_HEADERS").unwrap_or_default();
@@ -125,7 +125,7 @@ pub(super) async fn until_told(
     peer: SocketAddr,
     prepared: &Prepared,
     mut signals: StopSignals,
-) -> Result<(), Failure> {
+) -> Result<()> {
     if let Some(path) = &args.web_token_file {
         access::use_admin_token(library.access(), path)?;
     }
@@ -220,7 +220,7 @@ impl Warnings {
     }
 }
 
-async fn listen(address: SocketAddr) -> Result<(TcpListener, SocketAddr), Failure> {
+async fn listen(address: SocketAddr) -> Result<(TcpListener, SocketAddr)> {
     let failed = |source| Failure::CannotListen {
         address: address.to_string(),
         option: "--api",
@@ -232,7 +232,7 @@ async fn listen(address: SocketAddr) -> Result<(TcpListener, SocketAddr), Failur
 }
 
 /// Prints the only line on stdout that is not from the log.
-fn announce(line: &str) -> Result<(), Failure> {
+fn announce(line: &str) -> Result<()> {
     let mut out = std::io::stdout().lock();
     writeln!(out, "{line}")
         .and_then(|()| out.flush())

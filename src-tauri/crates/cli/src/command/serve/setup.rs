@@ -11,7 +11,7 @@ use kinfolio_library::node::{Invitation, JoinError, JoinRefused, NodeError};
 use kinfolio_library::{Founding, LibraryError, device_name, founding};
 
 use crate::command::join::{join_as, read_invitation};
-use crate::failure::Failure;
+use crate::failure::{Failure, Result};
 use crate::output::{print_error, safe};
 
 /// Time between two attempts to read the invitation and to join with it.
@@ -51,7 +51,7 @@ impl SetupArgs {
 
 /// Makes `root` a library, unless it is one. An invitation comes first, so that a founder that has lost its folder can
 /// return to its household.
-pub(super) async fn ensure_library(root: &Path, args: &SetupArgs) -> Result<(), Failure> {
+pub(super) async fn ensure_library(root: &Path, args: &SetupArgs) -> Result<()> {
     match Layout::new(root).expect_library() {
         Err(LibraryError::NotALibrary { .. }) if args.makes_library() => {}
         other => return Ok(other?),
@@ -64,7 +64,7 @@ pub(super) async fn ensure_library(root: &Path, args: &SetupArgs) -> Result<(), 
     }
 }
 
-fn found(root: &Path, names: &Founding) -> Result<(), Failure> {
+fn found(root: &Path, names: &Founding) -> Result<()> {
     founding::found(root, names)?;
     print_error(&safe(&format!(
         "The household {:?} is created in {}; this device is {:?}.",
@@ -76,7 +76,7 @@ fn found(root: &Path, names: &Founding) -> Result<(), Failure> {
 }
 
 /// Tries until the household admits or refuses this device. The file may appear or change in the meantime.
-async fn join(root: &Path, path: &Path, args: &SetupArgs) -> Result<(), Failure> {
+async fn join(root: &Path, path: &Path, args: &SetupArgs) -> Result<()> {
     let mut last_reason = String::new();
     loop {
         let reason = match invitation_in(path)? {
@@ -106,7 +106,7 @@ async fn join(root: &Path, path: &Path, args: &SetupArgs) -> Result<(), Failure>
 }
 
 /// `None` if the file is missing or empty.
-fn invitation_in(path: &Path) -> Result<Option<Invitation>, Failure> {
+fn invitation_in(path: &Path) -> Result<Option<Invitation>> {
     match File::open(path).and_then(read_invitation) {
         Ok(text) if text.trim().is_empty() => Ok(None),
         Ok(text) => match text.parse::<Invitation>() {
