@@ -64,11 +64,14 @@ const NEVER_SHOWN: [(&str, &[&str]); 6] = [
 ];
 
 /// What stands before a code in the sources.
-const BEFORE_CODES: [&str; 6] = [
+const BEFORE_CODES: [&str; 9] = [
     " Code::",
     "StatusCode::",
     "JsonRejection::",
     "Problem::new(",
+    "Problem::bad_request(",
+    "Problem::not_found(",
+    "Problem::unprocessable(",
     "UNKNOWN: &'static str",
     "stopped(",
 ];

@@ -104,7 +104,7 @@ impl Caller {
 }
 
 /// Passes a request on, or returns an error.
-pub(crate) async fn guard(State(app): State<Arc<App>>, request: Request, next: Next) -> Response {
+pub(crate) async fn guard(State(app): State<App>, request: Request, next: Next) -> Response {
     let (mut request, body) = request.into_parts();
     let (client, caller) = match &app.access {
         Access::Local => (

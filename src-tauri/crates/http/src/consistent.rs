@@ -1,11 +1,10 @@
 //! `?consistent=true` for any read route: the response includes everything that any device of the household
 //! acknowledged before the request. Without it, a device responds from its own state.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::{Request, State};
-use axum::http::{Method, StatusCode, Uri};
+use axum::http::{Method, Uri};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::ledger;
@@ -19,11 +18,7 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const PARAMETER: &str = "consistent";
 
 /// Waits if requested, and removes the parameter, so that the routes need not know it.
-pub(crate) async fn wait(
-    State(app): State<Arc<App>>,
-    mut request: Request,
-    next: Next,
-) -> Response {
+pub(crate) async fn wait(State(app): State<App>, mut request: Request, next: Next) -> Response {
     let reads = matches!(*request.method(), Method::GET | Method::HEAD);
     if !reads || !request.uri().path().starts_with("/api/") {
         return next.run(request).await;
@@ -62,7 +57,7 @@ fn taken_out(uri: &Uri) -> Result<Option<(bool, Uri)>, Problem> {
 }
 
 fn bad(detail: &str) -> Problem {
-    Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", detail)
+    Problem::bad_request("bad_parameter", detail)
 }
 
 #[cfg(test)]

@@ -46,7 +46,7 @@ pub(crate) struct Shared {
     folders: FolderView,
 }
 
-pub(crate) fn router() -> Router<Arc<App>> {
+pub(crate) fn router() -> Router<App> {
     ["/dav", "/dav/", "/dav/{*path}"]
         .into_iter()
         .fold(Router::new(), |router, path| {
@@ -55,7 +55,7 @@ pub(crate) fn router() -> Router<Arc<App>> {
 }
 
 async fn answer(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     Extension(client): Extension<Client>,
     request: Request,
 ) -> Response {
@@ -74,7 +74,7 @@ async fn answer(
     response
 }
 
-async fn handle(app: Arc<App>, client: &Client, request: Request) -> Result<Response, Problem> {
+async fn handle(app: App, client: &Client, request: Request) -> Result<Response, Problem> {
     phones::are_allowed(&app.library)
         .then_some(())
         .ok_or(PhoneError::Off)?;

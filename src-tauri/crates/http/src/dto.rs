@@ -81,3 +81,8 @@ pub fn moment(ms: i64) -> String {
         .unwrap_or(Timestamp::UNIX_EPOCH)
         .to_string()
 }
+
+/// Converts each item of a list.
+pub(crate) fn bodies<T, B: From<T>>(items: impl IntoIterator<Item = T>) -> Vec<B> {
+    items.into_iter().map(B::from).collect()
+}

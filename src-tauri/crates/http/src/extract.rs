@@ -51,7 +51,7 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
         .await;
         let read = read.map_err(|_| {
             let detail = "the request's body did not arrive within a minute: send it again";
-            Problem::new(StatusCode::BAD_REQUEST, "bad_body", detail)
+            Problem::bad_request("bad_body", detail)
         })?;
         match read {
             Err(rejection) if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE => {
@@ -113,11 +113,7 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Query<T> {
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
         match axum::extract::Query::<T>::from_request_parts(parts, state).await {
             Ok(axum::extract::Query(value)) => Ok(Self(value)),
-            Err(rejection) => Err(Problem::new(
-                StatusCode::BAD_REQUEST,
-                "bad_parameter",
-                rejection.body_text(),
-            )),
+            Err(rejection) => Err(Problem::bad_request("bad_parameter", rejection.body_text())),
         }
     }
 }
@@ -132,17 +128,12 @@ impl<T: Named, S: Send + Sync> FromRequestParts<S> for Segment<T> {
         let text = match axum::extract::Path::<String>::from_request_parts(parts, state).await {
             Ok(axum::extract::Path(text)) => text,
             Err(rejection) => {
-                return Err(Problem::new(
-                    StatusCode::BAD_REQUEST,
-                    "bad_path",
-                    rejection.body_text(),
-                ));
+                return Err(Problem::bad_request("bad_path", rejection.body_text()));
             }
         };
         match text.parse() {
             Ok(value) => Ok(Self(value)),
-            Err(_) => Err(Problem::new(
-                StatusCode::NOT_FOUND,
+            Err(_) => Err(Problem::not_found(
                 T::UNKNOWN,
                 format!("{text:?} is not a valid {}", T::WHAT),
             )),
@@ -159,11 +150,7 @@ impl<T: DeserializeOwned + Send, S: Send + Sync> FromRequestParts<S> for Segment
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
         match axum::extract::Path::<T>::from_request_parts(parts, state).await {
             Ok(axum::extract::Path(values)) => Ok(Self(values)),
-            Err(rejection) => Err(Problem::new(
-                StatusCode::BAD_REQUEST,
-                "bad_path",
-                rejection.body_text(),
-            )),
+            Err(rejection) => Err(Problem::bad_request("bad_path", rejection.body_text())),
         }
     }
 }

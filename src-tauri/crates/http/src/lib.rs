@@ -30,7 +30,7 @@ use std::any::Any;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use axum::extract::{DefaultBodyLimit, Request};
+use axum::extract::{DefaultBodyLimit, FromRef, Request};
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
@@ -47,8 +47,17 @@ pub use problem::Problem;
 /// Maximum size of a JSON body. Uploads have their own limit.
 const JSON_BYTES_MAX: usize = 16 << 20;
 
-/// State shared by all handlers.
-pub(crate) struct App {
+/// State shared by all handlers. Most of them take only its [`Library`].
+#[derive(Clone, derive_more::Deref)]
+pub(crate) struct App(Arc<Shared>);
+
+impl FromRef<App> for Library {
+    fn from_ref(app: &App) -> Self {
+        app.library.clone()
+    }
+}
+
+pub(crate) struct Shared {
     pub(crate) library: Library,
     pub(crate) access: Access,
     pub(crate) throttle: access::throttle::Throttle,
@@ -76,12 +85,12 @@ pub fn openapi() -> serde_json::Value {
 
 /// The API and the web UI of `library`, with access control by `access`.
 pub fn router(library: Library, access: Access) -> Router {
-    let app = Arc::new(App {
+    let app = App(Arc::new(Shared {
         library,
         access,
         throttle: access::throttle::Throttle::default(),
         dav: dav::Shared::default(),
-    });
+    }));
     let (api, declared) = routes::all().split_for_parts();
     let docs = SwaggerUi::new("/docs").config(Config::from("/openapi.json"));
     api.merge(docs)
@@ -140,7 +149,7 @@ fn panicked(cause: &(dyn Any + Send)) -> Response {
         .unwrap_or("unknown");
     tracing::error!(cause, "a request panicked");
     let detail = "this request failed because of an error in Kinfolio: try again, and see the log in the library's folder for details";
-    Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail).into_response()
+    Problem::internal(detail).into_response()
 }
 
 /// Adds the headers that every response has.

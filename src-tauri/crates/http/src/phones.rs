@@ -43,19 +43,19 @@ pub(crate) async fn sender(app: &App, client: &Client, token: &str) -> Result<Se
 }
 
 /// The routes of Immich's protocol.
-pub(crate) fn immich(app: &Arc<App>) -> Router<Arc<App>> {
+pub(crate) fn immich(app: &App) -> Router<App> {
     kinfolio_immich::router(app.library.clone())
-        .route_layer(middleware::from_fn_with_state(Arc::clone(app), add_gate))
+        .route_layer(middleware::from_fn_with_state(app.clone(), add_gate))
 }
 
 async fn add_gate(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     Extension(client): Extension<Client>,
     mut request: Request,
     next: Next,
 ) -> Response {
     let gate: Gate = Arc::new(move |token| {
-        let (app, client) = (Arc::clone(&app), client.clone());
+        let (app, client) = (app.clone(), client.clone());
         let refusal = |problem: Problem| {
             Refusal(
                 StatusCode::from_u16(problem.status).unwrap_or(StatusCode::FORBIDDEN),
@@ -85,7 +85,7 @@ async fn only_for_phones(request: Request, next: Next) -> Response {
         "/" => axum::response::Redirect::temporary("/phone").into_response(),
         _ => {
             let detail = "this port is only for the uploads of phones: scan a phone's QR code in Kinfolio's settings";
-            Problem::new(StatusCode::NOT_FOUND, "not_found", detail).into_response()
+            Problem::not_found("not_found", detail).into_response()
         }
     }
 }

@@ -62,6 +62,22 @@ impl Problem {
         }
     }
 
+    pub(crate) fn bad_request(code: &str, detail: impl Into<String>) -> Self {
+        Self::new(StatusCode::BAD_REQUEST, code, detail)
+    }
+
+    pub(crate) fn not_found(code: &str, detail: impl Into<String>) -> Self {
+        Self::new(StatusCode::NOT_FOUND, code, detail)
+    }
+
+    pub(crate) fn unprocessable(code: &str, detail: impl Into<String>) -> Self {
+        Self::new(StatusCode::UNPROCESSABLE_ENTITY, code, detail)
+    }
+
+    pub(crate) fn internal(detail: impl Into<String>) -> Self {
+        Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)
+    }
+
     fn of(code: Code, error: &dyn Error) -> Self {
         let status = match code {
             Code::NotFound(_) => StatusCode::NOT_FOUND,
@@ -92,35 +108,16 @@ impl From<AccessError> for Problem {
     }
 }
 
-impl From<LinkError> for Problem {
-    fn from(error: LinkError) -> Self {
-        Self::of(error.code(), &error)
-    }
+macro_rules! problem_from {
+    ($($error:ty),*) => {$(
+        impl From<$error> for Problem {
+            fn from(error: $error) -> Self {
+                Self::of(error.code(), &error)
+            }
+        }
+    )*};
 }
-
-impl From<PhoneError> for Problem {
-    fn from(error: PhoneError) -> Self {
-        Self::of(error.code(), &error)
-    }
-}
-
-impl From<WatchError> for Problem {
-    fn from(error: WatchError) -> Self {
-        Self::of(error.code(), &error)
-    }
-}
-
-impl From<StreetsError> for Problem {
-    fn from(error: StreetsError) -> Self {
-        Self::of(error.code(), &error)
-    }
-}
-
-impl From<ResumeError> for Problem {
-    fn from(error: ResumeError) -> Self {
-        Self::of(error.code(), &error)
-    }
-}
+problem_from!(LinkError, PhoneError, WatchError, StreetsError, ResumeError);
 
 impl From<LibraryError> for Problem {
     fn from(error: LibraryError) -> Self {

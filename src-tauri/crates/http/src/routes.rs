@@ -36,8 +36,6 @@ mod visits;
 mod watched;
 mod webhooks;
 
-use std::sync::Arc;
-
 use utoipa::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -45,7 +43,7 @@ use utoipa_axum::routes;
 use crate::{App, Description};
 
 /// Every route of the API.
-pub(crate) fn all() -> OpenApiRouter<Arc<App>> {
+pub(crate) fn all() -> OpenApiRouter<App> {
     OpenApiRouter::with_openapi(Description::openapi())
         .routes(routes!(files::upload))
         .routes(routes!(uploads::create_upload, uploads::upload_options))

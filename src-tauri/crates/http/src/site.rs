@@ -50,8 +50,7 @@ pub(crate) async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Respo
     });
     match found {
         Some((path, file)) => answer(path, &headers, file),
-        None if path.is_empty() => Problem::new(
-            StatusCode::NOT_FOUND,
+        None if path.is_empty() => Problem::not_found(
             "no_ui",
             "this build has no web UI: run `make`, then build Kinfolio again",
         )
@@ -62,7 +61,7 @@ pub(crate) async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Respo
 
 fn unknown(uri: &Uri) -> Response {
     let detail = format!("there is nothing at {}: check the address", uri.path());
-    Problem::new(StatusCode::NOT_FOUND, "not_found", detail).into_response()
+    Problem::not_found("not_found", detail).into_response()
 }
 
 fn answer(path: &str, headers: &HeaderMap, file: rust_embed::EmbeddedFile) -> Response {

@@ -104,11 +104,11 @@ pub(crate) async fn create(library: &Library, new: NewWebhook) -> Result<Webhook
         let detail = format!(
             "a webhook needs a name of 1 to {NAME_CHARS_MAX} letters, digits, - and _: choose another"
         );
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_webhook", detail));
+        return Err(Problem::bad_request("bad_webhook", detail));
     }
     if !is_allowed(&new.url) {
         let detail = "a webhook needs an address that begins with http:// or https:// and is not link-local: correct it";
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_webhook", detail));
+        return Err(Problem::bad_request("bad_webhook", detail));
     }
     let known = all(library);
     if known.contains_key(&new.name) {
@@ -146,11 +146,7 @@ pub(crate) async fn remove(library: &Library, name: &str) -> Result<(), Problem>
     if !all(library).contains_key(name) {
         let detail =
             format!("there is no webhook with the name {name:?}: `kinfolio webhooks` lists them");
-        return Err(Problem::new(
-            StatusCode::NOT_FOUND,
-            "webhook_unknown",
-            detail,
-        ));
+        return Err(Problem::not_found("webhook_unknown", detail));
     }
     Ok(secrets::set(library.access(), &format!("{SECRETS}{name}"), None).await?)
 }

@@ -32,7 +32,7 @@ const PROPERTIES_MAX: (usize, usize, usize) = (2000, 32, 2000);
 
 #[derive(Clone)]
 pub(super) struct Tree {
-    pub(super) app: Arc<App>,
+    pub(super) app: App,
     pub(super) sender: Sender,
     /// The time that the request gives for its file.
     pub(super) modified: Option<SystemTime>,

@@ -110,17 +110,11 @@ impl From<Adjustments> for AdjustmentsBody {
 }
 
 impl From<Tone> for ToneBody {
-    fn from(
-        Tone {
-            black,
-            white,
-            gamma,
-        }: Tone,
-    ) -> Self {
+    fn from(tone: Tone) -> Self {
         Self {
-            black,
-            white,
-            gamma: f64::from(gamma) / 100.0,
+            black: tone.black,
+            white: tone.white,
+            gamma: f64::from(tone.gamma) / 100.0,
         }
     }
 }

@@ -1,6 +1,5 @@
 //! Exports: their photos and progress.
 
-use axum::http::StatusCode;
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::export::{self, Format, Job, JobState};
 use kinfolio_library::import::path_text;
@@ -94,7 +93,7 @@ impl TryFrom<FormatBody> for Format {
             })),
             _ => {
                 let detail = "a size needs the format jpeg and at least 1 pixel: correct it, or leave it out";
-                Err(Problem::new(StatusCode::BAD_REQUEST, "bad_size", detail))
+                Err(Problem::bad_request("bad_size", detail))
             }
         }
     }
@@ -102,6 +101,7 @@ impl TryFrom<FormatBody> for Format {
 
 selection_body! {
     /// The photos to list, selected by ids or by a query.
+    #[derive(Default)]
     pub struct ListBody {
         /// Whether files that belong together, such as a Live Photo and its video, are one photo.
         #[serde(default)]

@@ -117,7 +117,8 @@ pub enum RoleBody {
 }
 
 /// Result of a change of the household.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema, derive_more::From)]
+#[from(kinfolio_library::edit::CommitState)]
 pub struct HouseholdChanged {
     /// Whether it is in the chain.
     pub state: State,

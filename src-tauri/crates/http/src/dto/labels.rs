@@ -162,7 +162,8 @@ pub struct SavedSearch {
 }
 
 /// The result of defining a field or search.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema, derive_more::From)]
+#[from(kinfolio_library::edit::CommitState)]
 pub struct Defined {
     /// Whether the definition is in the chain.
     pub state: State,

@@ -147,17 +147,11 @@ pub struct RecognitionChange {
 }
 
 impl From<RecognitionChange> for people::RecognitionChange {
-    fn from(
-        RecognitionChange {
-            faces,
-            things,
-            text,
-        }: RecognitionChange,
-    ) -> Self {
+    fn from(change: RecognitionChange) -> Self {
         Self {
-            faces,
-            things,
-            text,
+            faces: change.faces,
+            things: change.things,
+            text: change.text,
         }
     }
 }

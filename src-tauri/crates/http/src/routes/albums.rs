@@ -1,16 +1,15 @@
 //! Albums: their settings, and their photos in order.
 
-use std::sync::Arc;
 use std::time::Instant;
 
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::albums;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
+use kinfolio_library::{Library, albums};
 
 use super::search::{LIMIT_DEFAULT, bounded};
-use crate::App;
 use crate::dto::albums::{AlbumChange, Albums, PageParams, ReorderBody};
+use crate::dto::bodies;
 use crate::dto::items::GroupParams;
 use crate::dto::labels::Defined;
 use crate::dto::search::SearchResults;
@@ -26,14 +25,10 @@ use crate::problem::Problem;
     responses((status = 200, body = Albums))
 )]
 pub(crate) async fn albums(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<GroupParams>,
 ) -> Result<Json<Albums>, Problem> {
-    let albums = albums::list(&app.library, params.group)
-        .await?
-        .into_iter()
-        .map(Into::into)
-        .collect();
+    let albums = bodies(albums::list(&library, params.group).await?);
     Ok(Json(Albums { albums }))
 }
 
@@ -48,7 +43,7 @@ pub(crate) async fn albums(
     responses((status = 200, body = SearchResults))
 )]
 pub(crate) async fn album_photos(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
     Query(params): Query<PageParams>,
 ) -> Result<Json<SearchResults>, Problem> {
@@ -56,7 +51,7 @@ pub(crate) async fn album_photos(
         Instant::now(),
         bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?,
     );
-    let found = albums::page(&app.library, &name, params.from as usize, limit).await?;
+    let found = albums::page(&library, &name, params.from as usize, limit).await?;
     Ok(Json(SearchResults::new(found, begun)))
 }
 
@@ -69,14 +64,12 @@ pub(crate) async fn album_photos(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn change_album(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<AlbumChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = albums::change(&app.library, &name, body.into())
-        .await?
-        .into();
-    Ok(Json(Defined { state }))
+    let state = albums::change(&library, &name, body.into()).await?;
+    Ok(Json(state.into()))
 }
 
 /// Moves photos within an album
@@ -90,17 +83,11 @@ pub(crate) async fn change_album(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn reorder_album(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<ReorderBody>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = albums::reorder(
-        &app.library,
-        &name,
-        body.ids.into_iter().collect(),
-        body.before,
-    )
-    .await?
-    .into();
-    Ok(Json(Defined { state }))
+    let state =
+        albums::reorder(&library, &name, body.ids.into_iter().collect(), body.before).await?;
+    Ok(Json(state.into()))
 }

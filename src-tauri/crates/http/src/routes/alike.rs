@@ -1,13 +1,11 @@
 //! Photos that look alike: list the groups, and keep the best of one.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
+use kinfolio_library::Library;
 use kinfolio_library::alike::{self, GROUPS_MAX};
 
 use super::search::bounded;
-use crate::App;
 use crate::dto::alike::{AlikeBody, AlikeParams, GroupBody, KeepBody};
 use crate::dto::change::EditsDone;
 use crate::extract::{self, Query};
@@ -25,12 +23,12 @@ const LIMIT_DEFAULT: u32 = 50;
     responses((status = 200, body = AlikeBody))
 )]
 pub(crate) async fn groups(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<AlikeParams>,
 ) -> Result<Json<AlikeBody>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, GROUPS_MAX as u32)?;
     let skip = params.skip.unwrap_or(0) as usize;
-    let found = alike::groups(&app.library, skip, limit, params.group).await?;
+    let found = alike::groups(&library, skip, limit, params.group).await?;
     Ok(Json(AlikeBody {
         total: found.total as u64,
         groups: found.groups.iter().map(GroupBody::from).collect(),
@@ -48,9 +46,9 @@ pub(crate) async fn groups(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn keep_best(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let done = alike::keep(&app.library, body.keep, body.others, body.group).await?;
+    let done = alike::keep(&library, body.keep, body.others, body.group).await?;
     Ok(Json(done.into()))
 }

@@ -2,13 +2,12 @@
 //! they need the token itself, as changing the backup does.
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use axum::extract::{FromRef, State};
 use axum::http::StatusCode;
 use axum::{Extension, Json};
 use kinfolio_library::backup::setup;
-use kinfolio_library::{Code, LibraryError};
+use kinfolio_library::{Code, Library, LibraryError};
 use serde::Deserialize;
 use utoipa::IntoParams;
 use utoipa_axum::router::OpenApiRouter;
@@ -24,8 +23,8 @@ use crate::problem::Problem;
 #[derive(Clone)]
 pub(crate) struct Root(pub(crate) PathBuf);
 
-impl FromRef<Arc<App>> for Root {
-    fn from_ref(app: &Arc<App>) -> Self {
+impl FromRef<App> for Root {
+    fn from_ref(app: &App) -> Self {
         Self(app.library.layout().root().to_owned())
     }
 }
@@ -85,11 +84,7 @@ async fn backup_folder(
         return Ok(Json(folder.into()));
     }
     let detail = "this folder cannot be opened: give its whole path, and connect its disk";
-    Err(Problem::new(
-        StatusCode::BAD_REQUEST,
-        "bucket_missing",
-        detail,
-    ))
+    Err(Problem::bad_request("bucket_missing", detail))
 }
 
 #[derive(Deserialize, IntoParams)]
@@ -133,13 +128,13 @@ async fn test_backup(
     responses((status = 200, body = BackupTested))
 )]
 pub(crate) async fn prepare_backup(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<BackupLocation>,
 ) -> Result<Json<BackupTested>, Problem> {
     caller.expect_token()?;
     let tested = setup::prepare(
-        app.library.backup(),
+        library.backup(),
         &body.bucket,
         body.credentials.map(Into::into),
     )

@@ -1,14 +1,11 @@
 //! The photos that have changed since a height.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::changes;
+use kinfolio_library::{Library, changes};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use crate::App;
 use crate::event::ChangesBody;
 use crate::extract::Query;
 use crate::problem::Problem;
@@ -41,10 +38,10 @@ pub(crate) struct ChangesParams {
     responses((status = 200, body = ChangesBody))
 )]
 pub(crate) async fn changes(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<ChangesParams>,
 ) -> Result<Json<ChangesBody>, Problem> {
     let limit = super::search::bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
-    let changes = changes::since(&app.library, params.since.unwrap_or(0), limit).await?;
+    let changes = changes::since(&library, params.since.unwrap_or(0), limit).await?;
     Ok(Json(ChangesBody::from(&changes)))
 }

@@ -1,16 +1,13 @@
 //! Changes of many photos at once.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
-use axum::http::StatusCode;
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::edit::{self, CommitState, Selection};
-use kinfolio_library::{file_names, purge};
+use kinfolio_library::{Library, file_names, purge};
 
-use crate::App;
 use crate::dto;
+use crate::dto::bodies;
 use crate::dto::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
 use crate::dto::foreseen::PurgeForeseen;
 use crate::dto::names::{NamesBody, NamesFound};
@@ -48,13 +45,13 @@ impl From<edit::Done> for EditsDone {
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn apply(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<EditsBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
-    let done = edit::apply(&app.library, selection, body.change.try_into()?).await?;
+    let done = edit::apply(&library, selection, body.change.try_into()?).await?;
     let unchanged =
-        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&app.library).await?;
+        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&library).await?;
     Ok(Json(EditsDone {
         unchanged,
         ..done.into()
@@ -72,13 +69,12 @@ pub(crate) async fn apply(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn shift(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<ShiftBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let done =
-        kinfolio_library::shift::apply(&app.library, selection, i64::from(body.seconds) * 1000)
-            .await?;
+        kinfolio_library::shift::apply(&library, selection, i64::from(body.seconds) * 1000).await?;
     Ok(Json(done.into()))
 }
 
@@ -94,11 +90,11 @@ pub(crate) async fn shift(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn purge(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<PurgeBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
-    let done = purge::purge(&app.library, selection, body.last_copies).await?;
+    let done = purge::purge(&library, selection, body.last_copies).await?;
     Ok(Json(done.into()))
 }
 
@@ -112,11 +108,11 @@ pub(crate) async fn purge(
     responses((status = 200, body = PurgeForeseen))
 )]
 pub(crate) async fn foresee_purge(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<PurgeBody>,
 ) -> Result<Json<PurgeForeseen>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
-    let foreseen = purge::consequences(&app.library, selection).await?;
+    let foreseen = purge::consequences(&library, selection).await?;
     Ok(Json(foreseen.into()))
 }
 
@@ -131,12 +127,12 @@ pub(crate) async fn foresee_purge(
     responses((status = 200, body = NamesFound))
 )]
 pub(crate) async fn names(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<NamesBody>,
 ) -> Result<Json<NamesFound>, Problem> {
     let called =
-        file_names::find_by_name(app.library.searcher(), body.names, body.query.as_deref()).await?;
-    let names = called.into_iter().map(Into::into).collect();
+        file_names::find_by_name(library.searcher(), body.names, body.query.as_deref()).await?;
+    let names = bodies(called);
     Ok(Json(NamesFound { names }))
 }
 
@@ -157,8 +153,7 @@ pub(super) fn selected(
         }),
         _ => {
             let detail = "select the photos either by `ids`, or by `query` and optionally `except`";
-            let status = StatusCode::UNPROCESSABLE_ENTITY;
-            Err(Problem::new(status, "bad_body", detail))
+            Err(Problem::unprocessable("bad_body", detail))
         }
     }
 }

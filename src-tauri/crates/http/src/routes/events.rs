@@ -2,7 +2,6 @@
 
 use std::convert::Infallible;
 use std::future::ready;
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Extension;
@@ -52,7 +51,7 @@ pub(crate) struct EventsParams {
     responses((status = 200, description = "Events", body = String, content_type = "text/event-stream"))
 )]
 pub(crate) async fn stream(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     Extension(caller): Extension<Caller>,
     Query(params): Query<EventsParams>,
     headers: HeaderMap,

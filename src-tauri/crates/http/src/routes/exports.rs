@@ -1,20 +1,17 @@
 //! Exports to a folder of this machine, only for its own window and command line.
 
-use std::sync::Arc;
-
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use kinfolio_library::LibraryError;
 use kinfolio_library::export::{
     self, ExportError, ExportId, ListRequest, Request, Separators, TEMPLATE, Template,
 };
+use kinfolio_library::{Library, LibraryError};
 
 use super::edits::selected;
 use super::imports::absolute;
-use crate::App;
 use crate::access::Caller;
 use crate::dto::export::{ExportBody, ExportJob, Exports, ListBody};
 use crate::extract::{self, Segment};
@@ -31,11 +28,11 @@ use crate::problem::Problem;
     responses((status = 200, body = Exports))
 )]
 pub(crate) async fn exports(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Exports>, Problem> {
     local_only(&caller)?;
-    let exports = export::list(app.library.exporter());
+    let exports = export::list(library.exporter());
     let exports = exports.iter().map(ExportJob::from).collect();
     Ok(Json(Exports { exports }))
 }
@@ -53,7 +50,7 @@ pub(crate) async fn exports(
     )
 )]
 pub(crate) async fn start_export(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<ExportBody>,
 ) -> Result<(StatusCode, Json<ExportJob>), Problem> {
@@ -68,7 +65,7 @@ pub(crate) async fn start_export(
         adobe_names: body.adobe_names,
         embed: body.embed,
     };
-    let job = export::start(app.library.exporter(), request).await?;
+    let job = export::start(library.exporter(), request).await?;
     Ok((StatusCode::ACCEPTED, Json(ExportJob::from(&job))))
 }
 
@@ -81,15 +78,12 @@ pub(crate) async fn start_export(
     responses((status = 200, body = ExportJob))
 )]
 pub(crate) async fn export_job(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
     local_only(&caller)?;
-    Ok(Json(ExportJob::from(&export::get(
-        app.library.exporter(),
-        id,
-    )?)))
+    Ok(Json(ExportJob::from(&export::get(library.exporter(), id)?)))
 }
 
 /// Cancels an export; files already written stay
@@ -101,12 +95,12 @@ pub(crate) async fn export_job(
     responses((status = 200, body = ExportJob))
 )]
 pub(crate) async fn cancel_export(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
     local_only(&caller)?;
-    let job = export::cancel(app.library.exporter(), id).await?;
+    let job = export::cancel(library.exporter(), id).await?;
     Ok(Json(ExportJob::from(&job)))
 }
 
@@ -124,7 +118,7 @@ pub(crate) async fn cancel_export(
     )
 )]
 pub(crate) async fn photo_list(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<ListBody>,
 ) -> Result<Response, Problem> {
@@ -138,10 +132,10 @@ pub(crate) async fn photo_list(
     };
     if let Some(to) = body.to {
         local_only(&caller)?;
-        export::write_photo_list(app.library.exporter(), request, &absolute(&to)?).await?;
+        export::write_photo_list(library.exporter(), request, &absolute(&to)?).await?;
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    let list = export::photo_list(app.library.exporter(), request)?;
+    let list = export::photo_list(library.exporter(), request)?;
     let headers = [
         (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
         (

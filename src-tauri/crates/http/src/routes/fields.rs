@@ -1,14 +1,10 @@
 //! Custom fields and saved searches.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::{Path, State};
-use kinfolio_library::LibraryError;
-use kinfolio_library::edit::CommitState;
+use kinfolio_library::Library;
 use kinfolio_library::fields;
 
-use crate::App;
 use crate::dto::labels::{Defined, FieldBody, FieldChange, Fields, SavedSearch, Searches};
 use crate::extract;
 use crate::problem::Problem;
@@ -20,9 +16,9 @@ use crate::problem::Problem;
     tag = "organise",
     responses((status = 200, body = Fields))
 )]
-pub(crate) async fn fields(State(app): State<Arc<App>>) -> Result<Json<Fields>, Problem> {
-    let known = fields::list(&app.library).await?;
-    let offered = fields::offered(&app.library).await?;
+pub(crate) async fn fields(State(library): State<Library>) -> Result<Json<Fields>, Problem> {
+    let known = fields::list(&library).await?;
+    let offered = fields::offered(&library).await?;
     Ok(Json(Fields {
         fields: known.into_iter().map(FieldBody::from).collect(),
         offered: offered.into_iter().map(FieldBody::from).collect(),
@@ -37,11 +33,11 @@ pub(crate) async fn fields(State(app): State<Arc<App>>) -> Result<Json<Fields>, 
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn define_field(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<FieldBody>,
 ) -> Result<Json<Defined>, Problem> {
     let of = body.of.with(body.choices);
-    defined(fields::define(&app.library, &body.name, of).await)
+    Ok(Json(fields::define(&library, &body.name, of).await?.into()))
 }
 
 /// Changes the type of a field; existing values stay
@@ -53,12 +49,12 @@ pub(crate) async fn define_field(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn change_field(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
     extract::Json(body): extract::Json<FieldChange>,
 ) -> Result<Json<Defined>, Problem> {
     let of = body.of.with(body.choices);
-    defined(fields::change(&app.library, &name, of).await)
+    Ok(Json(fields::change(&library, &name, of).await?.into()))
 }
 
 /// Removes a field; its values show again if a field with the same name is defined
@@ -70,10 +66,10 @@ pub(crate) async fn change_field(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn remove_field(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
 ) -> Result<Json<Defined>, Problem> {
-    defined(fields::remove(&app.library, &name).await)
+    Ok(Json(fields::remove(&library, &name).await?.into()))
 }
 
 /// Lists the household's saved searches
@@ -83,8 +79,8 @@ pub(crate) async fn remove_field(
     tag = "organise",
     responses((status = 200, body = Searches))
 )]
-pub(crate) async fn searches(State(app): State<Arc<App>>) -> Json<Searches> {
-    let searches = fields::searches(&app.library).into_iter();
+pub(crate) async fn searches(State(library): State<Library>) -> Json<Searches> {
+    let searches = fields::searches(&library).into_iter();
     let searches = searches.map(|(name, query)| SavedSearch { name, query });
     Json(Searches {
         searches: searches.collect(),
@@ -99,10 +95,14 @@ pub(crate) async fn searches(State(app): State<Arc<App>>) -> Json<Searches> {
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn save_search(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<SavedSearch>,
 ) -> Result<Json<Defined>, Problem> {
-    defined(fields::save_search(&app.library, &body.name, body.query).await)
+    Ok(Json(
+        fields::save_search(&library, &body.name, body.query)
+            .await?
+            .into(),
+    ))
 }
 
 /// Deletes a saved search
@@ -114,13 +114,8 @@ pub(crate) async fn save_search(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn forget_search(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
 ) -> Result<Json<Defined>, Problem> {
-    defined(fields::forget_search(&app.library, &name).await)
-}
-
-fn defined(settled: Result<CommitState, LibraryError>) -> Result<Json<Defined>, Problem> {
-    let state = settled?.into();
-    Ok(Json(Defined { state }))
+    Ok(Json(fields::forget_search(&library, &name).await?.into()))
 }

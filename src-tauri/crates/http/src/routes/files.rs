@@ -2,7 +2,6 @@
 
 mod form;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Json;
@@ -13,6 +12,7 @@ use bytes::BytesMut;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use kinfolio_library::Library;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::messages::united;
 use kinfolio_library::upload::{self, Upload};
@@ -20,7 +20,6 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::App;
 use crate::dto::State as CommitState;
 use crate::dto::said::SaidBody;
 use crate::extract::Query;
@@ -147,7 +146,7 @@ impl From<upload::Uploaded> for Uploaded {
     )
 )]
 pub(crate) async fn upload(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<UploadParams>,
     headers: HeaderMap,
     body: Body,
@@ -155,11 +154,7 @@ pub(crate) async fn upload(
     let boundary = form::boundary(&headers);
     if params.name.is_none() && boundary.is_none() {
         let detail = "the file has no name: give one in the parameter `name`";
-        return Err(Problem::new(
-            StatusCode::BAD_REQUEST,
-            "bad_parameter",
-            detail,
-        ));
+        return Err(Problem::bad_request("bad_parameter", detail));
     }
     let lengths = lengths(params.beside.as_deref().unwrap_or_default())?;
     let about = Upload {
@@ -172,8 +167,8 @@ pub(crate) async fn upload(
         ..Upload::default()
     };
     let stored = match boundary {
-        Some(boundary) => form::store(&app.library, about, body, boundary).await?,
-        None => vec![store(&app, about, &lengths, body).await?],
+        Some(boundary) => form::store(&library, about, body, boundary).await?,
+        None => vec![store(&library, about, &lengths, body).await?],
     };
     let status = match stored.iter().any(|done| done.new) {
         true => StatusCode::CREATED,
@@ -182,7 +177,7 @@ pub(crate) async fn upload(
     let mut results = stored.into_iter().map(Uploaded::from);
     let first = results.next().ok_or_else(|| {
         let detail = "the form has no file: add one, for example with `curl -F file=@photo.jpg`";
-        Problem::new(StatusCode::BAD_REQUEST, "bad_body", detail)
+        Problem::bad_request("bad_body", detail)
     })?;
     let others = results.collect();
     Ok((status, Json(Uploaded { others, ..first })))
@@ -190,7 +185,7 @@ pub(crate) async fn upload(
 
 /// Stores a body that has sidecars of these lengths, and then the file.
 async fn store(
-    app: &App,
+    library: &Library,
     about: Upload,
     lengths: &[usize],
     body: Body,
@@ -198,7 +193,7 @@ async fn store(
     let mut body = body.into_data_stream().map_err(std::io::Error::other);
     let (beside, begun) = beside(&mut body, lengths).await?;
     let mut bytes = stream::iter(begun.map(Ok)).chain(body);
-    let stored = upload::store(app.library.ingest(), Upload { beside, ..about }, &mut bytes).await;
+    let stored = upload::store(library.ingest(), Upload { beside, ..about }, &mut bytes).await;
     if stored.is_err() {
         read_on(bytes).await;
     }
@@ -230,7 +225,7 @@ fn lengths(text: &str) -> Result<Vec<usize>, Problem> {
             "beside is {text:?}; it must be a comma-separated list of lengths in bytes, {} MiB together at most",
             BESIDE_BYTES_MAX >> 20
         );
-        Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", detail)
+        Problem::bad_request( "bad_parameter", detail)
     })
 }
 
@@ -246,7 +241,7 @@ async fn beside(
         let Some(Ok(piece)) = body.next().await else {
             let detail =
                 "the body ended within the sidecars that `beside` announces: send it again";
-            return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_body", detail));
+            return Err(Problem::bad_request("bad_body", detail));
         };
         begun.extend_from_slice(&piece);
     }

@@ -1,17 +1,14 @@
 //! Health check and metrics.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
-use kinfolio_library::household;
 use kinfolio_library::node::engine::VotingStatus;
+use kinfolio_library::{Library, household};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::App;
 use crate::problem::Problem;
 
 /// The result of the health check.
@@ -47,9 +44,9 @@ pub(crate) async fn healthz() -> Json<Health> {
     tag = "health",
     responses((status = 200, body = Health), (status = 503, response = Problem))
 )]
-pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Json<Health>, Problem> {
-    let reason = match household::status(&app.library).standing {
-        _ if app.library.closing().is_cancelled() => "it is stopping",
+pub(crate) async fn readyz(State(library): State<Library>) -> Result<Json<Health>, Problem> {
+    let reason = match household::status(&library).standing {
+        _ if library.closing().is_cancelled() => "it is stopping",
         VotingStatus::Good => return Ok(healthz().await),
         VotingStatus::Healing => "it is repairing its ledger, or its library was copied",
         VotingStatus::Removed => "it was removed from the household",
@@ -74,8 +71,8 @@ pub(crate) async fn readyz(State(app): State<Arc<App>>) -> Result<Json<Health>, 
         (status = 200, body = String, content_type = "text/plain"),
     )
 )]
-pub(crate) async fn metrics(State(app): State<Arc<App>>) -> Result<impl IntoResponse, Problem> {
-    let text = crate::metrics::as_text(&crate::metrics::collect(&app.library).await?);
+pub(crate) async fn metrics(State(library): State<Library>) -> Result<impl IntoResponse, Problem> {
+    let text = crate::metrics::as_text(&crate::metrics::collect(&library).await?);
     Ok((
         [(
             header::CONTENT_TYPE,

@@ -1,6 +1,5 @@
 //! The household's devices and invitations.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State;
@@ -10,11 +9,10 @@ use kinfolio_library::catalog::{Setting, SettingConflict};
 use kinfolio_library::edit::CommitState;
 use kinfolio_library::household::{self, SettingsChange};
 use kinfolio_library::node::{Admission, DeviceId, InvitationId, Role};
-use kinfolio_library::{HouseholdError, LibraryError, backup};
+use kinfolio_library::{HouseholdError, Library, LibraryError, backup};
 use qrcode::render::svg;
 use qrcode::{EcLevel, QrCode};
 
-use crate::App;
 use crate::access::Caller;
 use crate::dto::history::Names;
 use crate::dto::household::{
@@ -37,8 +35,10 @@ const MINUTES_MAX: u32 = 7 * 24 * 60;
     tag = "household",
     responses((status = 200, body = Vec<MemberBody>))
 )]
-pub(crate) async fn devices(State(app): State<Arc<App>>) -> Result<Json<Vec<MemberBody>>, Problem> {
-    let devices = household::devices(&app.library)?;
+pub(crate) async fn devices(
+    State(library): State<Library>,
+) -> Result<Json<Vec<MemberBody>>, Problem> {
+    let devices = household::devices(&library)?;
     Ok(Json(devices.iter().map(MemberBody::new).collect()))
 }
 
@@ -49,11 +49,13 @@ pub(crate) async fn devices(State(app): State<Arc<App>>) -> Result<Json<Vec<Memb
     tag = "household",
     responses((status = 200, body = HouseholdBody))
 )]
-pub(crate) async fn settings(State(app): State<Arc<App>>) -> Result<Json<HouseholdBody>, Problem> {
-    let devices = household::devices(&app.library)?;
-    let status = household::status(&app.library);
-    let settings = household::settings(&app.library);
-    let (conflicts, names) = household::conflicts(&app.library)?;
+pub(crate) async fn settings(
+    State(library): State<Library>,
+) -> Result<Json<HouseholdBody>, Problem> {
+    let devices = household::devices(&library)?;
+    let status = household::status(&library);
+    let settings = household::settings(&library);
+    let (conflicts, names) = household::conflicts(&library)?;
     let names = Names::new(names);
     let conflicts = conflicts.iter();
     let conflicts = conflicts.map(|one| SettingConflictBody::new(one, &names));
@@ -71,11 +73,11 @@ pub(crate) async fn settings(State(app): State<Arc<App>>) -> Result<Json<Househo
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn choose_setting(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<SettingChoice>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
-    let (conflicts, _) = household::conflicts(&app.library)?;
+    let (conflicts, _) = household::conflicts(&library)?;
     let edit = |one: &SettingConflict| {
         let values = one.replaced.iter().chain([&one.kept]);
         let mut edits = values.map(|(_, written)| written.edit);
@@ -89,10 +91,8 @@ pub(crate) async fn choose_setting(
     if matches!(setting, Setting::Bucket | Setting::BucketEncrypted) {
         caller.expect_token()?;
     }
-    let settled = household::choose(&app.library, edit).await?;
-    Ok(Json(HouseholdChanged {
-        state: settled.into(),
-    }))
+    let settled = household::choose(&library, edit).await?;
+    Ok(Json(settled.into()))
 }
 
 /// Changes the household's settings
@@ -106,7 +106,7 @@ pub(crate) async fn choose_setting(
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn change_settings(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<HouseholdChange>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
@@ -120,20 +120,18 @@ pub(crate) async fn change_settings(
     let mut settled = None;
     // Remove the vote before the bucket changes, and grant it only after.
     if voter == Some(false) {
-        settled = Some(household::set_bucket_voter(&app.library, false).await?);
+        settled = Some(household::set_bucket_voter(&library, false).await?);
     }
     if voter.is_none() && !add_disk || change != SettingsChange::default() {
-        settled = Some(household::change_settings(&app.library, change).await?);
+        settled = Some(household::change_settings(&library, change).await?);
     }
     if add_disk {
-        backup::add_disk(app.library.backup()).await?;
+        backup::add_disk(library.backup()).await?;
     }
     if voter == Some(true) {
-        settled = Some(household::set_bucket_voter(&app.library, true).await?);
+        settled = Some(household::set_bucket_voter(&library, true).await?);
     }
-    Ok(Json(HouseholdChanged {
-        state: settled.unwrap_or(CommitState::Committed).into(),
-    }))
+    Ok(Json(settled.unwrap_or(CommitState::Committed).into()))
 }
 
 /// Changes a device's name, its role, or which originals it keeps
@@ -145,32 +143,29 @@ pub(crate) async fn change_settings(
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn change_device(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(device): Segment<DeviceId>,
     extract::Json(body): extract::Json<DeviceChange>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
     let mut settled = None;
     if let Some(name) = body.name {
-        settled = Some(household::rename(&app.library, device, &name).await?);
+        settled = Some(household::rename(&library, device, &name).await?);
     }
     if let Some(role) = body.role {
-        settled = Some(household::set_role(&app.library, device, role.into()).await?);
+        settled = Some(household::set_role(&library, device, role.into()).await?);
     }
     if let Some(placement) = body.placement {
         let change = SettingsChange {
             placements: [(device, placed(&placement)?)].into(),
             ..SettingsChange::default()
         };
-        settled = Some(household::change_settings(&app.library, change).await?);
+        settled = Some(household::change_settings(&library, change).await?);
     }
     match settled {
-        Some(settled) => Ok(Json(HouseholdChanged {
-            state: settled.into(),
-        })),
+        Some(settled) => Ok(Json(settled.into())),
         None => {
             let detail = "the change is empty: give a `name`, a `role` or a `placement`";
-            let status = StatusCode::UNPROCESSABLE_ENTITY;
-            Err(Problem::new(status, "empty_change", detail))
+            Err(Problem::unprocessable("empty_change", detail))
         }
     }
 }
@@ -187,17 +182,15 @@ pub(crate) async fn change_device(
     responses((status = 200, body = HouseholdChanged))
 )]
 pub(crate) async fn remove_device(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(device): Segment<DeviceId>,
     extract::Query(query): extract::Query<RemoveQuery>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
     let settled = match query.gone {
-        true => household::remove_gone(&app.library, device).await?,
-        false => household::remove(&app.library, device).await?,
+        true => household::remove_gone(&library, device).await?,
+        false => household::remove(&library, device).await?,
     };
-    Ok(Json(HouseholdChanged {
-        state: settled.into(),
-    }))
+    Ok(Json(settled.into()))
 }
 
 /// Accepts or dismisses the late changes of a removed device
@@ -212,21 +205,17 @@ pub(crate) async fn remove_device(
     responses((status = 204))
 )]
 pub(crate) async fn settle_late_changes(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(device): Segment<DeviceId>,
     extract::Json(body): extract::Json<LateChangesAnswer>,
 ) -> Result<StatusCode, Problem> {
-    if backup::settle_late_changes(app.library.backup(), device, body.accept).await? {
+    if backup::settle_late_changes(library.backup(), device, body.accept).await? {
         return Ok(StatusCode::NO_CONTENT);
     }
     let detail = format!(
         "the backup has no late changes of the device {device}: `kinfolio status` lists those that wait"
     );
-    Err(Problem::new(
-        StatusCode::NOT_FOUND,
-        "no_late_changes",
-        detail,
-    ))
+    Err(Problem::not_found("no_late_changes", detail))
 }
 
 /// Recovers the household after a majority of the voters is permanently lost
@@ -239,10 +228,10 @@ pub(crate) async fn settle_late_changes(
     responses((status = 200, body = RecoveredBody))
 )]
 pub(crate) async fn recover(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<RecoverBody>,
 ) -> Result<Json<RecoveredBody>, Problem> {
-    let begun = household::recover(&app.library, body.household.as_deref()).await?;
+    let begun = household::recover(&library, body.household.as_deref()).await?;
     Ok(Json(RecoveredBody {
         epoch: begun.epoch.to_string(),
         height: begun.height,
@@ -261,10 +250,10 @@ pub(crate) async fn recover(
     responses((status = 204))
 )]
 pub(crate) async fn follow(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(device): Segment<DeviceId>,
 ) -> Result<StatusCode, Problem> {
-    household::follow(&app.library, device).await?;
+    household::follow(&library, device).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -279,7 +268,7 @@ pub(crate) async fn follow(
     responses((status = 201, body = InvitationMade))
 )]
 pub(crate) async fn invite(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<InvitationBody>,
 ) -> Result<(StatusCode, Json<InvitationMade>), Problem> {
@@ -289,8 +278,7 @@ pub(crate) async fn invite(
         Some(minutes @ 1..=MINUTES_MAX) => Duration::from_secs(u64::from(minutes) * 60),
         Some(minutes) => {
             let detail = format!("for_minutes must be between 1 and {MINUTES_MAX}, not {minutes}");
-            let status = StatusCode::UNPROCESSABLE_ENTITY;
-            return Err(Problem::new(status, "bad_body", detail));
+            return Err(Problem::unprocessable("bad_body", detail));
         }
     };
     let role = match body.observer {
@@ -301,7 +289,7 @@ pub(crate) async fn invite(
         true => Admission::Confirmed,
         false => Admission::AtOnce,
     };
-    let invitation = household::invite(&app.library, role, admission, time).await?;
+    let invitation = household::invite(&library, role, admission, time).await?;
     let made = InvitationMade::new(
         &invitation,
         qr(&invitation.to_string().to_ascii_uppercase())?,
@@ -321,13 +309,13 @@ pub(crate) async fn invite(
     responses((status = 204))
 )]
 pub(crate) async fn let_in(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Segment(invitation): Segment<InvitationId>,
     extract::Json(body): extract::Json<LetIn>,
 ) -> Result<StatusCode, Problem> {
     caller.expect_token()?;
-    household::let_in(&app.library, invitation, &body.check_words)?;
+    household::let_in(&library, invitation, &body.check_words)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -342,10 +330,10 @@ pub(crate) async fn let_in(
     responses((status = 204))
 )]
 pub(crate) async fn withdraw(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(invitation): Segment<InvitationId>,
 ) -> Result<StatusCode, Problem> {
-    household::withdraw(&app.library, invitation)?;
+    household::withdraw(&library, invitation)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -356,8 +344,8 @@ pub(crate) async fn withdraw(
     tag = "household",
     responses((status = 200, body = Vec<InvitationListed>))
 )]
-pub(crate) async fn invitations(State(app): State<Arc<App>>) -> Json<Vec<InvitationListed>> {
-    let given = household::invitations(&app.library);
+pub(crate) async fn invitations(State(library): State<Library>) -> Json<Vec<InvitationListed>> {
+    let given = household::invitations(&library);
     Json(given.into_iter().map(InvitationListed::new).collect())
 }
 
@@ -366,7 +354,7 @@ pub(super) fn qr(text: &str) -> Result<String, Problem> {
     let code = QrCode::with_error_correction_level(text, EcLevel::L);
     let code = code.map_err(|error| {
         let detail = format!("cannot create a QR code: {error}");
-        Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)
+        Problem::internal(detail)
     })?;
     Ok(code
         .render::<svg::Color<'_>>()

@@ -1,14 +1,13 @@
 //! Imports by path, only for local users of this machine.
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
-use kinfolio_library::LibraryEntry;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
+use kinfolio_library::{Library, LibraryEntry};
 
 use crate::App;
 use crate::access::Access;
@@ -23,9 +22,9 @@ use crate::problem::Problem;
     tag = "import",
     responses((status = 200, body = Imports))
 )]
-pub(crate) async fn list(State(app): State<Arc<App>>) -> Result<Json<Imports>, Problem> {
-    let mut jobs = import::unfinished(app.library.ingest()).await?;
-    jobs.extend(import::list(app.library.ingest()));
+pub(crate) async fn list(State(library): State<Library>) -> Result<Json<Imports>, Problem> {
+    let mut jobs = import::unfinished(library.ingest()).await?;
+    jobs.extend(import::list(library.ingest()));
     let imports = jobs.iter().map(ImportJob::new).collect();
     Ok(Json(Imports { imports }))
 }
@@ -42,7 +41,7 @@ pub(crate) async fn list(State(app): State<Arc<App>>) -> Result<Json<Imports>, P
     )
 )]
 pub(crate) async fn start(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     extract::Json(body): extract::Json<ImportBody>,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
     local_only(&app)?;
@@ -87,13 +86,10 @@ pub(crate) async fn start(
     responses((status = 200, body = ImportJob))
 )]
 pub(crate) async fn get(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<ImportJob>, Problem> {
-    Ok(Json(ImportJob::new(&import::get(
-        app.library.ingest(),
-        id,
-    )?)))
+    Ok(Json(ImportJob::new(&import::get(library.ingest(), id)?)))
 }
 
 /// Cancels an import; photos already added stay
@@ -105,7 +101,7 @@ pub(crate) async fn get(
     responses((status = 200, body = ImportJob))
 )]
 pub(crate) async fn cancel(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<ImportJob>, Problem> {
     local_only(&app)?;
@@ -123,7 +119,7 @@ pub(crate) async fn cancel(
     tag = "import",
     responses((status = 200, body = Imports))
 )]
-pub(crate) async fn give_up(State(app): State<Arc<App>>) -> Result<Json<Imports>, Problem> {
+pub(crate) async fn give_up(State(app): State<App>) -> Result<Json<Imports>, Problem> {
     local_only(&app)?;
     let given_up = import::give_up(app.library.ingest()).await?;
     Ok(Json(Imports {
@@ -151,11 +147,7 @@ pub(super) fn absolute(text: &str) -> Result<PathBuf, Problem> {
             let detail = format!(
                 "{text:?} is neither an absolute path nor a file:// URL: give the whole path, such as /home/anna/photos"
             );
-            Err(Problem::new(
-                StatusCode::UNPROCESSABLE_ENTITY,
-                "bad_path",
-                detail,
-            ))
+            Err(Problem::unprocessable("bad_path", detail))
         }
     }
 }

@@ -1,15 +1,11 @@
 //! Tags, albums and people: list, create, rename, merge and remove.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::{Path, State};
-use kinfolio_library::LibraryError;
+use kinfolio_library::Library;
 use kinfolio_library::catalog::LabelKind;
-use kinfolio_library::edit::Done;
 use kinfolio_library::labels;
 
-use crate::App;
 use crate::dto::change::EditsDone;
 use crate::dto::items::GroupParams;
 use crate::dto::labels::{Counted, LabelChange, NewLabel, People, Tags};
@@ -25,10 +21,10 @@ use crate::problem::Problem;
     responses((status = 200, body = Tags))
 )]
 pub(crate) async fn tags(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<GroupParams>,
 ) -> Result<Json<Tags>, Problem> {
-    let tags = listed(&app, LabelKind::Tags, params).await?;
+    let tags = listed(&library, LabelKind::Tags, params).await?;
     Ok(Json(Tags { tags }))
 }
 
@@ -40,10 +36,14 @@ pub(crate) async fn tags(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_tags(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<NewLabel>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::make(&app.library, LabelKind::Tags, &body.name).await)
+    Ok(Json(
+        labels::make(&library, LabelKind::Tags, &body.name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Renames a tag and the tags nested in it, or merges it with another; always a single edit
@@ -55,11 +55,15 @@ pub(crate) async fn make_tags(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_tags(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::rename(&app.library, LabelKind::Tags, &name, &body.name).await)
+    Ok(Json(
+        labels::rename(&library, LabelKind::Tags, &name, &body.name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Removes a tag and the tags nested in it from all photos; the photos stay
@@ -71,10 +75,14 @@ pub(crate) async fn rename_tags(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_tags(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::remove(&app.library, LabelKind::Tags, &name).await)
+    Ok(Json(
+        labels::remove(&library, LabelKind::Tags, &name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Creates an album without photos
@@ -85,10 +93,14 @@ pub(crate) async fn remove_tags(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_albums(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<NewLabel>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::make(&app.library, LabelKind::Albums, &body.name).await)
+    Ok(Json(
+        labels::make(&library, LabelKind::Albums, &body.name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Renames an album, or merges it with another; always a single edit
@@ -100,11 +112,15 @@ pub(crate) async fn make_albums(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_albums(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::rename(&app.library, LabelKind::Albums, &name, &body.name).await)
+    Ok(Json(
+        labels::rename(&library, LabelKind::Albums, &name, &body.name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Removes an album from all photos; the photos stay
@@ -116,10 +132,14 @@ pub(crate) async fn rename_albums(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_albums(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::remove(&app.library, LabelKind::Albums, &name).await)
+    Ok(Json(
+        labels::remove(&library, LabelKind::Albums, &name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Lists the household's people, with counts
@@ -131,10 +151,10 @@ pub(crate) async fn remove_albums(
     responses((status = 200, body = People))
 )]
 pub(crate) async fn people(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<GroupParams>,
 ) -> Result<Json<People>, Problem> {
-    let people = listed(&app, LabelKind::People, params).await?;
+    let people = listed(&library, LabelKind::People, params).await?;
     Ok(Json(People { people }))
 }
 
@@ -146,10 +166,14 @@ pub(crate) async fn people(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn make_people(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<NewLabel>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::make(&app.library, LabelKind::People, &body.name).await)
+    Ok(Json(
+        labels::make(&library, LabelKind::People, &body.name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Renames a person, or merges one with another; always a single edit
@@ -161,11 +185,15 @@ pub(crate) async fn make_people(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_people(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::rename(&app.library, LabelKind::People, &name, &body.name).await)
+    Ok(Json(
+        labels::rename(&library, LabelKind::People, &name, &body.name)
+            .await?
+            .into(),
+    ))
 }
 
 /// Removes a person from all photos; the photos stay
@@ -177,14 +205,22 @@ pub(crate) async fn rename_people(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_people(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Path(name): Path<String>,
 ) -> Result<Json<EditsDone>, Problem> {
-    done(labels::remove(&app.library, LabelKind::People, &name).await)
+    Ok(Json(
+        labels::remove(&library, LabelKind::People, &name)
+            .await?
+            .into(),
+    ))
 }
 
-async fn listed(app: &App, list: LabelKind, params: GroupParams) -> Result<Vec<Counted>, Problem> {
-    let labels = labels::list(&app.library, list, params.group)
+async fn listed(
+    library: &Library,
+    list: LabelKind,
+    params: GroupParams,
+) -> Result<Vec<Counted>, Problem> {
+    let labels = labels::list(library, list, params.group)
         .await?
         .value
         .into_iter();
@@ -193,9 +229,4 @@ async fn listed(app: &App, list: LabelKind, params: GroupParams) -> Result<Vec<C
         count: one.count,
     });
     Ok(counted.collect())
-}
-
-fn done(done: Result<Done, LibraryError>) -> Result<Json<EditsDone>, Problem> {
-    let done = done?;
-    Ok(Json(done.into()))
 }

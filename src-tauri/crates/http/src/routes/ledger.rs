@@ -1,15 +1,11 @@
 //! Read access to the chain, and appending entries.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
-use axum::http::StatusCode;
 use bytes::Bytes;
-use kinfolio_library::ledger;
+use kinfolio_library::{Library, ledger};
 use serde_json::Value;
 
-use crate::App;
 use crate::dto::ledger::{
     BlockBody, BlockDetail, BlocksParams, EntryBody, EntryParams, LedgerStatus, ProofParams,
 };
@@ -30,10 +26,8 @@ const LIMIT_MAX: u32 = 100_000;
     tag = "ledger",
     responses((status = 200, body = LedgerStatus))
 )]
-pub(crate) async fn status(State(app): State<Arc<App>>) -> Result<Json<LedgerStatus>, Problem> {
-    Ok(Json(LedgerStatus::new(
-        &ledger::status(&app.library).await?,
-    )))
+pub(crate) async fn status(State(library): State<Library>) -> Result<Json<LedgerStatus>, Problem> {
+    Ok(Json(LedgerStatus::new(&ledger::status(&library).await?)))
 }
 
 /// Lists blocks, lowest first
@@ -45,13 +39,13 @@ pub(crate) async fn status(State(app): State<Arc<App>>) -> Result<Json<LedgerSta
     responses((status = 200, body = Vec<BlockBody>))
 )]
 pub(crate) async fn blocks(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<BlocksParams>,
 ) -> Result<Json<Vec<BlockBody>>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
     let from = params.from.unwrap_or(0);
     Ok(Json(
-        ledger::blocks(&app.library, from, limit, BlockBody::new).await?,
+        ledger::blocks(&library, from, limit, BlockBody::new).await?,
     ))
 }
 
@@ -68,11 +62,11 @@ pub(crate) async fn blocks(
     responses((status = 200, body = EntryBody))
 )]
 pub(crate) async fn append(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(_wait): Query<EntryParams>,
     entry: Bytes,
 ) -> Result<Json<EntryBody>, Problem> {
-    let receipt = ledger::append(&app.library, entry).await?;
+    let receipt = ledger::append(&library, entry).await?;
     Ok(Json(EntryBody::new(&receipt)))
 }
 
@@ -89,17 +83,17 @@ pub(crate) async fn append(
     responses((status = 200, body = Value))
 )]
 pub(crate) async fn proof(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<ProofParams>,
 ) -> Result<Json<Value>, Problem> {
     let proof = match (params.edit, params.height, params.from, params.to) {
         (Some(edit), height, None, None) => {
             let edit = edit.parse().map_err(|detail: String| bad(&detail))?;
-            let proof = ledger::prove_inclusion(&app.library, edit, height).await?;
+            let proof = ledger::prove_inclusion(&library, edit, height).await?;
             proof.map(serde_json::to_value)
         }
         (None, None, Some(from), to) => {
-            let proof = ledger::prove_consistency(&app.library, from, to).await?;
+            let proof = ledger::prove_consistency(&library, from, to).await?;
             proof.map(serde_json::to_value)
         }
         _ => {
@@ -114,13 +108,13 @@ pub(crate) async fn proof(
         Some(Err(error)) => Err(bad(&error.to_string())),
         None => {
             let detail = "the ledger on this device does not contain what you want to prove: try again when it is up to date";
-            Err(Problem::new(StatusCode::NOT_FOUND, "not_in_chain", detail))
+            Err(Problem::not_found("not_in_chain", detail))
         }
     }
 }
 
 fn bad(detail: &str) -> Problem {
-    Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", detail)
+    Problem::bad_request("bad_parameter", detail)
 }
 
 /// Returns one block with its edits
@@ -132,14 +126,14 @@ fn bad(detail: &str) -> Problem {
     responses((status = 200, body = BlockDetail))
 )]
 pub(crate) async fn block(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(height): Segment<u64>,
 ) -> Result<Json<BlockDetail>, Problem> {
-    match ledger::block(&app.library, height).await? {
+    match ledger::block(&library, height).await? {
         Some(block) => Ok(Json(BlockDetail::new(&block))),
         None => {
             let detail = format!("the ledger has no block {height} yet: ask for a lower height");
-            Err(Problem::new(StatusCode::NOT_FOUND, "block_unknown", detail))
+            Err(Problem::not_found("block_unknown", detail))
         }
     }
 }

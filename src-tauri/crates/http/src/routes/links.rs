@@ -1,15 +1,12 @@
 //! Links to albums, for the household. `visits` has the routes for their visitors.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
 use kinfolio_library::catalog::Span;
-use kinfolio_library::household;
 use kinfolio_library::links::{self, LinkId, NewLink};
+use kinfolio_library::{Library, household};
 
-use crate::App;
 use crate::dto::labels::Defined;
 use crate::dto::links::{LinkCreated, Links, NewLinkBody};
 use crate::extract::{self, Segment};
@@ -17,10 +14,10 @@ use crate::problem::Problem;
 
 /// Lists the links to albums
 #[utoipa::path(get, path = "/api/v1/links", tag = "share", responses((status = 200, body = Links)))]
-pub(crate) async fn list_links(State(app): State<Arc<App>>) -> Result<Json<Links>, Problem> {
+pub(crate) async fn list_links(State(library): State<Library>) -> Result<Json<Links>, Problem> {
     Ok(Json(Links {
-        public_address: household::settings(&app.library).public_address,
-        links: links::list(&app.library)?.iter().map(Into::into).collect(),
+        public_address: household::settings(&library).public_address,
+        links: links::list(&library)?.iter().map(Into::into).collect(),
     }))
 }
 
@@ -34,20 +31,19 @@ pub(crate) async fn list_links(State(app): State<Arc<App>>) -> Result<Json<Links
     responses((status = 201, body = LinkCreated))
 )]
 pub(crate) async fn create_link(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<NewLinkBody>,
 ) -> Result<(StatusCode, Json<LinkCreated>), Problem> {
     let lifetime = body.expires.parse::<Span>();
     let new = NewLink {
         album: body.album,
-        lifetime: lifetime.map_err(|error| {
-            Problem::new(StatusCode::BAD_REQUEST, "bad_setting", error.to_string())
-        })?,
+        lifetime: lifetime
+            .map_err(|error| Problem::bad_request("bad_setting", error.to_string()))?,
         password: body.password,
         uploads: body.uploads,
         originals: body.originals,
     };
-    let (url, listed, state) = links::create(&app.library, new).await?;
+    let (url, listed, state) = links::create(&library, new).await?;
     Ok((
         StatusCode::CREATED,
         Json(LinkCreated {
@@ -67,10 +63,8 @@ pub(crate) async fn create_link(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn revoke_link(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<LinkId>,
 ) -> Result<Json<Defined>, Problem> {
-    Ok(Json(Defined {
-        state: links::revoke(&app.library, id).await?.into(),
-    }))
+    Ok(Json(links::revoke(&library, id).await?.into()))
 }

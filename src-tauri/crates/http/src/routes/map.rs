@@ -1,13 +1,10 @@
 //! Clusters on the map, and places and cameras with their counts.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
-use axum::http::StatusCode;
+use kinfolio_library::Library;
 use kinfolio_library::query::{self, ZOOM_MAX};
 
-use crate::App;
 use crate::dto::labels::{Cameras, Counted, Places};
 use crate::dto::map::{ClusterBody, MapBody, MapParams};
 use crate::extract::Query;
@@ -22,14 +19,14 @@ use crate::problem::Problem;
     responses((status = 200, body = MapBody))
 )]
 pub(crate) async fn map(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<MapParams>,
 ) -> Result<Json<MapBody>, Problem> {
     if params.zoom > ZOOM_MAX {
         let detail = format!("zoom must be between 0 and {ZOOM_MAX}, not {}", params.zoom);
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_zoom", detail));
+        return Err(Problem::bad_request("bad_zoom", detail));
     }
-    let found = query::clusters(&app.library, &params.bbox, params.zoom, params.group).await?;
+    let found = query::clusters(&library, &params.bbox, params.zoom, params.group).await?;
     Ok(Json(MapBody {
         height: found.height,
         total: found
@@ -50,8 +47,8 @@ pub(crate) async fn map(
     tag = "organise",
     responses((status = 200, body = Places))
 )]
-pub(crate) async fn places(State(app): State<Arc<App>>) -> Result<Json<Places>, Problem> {
-    let places = counted(query::places(&app.library).await?);
+pub(crate) async fn places(State(library): State<Library>) -> Result<Json<Places>, Problem> {
+    let places = counted(query::places(&library).await?);
     Ok(Json(Places { places }))
 }
 
@@ -62,8 +59,8 @@ pub(crate) async fn places(State(app): State<Arc<App>>) -> Result<Json<Places>, 
     tag = "organise",
     responses((status = 200, body = Cameras))
 )]
-pub(crate) async fn cameras(State(app): State<Arc<App>>) -> Result<Json<Cameras>, Problem> {
-    let cameras = counted(query::cameras(&app.library).await?);
+pub(crate) async fn cameras(State(library): State<Library>) -> Result<Json<Cameras>, Problem> {
+    let cameras = counted(query::cameras(&library).await?);
     Ok(Json(Cameras { cameras }))
 }
 

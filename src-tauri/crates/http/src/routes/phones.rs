@@ -1,6 +1,5 @@
 //! The switch for phones and their list, and the few things that a phone may ask. It uploads with `uploads`.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State;
@@ -14,7 +13,6 @@ use kinfolio_library::query::SEARCH_LIMIT_MAX;
 
 use super::household::qr;
 use super::search::{LIMIT_DEFAULT, bounded};
-use crate::App;
 use crate::access::Caller;
 use crate::access::client::Client;
 use crate::dto::albums::PageParams;
@@ -49,17 +47,17 @@ fn addresses(library: &Library) -> Vec<PhoneAddress> {
 
 /// Lists the household's phones
 #[utoipa::path(get, path = "/api/v1/phones", tag = "phones", responses((status = 200, body = Phones)))]
-pub(crate) async fn list_phones(State(app): State<Arc<App>>) -> Result<Json<Phones>, Problem> {
+pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<Phones>, Problem> {
     let body = |phone: phones::Phone| PhoneBody {
         name: phone.listed.token.name,
         uploaded_at: phone.uploaded_ms.map(moment),
         state: phone.listed.state.into(),
     };
     Ok(Json(Phones {
-        allowed: phones::are_allowed(&app.library),
-        trouble: phones::listening(&app.library).and_then(Result::err),
-        addresses: addresses(&app.library),
-        phones: phones::list(&app.library)?.into_iter().map(body).collect(),
+        allowed: phones::are_allowed(&library),
+        trouble: phones::listening(&library).and_then(Result::err),
+        addresses: addresses(&library),
+        phones: phones::list(&library)?.into_iter().map(body).collect(),
     }))
 }
 
@@ -68,7 +66,7 @@ pub(crate) async fn list_phones(State(app): State<Arc<App>>) -> Result<Json<Phon
 /// While they are allowed, each device listens for them on a port of its own, and answers WebDAV and Immich's protocol.
 #[utoipa::path(patch, path = "/api/v1/phones", tag = "phones", request_body = PhonesChange, responses((status = 200, body = Phones)))]
 pub(crate) async fn allow_phones(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(PhonesChange { allowed }): extract::Json<PhonesChange>,
 ) -> Result<Json<Phones>, Problem> {
@@ -76,15 +74,15 @@ pub(crate) async fn allow_phones(
         caller.expect_token()?;
     }
     household::change_settings(
-        &app.library,
+        &library,
         SettingsChange {
             phones: Some(allowed),
             ..SettingsChange::default()
         },
     )
     .await?;
-    wait_for_listener(&app.library, allowed).await;
-    list_phones(State(app)).await
+    wait_for_listener(&library, allowed).await;
+    list_phones(State(library)).await
 }
 
 /// The listener follows the switch in a moment, if this process has one.
@@ -100,19 +98,19 @@ async fn wait_for_listener(library: &Library, is_open: bool) {
 /// Connects a phone
 #[utoipa::path(post, path = "/api/v1/phones", tag = "phones", request_body = NewPhone, responses((status = 201, body = PhoneConnected)))]
 pub(crate) async fn connect_phone(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
     extract::Json(body): extract::Json<NewPhone>,
 ) -> Result<(StatusCode, Json<PhoneConnected>), Problem> {
     client.expect_secure()?;
     caller.expect_token()?;
-    phones::are_allowed(&app.library)
+    phones::are_allowed(&library)
         .then_some(())
         .ok_or(PhoneError::Off)?;
-    wait_for_listener(&app.library, true).await;
-    let (token, _) = tokens::create(app.library.access(), &body.name, Scope::Phone, None).await?;
-    let all = addresses(&app.library);
+    wait_for_listener(&library, true).await;
+    let (token, _) = tokens::create(library.access(), &body.name, Scope::Phone, None).await?;
+    let all = addresses(&library);
     let hosts: Vec<_> = all
         .iter()
         .take(LINKED_MAX)
@@ -129,47 +127,47 @@ pub(crate) async fn connect_phone(
     Ok((StatusCode::CREATED, Json(PhoneConnected { token, links })))
 }
 
-fn sender(app: &App, caller: &Caller) -> Result<Sender, PhoneError> {
-    Sender::of(&app.library, caller.grant().ok_or(PhoneError::Scope)?)
+fn sender(library: &Library, caller: &Caller) -> Result<Sender, PhoneError> {
+    Sender::of(library, caller.grant().ok_or(PhoneError::Scope)?)
 }
 
 /// Says which phone this token is, and where it can upload
 #[utoipa::path(get, path = "/api/v1/phone", tag = "phones", responses((status = 200, body = ThisPhone)))]
 pub(crate) async fn this_phone(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<ThisPhone>, Problem> {
     Ok(Json(ThisPhone {
-        name: sender(&app, &caller)?.name(&app.library),
-        household: household::status(&app.library).household,
-        addresses: addresses(&app.library),
+        name: sender(&library, &caller)?.name(&library),
+        household: household::status(&library).household,
+        addresses: addresses(&library),
     }))
 }
 
 /// Says which files need not be sent
 #[utoipa::path(post, path = "/api/v1/phone/known", tag = "phones", request_body = PhotoIds, responses((status = 200, body = KnownPhotos)))]
 pub(crate) async fn known_photos(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<PhotoIds>,
 ) -> Result<Json<KnownPhotos>, Problem> {
-    sender(&app, &caller)?;
+    sender(&library, &caller)?;
     Ok(Json(KnownPhotos {
-        known: uploads::are_known(&app.library, body.ids).await?,
+        known: uploads::are_known(&library, body.ids).await?,
     }))
 }
 
 /// Lists what this token has uploaded as a phone, by WebDAV or by Immich's protocol
 #[utoipa::path(get, path = "/api/v1/phone/uploads", tag = "phones", params(PageParams), responses((status = 200, body = OwnUploads)))]
 pub(crate) async fn own_uploads(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Query(params): Query<PageParams>,
 ) -> Result<Json<OwnUploads>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
     let (page, total) = uploads::list(
-        &app.library,
-        sender(&app, &caller)?.id,
+        &library,
+        sender(&library, &caller)?.id,
         params.from as usize,
         limit,
     )

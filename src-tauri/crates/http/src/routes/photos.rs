@@ -1,21 +1,19 @@
 //! One photo: its record, original, history, and changes.
 
 use std::ops::Range;
-use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use kinfolio_library::browse;
 use kinfolio_library::catalog::{Photo, PhotoId};
 use kinfolio_library::edit::{self, Selection};
+use kinfolio_library::{Library, browse};
 use kinfolio_library::{export, items};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::conditions::{expect_match, not_modified, record_tag};
-use crate::App;
 use crate::dto::change::{ChangeBody, PhotoEdited};
 use crate::dto::history::{History, HistoryItem, Names};
 use crate::dto::items::GroupParams;
@@ -40,22 +38,22 @@ pub(super) const ASK_AGAIN: &str = "private, no-cache";
     responses((status = 200, body = PhotoRecord))
 )]
 pub(crate) async fn record(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
 ) -> Result<Response, Problem> {
-    let record = current(&app, id).await?;
+    let record = current(&library, id).await?;
     Ok(([(header::ETAG, record_tag(&record))], Json(record)).into_response())
 }
 
-async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
-    let at = browse::photo(&app.library, id).await?;
-    let replicas = browse::replicas(&app.library, id).await?;
-    let item = items::item(&app.library, id).await?;
-    let sha1 = kinfolio_library::phones::uploads::sha1(&app.library, id)
+async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem> {
+    let at = browse::photo(library, id).await?;
+    let replicas = browse::replicas(library, id).await?;
+    let item = items::item(library, id).await?;
+    let sha1 = kinfolio_library::phones::uploads::sha1(library, id)
         .await?
         .map(hex::encode);
     let recognised =
-        kinfolio_library::recognition::people::in_photo(app.library.recognizer(), &at.value.what)
+        kinfolio_library::recognition::people::in_photo(library.recognizer(), &at.value.what)
             .await?;
     Ok(PhotoRecord {
         sha1,
@@ -79,7 +77,7 @@ async fn current(app: &App, id: PhotoId) -> Result<PhotoRecord, Problem> {
     responses((status = 200, body = PhotoEdited), (status = 412, response = Problem))
 )]
 pub(crate) async fn change(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     Query(params): Query<GroupParams>,
     headers: HeaderMap,
@@ -90,14 +88,14 @@ pub(crate) async fn change(
     let mut _turn = None;
     if headers.contains_key(header::IF_MATCH) {
         _turn = Some(CONDITIONAL.lock().await);
-        expect_match(&headers, &current(&app, id).await?)?;
+        expect_match(&headers, &current(&library, id).await?)?;
     }
     let selection = match params.group {
         true => Selection::Items(vec![id]),
         false => Selection::Ids(vec![id]),
     };
-    let done = edit::apply(&app.library, selection, body.try_into()?).await?;
-    let photo = current(&app, id).await?;
+    let done = edit::apply(&library, selection, body.try_into()?).await?;
+    let photo = current(&library, id).await?;
     let tag = [(header::ETAG, record_tag(&photo))];
     let edited = PhotoEdited {
         state: done.settled.into(),
@@ -116,10 +114,10 @@ pub(crate) async fn change(
     responses((status = 200, body = History))
 )]
 pub(crate) async fn history(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
 ) -> Result<Json<History>, Problem> {
-    let at = browse::history(&app.library, id).await?;
+    let at = browse::history(&library, id).await?;
     let names = Names::new(at.value.devices);
     let entries = at.value.what.iter();
     let entries = entries
@@ -145,10 +143,10 @@ pub(crate) async fn history(
     )
 )]
 pub(crate) async fn sidecar(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
 ) -> Result<Response, Problem> {
-    let sidecar = export::xmp(app.library.exporter(), id).await?;
+    let sidecar = export::xmp(library.exporter(), id).await?;
     let kind = [(header::CONTENT_TYPE, "application/rdf+xml")];
     Ok((kind, sidecar).into_response())
 }
@@ -171,27 +169,27 @@ pub(crate) async fn sidecar(
     )
 )]
 pub(crate) async fn original(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&app.library, id).await?.value.what;
-    whole_file(&app, &photo, &headers).await
+    let photo = browse::photo(&library, id).await?.value.what;
+    whole_file(&library, &photo, &headers).await
 }
 
 pub(super) async fn whole_file(
-    app: &App,
+    library: &Library,
     photo: &Photo,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let duration = browse::duration(&app.library, photo).await;
+    let duration = browse::duration(library, photo).await;
     let whole = FilePart {
         tag: format!("\"{}\"", photo.id),
         within: 0..photo.size,
         mime: &photo.metadata.mime,
         name: &photo.name,
     };
-    let mut response = file_part(app, photo, &whole, headers).await?;
+    let mut response = file_part(library, photo, &whole, headers).await?;
     let seconds = duration.map(|duration| duration.as_secs_f64().to_string());
     if let Some(Ok(seconds)) = seconds.as_deref().map(HeaderValue::from_str) {
         response.headers_mut().insert(DURATION, seconds);
@@ -218,14 +216,14 @@ pub(super) async fn whole_file(
     )
 )]
 pub(crate) async fn motion(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&app.library, id).await?.value.what;
+    let photo = browse::photo(&library, id).await?.value.what;
     let Some(video) = photo.metadata.motion else {
         let detail = "there is no video inside this file: `files` in its record names others that belong to it";
-        return Err(Problem::new(StatusCode::NOT_FOUND, "no_motion", detail));
+        return Err(Problem::not_found("no_motion", detail));
     };
     let part = FilePart {
         tag: format!("\"{id}-motion\""),
@@ -233,7 +231,7 @@ pub(crate) async fn motion(
         mime: "video/mp4",
         name: &format!("{}.mp4", photo.name),
     };
-    file_part(&app, &photo, &part, &headers).await
+    file_part(&library, &photo, &part, &headers).await
 }
 
 /// A part of an original that is sent like a file.
@@ -245,7 +243,7 @@ struct FilePart<'a> {
 }
 
 async fn file_part(
-    app: &App,
+    library: &Library,
     photo: &Photo,
     part: &FilePart<'_>,
     headers: &HeaderMap,
@@ -282,7 +280,7 @@ async fn file_part(
         None if size < photo.size => Some(within.clone()),
         None => None,
     };
-    let bytes = browse::original(app.library.replication(), photo, in_file).await?;
+    let bytes = browse::original(library.replication(), photo, in_file).await?;
     let mut response = range::response(range.as_ref(), size, Body::from_stream(bytes));
     let into = response.headers_mut();
     let mut set = |name: HeaderName, value: &str| {

@@ -1,23 +1,20 @@
 //! Pictures that are drawn of a photo, with its adjustments: previews, the whole picture, and copies for others.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::body::Bytes;
 use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::browse::{self, PreviewSize};
 use kinfolio_library::catalog::{Adjustments, PhotoId};
 use kinfolio_library::export::{self, Exported};
-use kinfolio_library::pictures;
+use kinfolio_library::{Library, pictures};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::conditions::not_modified;
 use super::edits::selected;
 use super::photos::{ASK_AGAIN, FOR_GOOD, disposition, whole_file};
-use crate::App;
 use crate::dto::adjustments::{RotateBody, ToneBody, turns};
 use crate::dto::change::EditsDone;
 use crate::dto::export::FormatBody;
@@ -55,8 +52,7 @@ pub(crate) struct PictureParams {
 
 fn parsed(adjust: Option<&str>) -> Result<Option<Adjustments>, Problem> {
     let parsed = adjust.map(str::parse::<Adjustments>).transpose();
-    parsed
-        .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", error.to_string()))
+    parsed.map_err(|error| Problem::bad_request("bad_parameter", error.to_string()))
 }
 
 /// The end of an `ETag`.
@@ -82,7 +78,7 @@ fn tag_of(adjustments: Adjustments) -> String {
     )
 )]
 pub(crate) async fn thumbnail(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     Query(params): Query<ThumbnailParams>,
     headers: HeaderMap,
@@ -90,15 +86,15 @@ pub(crate) async fn thumbnail(
     let px = params.size.unwrap_or(PreviewSize::Small.px());
     let Some(size) = PreviewSize::from_px(px) else {
         let detail = format!("the size of a preview must be 256 or 1080, not {px}");
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_size", detail));
+        return Err(Problem::bad_request("bad_size", detail));
     };
     let adjustments = match parsed(params.adjust.as_deref())? {
         Some(given) => given,
-        None => pictures::adjustments(&app.library, id).await?,
+        None => pictures::adjustments(&library, id).await?,
     };
     let end = tag_of(adjustments);
     // Browsers have to ask again while previews are renewed, and for adjustments that are not in the address.
-    let is_final = params.revision.is_none() || browse::previews_are_current(&app.library);
+    let is_final = params.revision.is_none() || browse::previews_are_current(&library);
     let (tag, caching) = match is_final {
         true if params.adjust.is_some() || adjustments.is_none() => {
             (format!("\"{id}-{px}{end}\""), FOR_GOOD)
@@ -110,7 +106,7 @@ pub(crate) async fn thumbnail(
         return Ok(response);
     }
     Ok(jpeg_response(
-        pictures::preview(&app.library, id, size, adjustments).await?,
+        pictures::preview(&library, id, size, adjustments).await?,
         tag,
         caching,
     ))
@@ -130,12 +126,12 @@ pub(crate) async fn thumbnail(
     )
 )]
 pub(crate) async fn picture(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     Query(params): Query<PictureParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&app.library, id).await?.value.what;
+    let photo = browse::photo(&library, id).await?.value.what;
     let adjustments = parsed(params.adjust.as_deref())?.unwrap_or(photo.adjustments);
     let tag = format!(
         "\"{id}-picture-{}{}\"",
@@ -146,7 +142,7 @@ pub(crate) async fn picture(
         return Ok(response);
     }
     Ok(jpeg_response(
-        pictures::whole(app.library.exporter(), &photo, adjustments).await?,
+        pictures::whole(library.exporter(), &photo, adjustments).await?,
         tag,
         ASK_AGAIN,
     ))
@@ -161,15 +157,15 @@ pub(crate) async fn picture(
     responses((status = 200, body = Vec<u8>, content_type = "*/*"))
 )]
 pub(crate) async fn exported(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     Query(format): Query<FormatBody>,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&app.library, id).await?.value.what;
-    match export::one(app.library.exporter(), &photo, format.try_into()?).await? {
+    let photo = browse::photo(&library, id).await?.value.what;
+    match export::one(library.exporter(), &photo, format.try_into()?).await? {
         Exported::Jpeg { name, bytes } => Ok(jpeg_file(&name, bytes)),
         Exported::Original => {
-            let mut response = whole_file(&app, &photo, &HeaderMap::new()).await?;
+            let mut response = whole_file(&library, &photo, &HeaderMap::new()).await?;
             // The same address gives something else after an edit.
             response.headers_mut().remove(header::CACHE_CONTROL);
             Ok(response)
@@ -188,10 +184,10 @@ pub(crate) async fn exported(
     responses((status = 200, body = ToneBody))
 )]
 pub(crate) async fn improvement(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
 ) -> Result<Json<ToneBody>, Problem> {
-    Ok(Json(pictures::improvement(&app.library, id).await?.into()))
+    Ok(Json(pictures::improvement(&library, id).await?.into()))
 }
 
 /// Rotates many photos
@@ -204,12 +200,12 @@ pub(crate) async fn improvement(
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rotate(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<RotateBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     Ok(Json(
-        pictures::rotate(&app.library, selection, turns(body.degrees)?)
+        pictures::rotate(&library, selection, turns(body.degrees)?)
             .await?
             .into(),
     ))

@@ -1,11 +1,9 @@
 //! Faces and their groups, birthdays, and the state of recognition.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
-use axum::http::StatusCode;
 use axum::response::Response;
+use kinfolio_library::Library;
 use kinfolio_library::catalog::{Area, PhotoId};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use kinfolio_library::recognition::{self, decisions, people};
@@ -13,7 +11,7 @@ use kinfolio_library::recognition::{self, decisions, people};
 use super::photos::FOR_GOOD;
 use super::pictures::jpeg_response;
 use super::search::bounded;
-use crate::App;
+use crate::dto::bodies;
 use crate::dto::faces::{
     AreaParams, BirthdayBody, BirthdayChange, Birthdays, Decided, FaceDecision, FaceGroups,
     FacesParams, GroupFaces, group_id,
@@ -27,12 +25,10 @@ const FACES_DEFAULT: u32 = 200;
 
 /// Lists the people with names, and the groups of faces that have none yet
 #[utoipa::path(get, path = "/api/v1/face-groups", tag = "organise", responses((status = 200, body = FaceGroups)))]
-pub(crate) async fn face_groups(State(app): State<Arc<App>>) -> Result<Json<FaceGroups>, Problem> {
-    let groups = people::list(app.library.recognizer())
-        .await?
-        .into_iter()
-        .map(Into::into)
-        .collect();
+pub(crate) async fn face_groups(
+    State(library): State<Library>,
+) -> Result<Json<FaceGroups>, Problem> {
+    let groups = bodies(people::list(library.recognizer()).await?);
     Ok(Json(FaceGroups { groups }))
 }
 
@@ -45,12 +41,12 @@ pub(crate) async fn face_groups(State(app): State<Arc<App>>) -> Result<Json<Face
     responses((status = 200, body = GroupFaces))
 )]
 pub(crate) async fn face_group(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<String>,
     Query(params): Query<FacesParams>,
 ) -> Result<Json<GroupFaces>, Problem> {
     let limit = bounded(params.limit, FACES_DEFAULT, SEARCH_LIMIT_MAX)?;
-    let (person, members) = people::one(app.library.recognizer(), group_id(&id)?).await?;
+    let (person, members) = people::one(library.recognizer(), group_id(&id)?).await?;
     Ok(Json(GroupFaces {
         group: person.into(),
         faces: members
@@ -73,11 +69,11 @@ pub(crate) async fn face_group(
     responses((status = 200, body = Decided))
 )]
 pub(crate) async fn decide_faces(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<FaceDecision>,
 ) -> Result<Json<Decided>, Problem> {
     let (decision, faces) = body.try_into()?;
-    let (done, group) = decisions::decide(app.library.recognizer(), decision, faces).await?;
+    let (done, group) = decisions::decide(library.recognizer(), decision, faces).await?;
     Ok(Json(Decided {
         state: done.settled.into(),
         height: done.height,
@@ -95,17 +91,15 @@ pub(crate) async fn decide_faces(
     responses((status = 200, body = Vec<u8>, content_type = "image/jpeg"))
 )]
 pub(crate) async fn face(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     Query(params): Query<AreaParams>,
 ) -> Result<Response, Problem> {
     let area = params.area.parse::<Area>();
-    let area = area.map_err(|error| {
-        Problem::new(StatusCode::BAD_REQUEST, "bad_parameter", error.to_string())
-    })?;
+    let area = area.map_err(|error| Problem::bad_request("bad_parameter", error.to_string()))?;
     let tag = format!("\"{id}-face-{}\"", area.to_string().replace(',', "-"));
     Ok(jpeg_response(
-        people::picture(app.library.recognizer(), id, area).await?,
+        people::picture(library.recognizer(), id, area).await?,
         tag,
         FOR_GOOD,
     ))
@@ -113,10 +107,8 @@ pub(crate) async fn face(
 
 /// Lists the known birthdays
 #[utoipa::path(get, path = "/api/v1/birthdays", tag = "organise", responses((status = 200, body = Birthdays)))]
-pub(crate) async fn birthdays(State(app): State<Arc<App>>) -> Result<Json<Birthdays>, Problem> {
-    let all = people::birthdays(app.library.recognizer())
-        .await?
-        .into_iter();
+pub(crate) async fn birthdays(State(library): State<Library>) -> Result<Json<Birthdays>, Problem> {
+    let all = people::birthdays(library.recognizer()).await?.into_iter();
     let birthdays = all
         .map(|(name, day)| BirthdayBody {
             name,
@@ -135,14 +127,12 @@ pub(crate) async fn birthdays(State(app): State<Arc<App>>) -> Result<Json<Birthd
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn set_birthday(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<BirthdayChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = people::set_birthday(app.library.recognizer(), &name, body.birthday.as_deref())
-        .await?
-        .into();
-    Ok(Json(Defined { state }))
+    let state = people::set_birthday(library.recognizer(), &name, body.birthday.as_deref()).await?;
+    Ok(Json(state.into()))
 }
 
 /// Says how many photos are analysed, and what is missing for that
@@ -153,10 +143,10 @@ pub(crate) async fn set_birthday(
     responses((status = 200, body = RecognitionStatus))
 )]
 pub(crate) async fn recognition_status(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
 ) -> Result<Json<RecognitionStatus>, Problem> {
-    let status = recognition::status(app.library.recognizer()).await?;
-    let folder = app.library.layout().models();
+    let status = recognition::status(library.recognizer()).await?;
+    let folder = library.layout().models();
     Ok(Json(RecognitionStatus {
         jobs: status.jobs.into_iter().map(Into::into).collect(),
         waiting_for: status.pause.map(Into::into),
@@ -177,11 +167,9 @@ pub(crate) async fn recognition_status(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn switch_recognition(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     extract::Json(body): extract::Json<RecognitionChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = recognition::switch(app.library.recognizer(), body.into())
-        .await?
-        .into();
-    Ok(Json(Defined { state }))
+    let state = recognition::switch(library.recognizer(), body.into()).await?;
+    Ok(Json(state.into()))
 }

@@ -1,15 +1,13 @@
 //! The household's recovery key, only for this machine's window and command line.
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
-use kinfolio_library::restore;
+use kinfolio_library::{Library, restore};
 
 use super::household::qr;
-use crate::App;
 use crate::access::Caller;
 use crate::dto::household::{RecoveryKeyBody, RecoveryKeyFile};
 use crate::extract;
@@ -30,11 +28,11 @@ const ELSEWHERE: &str = "the recovery key is not available over the network: ope
     responses((status = 200, body = RecoveryKeyBody))
 )]
 pub(crate) async fn show(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<RecoveryKeyBody>, Problem> {
     caller.expect_local(ELSEWHERE)?;
-    let key = restore::recovery_key(app.library.layout().root())?.to_text();
+    let key = restore::recovery_key(library.layout().root())?.to_text();
     Ok(Json(RecoveryKeyBody {
         qr: qr(&key.to_ascii_uppercase())?,
         recovery_key: key,
@@ -51,11 +49,11 @@ pub(crate) async fn show(
     responses((status = 204))
 )]
 pub(crate) async fn save(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<RecoveryKeyFile>,
 ) -> Result<StatusCode, Problem> {
     caller.expect_local(ELSEWHERE)?;
-    restore::save_recovery_key(app.library.layout().root(), &PathBuf::from(body.path))?;
+    restore::save_recovery_key(library.layout().root(), &PathBuf::from(body.path))?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,15 +1,13 @@
 //! Search routes.
 
-use std::sync::Arc;
 use std::time::Instant;
 
 use axum::Json;
 use axum::extract::State;
-use axum::http::StatusCode;
 use kinfolio_library::query::{self, SEARCH_LIMIT_MAX, Sort, Wanted};
-use kinfolio_library::suggest;
+use kinfolio_library::{Library, suggest};
 
-use crate::App;
+use crate::dto::bodies;
 use crate::dto::map::{SuggestParams, Suggestions};
 use crate::dto::search::{SearchParams, SearchResults, SortBy};
 use crate::extract::Query;
@@ -27,7 +25,7 @@ pub(super) const LIMIT_DEFAULT: u32 = 100;
     responses((status = 200, body = SearchResults))
 )]
 pub(crate) async fn search(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<SearchParams>,
 ) -> Result<Json<SearchResults>, Problem> {
     let begun = Instant::now();
@@ -42,7 +40,7 @@ pub(crate) async fn search(
             SortBy::Relevance => Sort::Relevance,
         }),
     };
-    let found = query::search(app.library.searcher(), wanted).await?;
+    let found = query::search(library.searcher(), wanted).await?;
     Ok(Json(SearchResults::new(found, begun)))
 }
 
@@ -55,11 +53,11 @@ pub(crate) async fn search(
     responses((status = 200, body = Suggestions))
 )]
 pub(crate) async fn suggestions(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<SuggestParams>,
 ) -> Result<Json<Suggestions>, Problem> {
-    let found = suggest::suggest(&app.library, &params.q).await?;
-    let suggestions = found.into_iter().map(Into::into).collect();
+    let found = suggest::suggest(&library, &params.q).await?;
+    let suggestions = bodies(found);
     Ok(Json(Suggestions { suggestions }))
 }
 
@@ -68,7 +66,7 @@ pub(crate) fn bounded(given: Option<u32>, default: u32, max: u32) -> Result<usiz
     let limit = given.unwrap_or(default);
     if limit == 0 || limit > max {
         let detail = format!("limit must be between 1 and {max}, not {limit}");
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_limit", detail));
+        return Err(Problem::bad_request("bad_limit", detail));
     }
     Ok(limit as usize)
 }

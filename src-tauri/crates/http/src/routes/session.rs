@@ -1,12 +1,12 @@
 //! Signing in and out.
 
-use std::sync::Arc;
 use std::time::Instant;
 
 use axum::Extension;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Grant, password, sessions};
 use url::Url;
 
@@ -36,7 +36,7 @@ const ADDRESS_BYTES_MAX: usize = 300;
     )
 )]
 pub(crate) async fn begin(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
     Json(body): Json<SessionBody>,
@@ -71,11 +71,7 @@ pub(crate) async fn begin(
         (None, Some(given), None) => check_password(&app, &client, given).await?,
         (None, None, None) => {
             let detail = "nothing was given to sign in with: send `token`, `password` or `code`";
-            return Err(Problem::new(
-                StatusCode::UNPROCESSABLE_ENTITY,
-                "bad_body",
-                detail,
-            ));
+            return Err(Problem::unprocessable("bad_body", detail));
         }
     };
     crate::access::expect_scope(grant, access::Scope::Metrics)?;
@@ -118,13 +114,13 @@ pub(super) fn password_attempt(app: &App, client: &Client) -> Result<u32, Proble
     responses((status = 200, body = SessionState))
 )]
 pub(crate) async fn session(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<axum::Json<SessionState>, Problem> {
     Ok(axum::Json(SessionState {
         scope: grant(&caller)?.scope.into(),
         signed_in: matches!(caller, Caller::Session(..)),
-        has_password: password::version(app.library.access()).is_some(),
+        has_password: password::version(library.access()).is_some(),
     }))
 }
 
@@ -138,14 +134,14 @@ pub(crate) async fn session(
     responses((status = 204, description = "Signed out"))
 )]
 pub(crate) async fn sign_out(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    if let Some(session) = cookie::read(&app.library, &client, &headers) {
-        sessions::end(app.library.access(), session).await?;
+    if let Some(session) = cookie::read(&library, &client, &headers) {
+        sessions::end(library.access(), session).await?;
     }
-    let cookie = cookie::write(&app.library, &client, None);
+    let cookie = cookie::write(&library, &client, None);
     Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
 }
 
@@ -156,8 +152,8 @@ pub(crate) async fn sign_out(
     tag = "session",
     responses((status = 204, description = "All are signed out"))
 )]
-pub(crate) async fn sign_out_all(State(app): State<Arc<App>>) -> Result<StatusCode, Problem> {
-    sessions::end_all(app.library.access()).await?;
+pub(crate) async fn sign_out_all(State(library): State<Library>) -> Result<StatusCode, Problem> {
+    sessions::end_all(library.access()).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -171,7 +167,7 @@ pub(crate) async fn sign_out_all(State(app): State<Arc<App>>) -> Result<StatusCo
     responses((status = 201, body = SignInCode))
 )]
 pub(crate) async fn new_code(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
     Json(body): Json<NewSignInCode>,
@@ -184,9 +180,9 @@ pub(crate) async fn new_code(
     let Some(origin) = origin.filter(|origin| origin.len() <= ADDRESS_BYTES_MAX) else {
         let detail = "a sign-in code needs the address at which browsers reach this device: give one such as \
             https://192.168.1.5:8787";
-        return Err(Problem::new(StatusCode::BAD_REQUEST, "bad_address", detail));
+        return Err(Problem::bad_request("bad_address", detail));
     };
-    let code = sessions::new_code(app.library.access(), grant(&caller)?);
+    let code = sessions::new_code(library.access(), grant(&caller)?);
     // Browsers do not send the part after `#`, so it is in no proxy's log.
     let url = format!("{origin}/#sign-in={code}");
     let lifetime_ms = sessions::CODE_LIFETIME.as_secs() * 1000;

@@ -1,20 +1,19 @@
 //! The street maps on this device, and their tiles.
 
-use std::sync::Arc;
-
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use futures_util::TryStreamExt;
+use kinfolio_library::Library;
 use kinfolio_library::streets::{self, StreetMap};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
 use super::imports::absolute;
-use crate::App;
 use crate::access::Caller;
+use crate::dto::bodies;
 use crate::extract::{Query, Segment, Segments};
 use crate::problem::Problem;
 
@@ -39,17 +38,11 @@ pub(crate) struct StreetMapBody {
 }
 
 impl From<StreetMap> for StreetMapBody {
-    fn from(
-        StreetMap {
-            name,
-            size,
-            coverage,
-        }: StreetMap,
-    ) -> Self {
-        let coverage = coverage.ok();
+    fn from(map: StreetMap) -> Self {
+        let coverage = map.coverage.ok();
         Self {
-            name,
-            size,
+            name: map.name,
+            size: map.size,
             bbox: coverage.map(|of| of.bounds),
             zooms: coverage.map(|of| of.zooms.into()),
         }
@@ -58,12 +51,10 @@ impl From<StreetMap> for StreetMapBody {
 
 /// Lists the street maps on this device
 #[utoipa::path(get, path = "/api/v1/streets", tag = "photos", responses((status = 200, body = StreetMaps)))]
-pub(crate) async fn street_maps(State(app): State<Arc<App>>) -> Result<Json<StreetMaps>, Problem> {
-    let maps = streets::list(&app.library)
-        .await?
-        .into_iter()
-        .map(Into::into)
-        .collect();
+pub(crate) async fn street_maps(
+    State(library): State<Library>,
+) -> Result<Json<StreetMaps>, Problem> {
+    let maps = bodies(streets::list(&library).await?);
     Ok(Json(StreetMaps { maps }))
 }
 
@@ -88,7 +79,7 @@ pub(crate) struct SourceParams {
     responses((status = 204, description = "Added"))
 )]
 pub(crate) async fn add_street_map(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Segment(name): Segment<String>,
     Query(params): Query<SourceParams>,
@@ -97,11 +88,11 @@ pub(crate) async fn add_street_map(
     match params.path {
         Some(path) => {
             caller.expect_local("only the machine that holds the library can name a path: send the file as the body")?;
-            streets::copy(&app.library, &name, &absolute(&path)?).await?;
+            streets::copy(&library, &name, &absolute(&path)?).await?;
         }
         None => {
             streets::add(
-                &app.library,
+                &library,
                 &name,
                 body.into_data_stream().map_err(std::io::Error::other),
             )
@@ -120,10 +111,10 @@ pub(crate) async fn add_street_map(
     responses((status = 204, description = "It is not there any more"))
 )]
 pub(crate) async fn remove_street_map(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
 ) -> Result<StatusCode, Problem> {
-    streets::remove(&app.library, &name).await?;
+    streets::remove(&library, &name).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -144,17 +135,15 @@ pub(crate) async fn remove_street_map(
     )
 )]
 pub(crate) async fn street_tile(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segments((name, zoom, x, y)): Segments<(String, u8, u32, u32)>,
 ) -> Result<Response, Problem> {
-    Ok(
-        match streets::tile(&app.library, &name, zoom, x, y).await? {
-            Some(tile) => (
-                [(header::CONTENT_TYPE, "application/vnd.mapbox-vector-tile")],
-                tile,
-            )
-                .into_response(),
-            None => StatusCode::NO_CONTENT.into_response(),
-        },
-    )
+    Ok(match streets::tile(&library, &name, zoom, x, y).await? {
+        Some(tile) => (
+            [(header::CONTENT_TYPE, "application/vnd.mapbox-vector-tile")],
+            tile,
+        )
+            .into_response(),
+        None => StatusCode::NO_CONTENT.into_response(),
+    })
 }

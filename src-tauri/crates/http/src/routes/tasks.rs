@@ -1,12 +1,9 @@
 //! Tasks of the household's devices.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::{backup, household_tasks};
+use kinfolio_library::{Library, backup, household_tasks};
 
-use crate::App;
 use crate::dto::tasks::{BucketBody, TaskBody, Tasks};
 use crate::problem::Problem;
 
@@ -19,9 +16,9 @@ use crate::problem::Problem;
     tag = "tasks",
     responses((status = 200, body = Tasks))
 )]
-pub(crate) async fn claimed(State(app): State<Arc<App>>) -> Result<Json<Tasks>, Problem> {
-    let held = household_tasks::list(&app.library).await?;
-    let root = app.library.layout().root();
+pub(crate) async fn claimed(State(library): State<Library>) -> Result<Json<Tasks>, Problem> {
+    let held = household_tasks::list(&library).await?;
+    let root = library.layout().root();
     let described = |status: backup::Status| {
         let failing = status.trouble.as_ref().and(status.bucket.as_ref());
         BucketBody {
@@ -31,6 +28,6 @@ pub(crate) async fn claimed(State(app): State<Arc<App>>) -> Result<Json<Tasks>, 
     };
     Ok(Json(Tasks {
         tasks: held.iter().map(TaskBody::new).collect(),
-        bucket: backup::status(app.library.backup()).map(described),
+        bucket: backup::status(library.backup()).map(described),
     }))
 }

@@ -1,13 +1,11 @@
 //! The timeline.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
+use kinfolio_library::Library;
 use kinfolio_library::browse::{self, MonthPart};
 use kinfolio_library::catalog::YearMonth;
 
-use crate::App;
 use crate::dto::items::GroupParams;
 use crate::dto::timeline::{DayPlace, Month, MonthCount, MonthDays, MonthParams, Row, Timeline};
 use crate::extract::{Query, Segment};
@@ -23,10 +21,10 @@ use crate::routes::search::bounded;
     responses((status = 200, body = Timeline))
 )]
 pub(crate) async fn months(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<GroupParams>,
 ) -> Result<Json<Timeline>, Problem> {
-    let at = browse::months(&app.library, params.group).await?;
+    let at = browse::months(&library, params.group).await?;
     let months: Vec<_> = at
         .value
         .iter()
@@ -63,11 +61,11 @@ fn part(month: YearMonth, params: &MonthParams) -> Result<MonthPart, Problem> {
     responses((status = 200, body = Month))
 )]
 pub(crate) async fn month(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(month): Segment<YearMonth>,
     Query(params): Query<MonthParams>,
 ) -> Result<Json<Month>, Problem> {
-    let at = browse::month(&app.library, part(month, &params)?).await?;
+    let at = browse::month(&library, part(month, &params)?).await?;
     Ok(Json(Month {
         month: month.to_string(),
         height: at.height,
@@ -86,11 +84,11 @@ pub(crate) async fn month(
     responses((status = 200, body = MonthDays))
 )]
 pub(crate) async fn days(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(month): Segment<YearMonth>,
     Query(params): Query<MonthParams>,
 ) -> Result<Json<MonthDays>, Problem> {
-    let at = browse::days(&app.library, part(month, &params)?).await?;
+    let at = browse::days(&library, part(month, &params)?).await?;
     Ok(Json(MonthDays {
         month: month.to_string(),
         height: at.height,

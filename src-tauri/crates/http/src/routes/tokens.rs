@@ -1,18 +1,17 @@
 //! Named tokens, the admin token, the household's password and its certificate.
 
-use std::sync::Arc;
-
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_library::Library;
 use kinfolio_library::access::{self, password, tokens};
 use kinfolio_library::catalog::Span;
 
-use crate::App;
 use crate::access::Caller;
 use crate::access::client::Client;
 use crate::dto::access::{AdminToken, NewPassword, NewToken, TokenCreated, Tokens};
+use crate::dto::bodies;
 use crate::dto::labels::Defined;
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
@@ -25,11 +24,8 @@ use crate::tls;
     tag = "access",
     responses((status = 200, body = Tokens))
 )]
-pub(crate) async fn list_tokens(State(app): State<Arc<App>>) -> Result<Json<Tokens>, Problem> {
-    let tokens = tokens::list(app.library.access())?
-        .into_iter()
-        .map(Into::into)
-        .collect();
+pub(crate) async fn list_tokens(State(library): State<Library>) -> Result<Json<Tokens>, Problem> {
+    let tokens = bodies(tokens::list(library.access())?);
     Ok(Json(Tokens { tokens }))
 }
 
@@ -43,7 +39,7 @@ pub(crate) async fn list_tokens(State(app): State<Arc<App>>) -> Result<Json<Toke
     responses((status = 201, body = TokenCreated))
 )]
 pub(crate) async fn create_token(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
     extract::Json(body): extract::Json<NewToken>,
@@ -51,15 +47,10 @@ pub(crate) async fn create_token(
     client.expect_secure()?;
     caller.expect_token()?;
     let lifetime = body.expires.as_deref().map(str::parse::<Span>).transpose();
-    let lifetime = lifetime
-        .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_setting", error.to_string()))?;
-    let (token, listed) = tokens::create(
-        app.library.access(),
-        &body.name,
-        body.scope.into(),
-        lifetime,
-    )
-    .await?;
+    let lifetime =
+        lifetime.map_err(|error| Problem::bad_request("bad_setting", error.to_string()))?;
+    let (token, listed) =
+        tokens::create(library.access(), &body.name, body.scope.into(), lifetime).await?;
     tracing::info!(name = listed.token.name, scope = %body.scope, "a token was created");
     let details = listed.into();
     Ok((StatusCode::CREATED, Json(TokenCreated { token, details })))
@@ -76,10 +67,10 @@ pub(crate) async fn create_token(
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn revoke_token(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = tokens::revoke(app.library.access(), &name).await?.into();
+    let state = tokens::revoke(library.access(), &name).await?.into();
     tracing::info!(name, "a token was revoked");
     Ok(Json(Defined { state }))
 }
@@ -94,13 +85,13 @@ pub(crate) async fn revoke_token(
     responses((status = 200, body = AdminToken))
 )]
 pub(crate) async fn renew_admin_token(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
 ) -> Result<Json<AdminToken>, Problem> {
     client.expect_secure()?;
     caller.expect_token()?;
-    let token = access::renew_admin_token(app.library.access())
+    let token = access::renew_admin_token(library.access())
         .await?
         .secret()
         .to_owned();
@@ -118,14 +109,14 @@ pub(crate) async fn renew_admin_token(
     responses((status = 204, description = "It is set"))
 )]
 pub(crate) async fn set_password(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
     extract::Json(body): extract::Json<NewPassword>,
 ) -> Result<StatusCode, Problem> {
     client.expect_secure()?;
     caller.expect_token()?;
-    password::set(app.library.access(), Some(&body.password)).await?;
+    password::set(library.access(), Some(&body.password)).await?;
     tracing::info!("the household's password was set");
     Ok(StatusCode::NO_CONTENT)
 }
@@ -137,8 +128,8 @@ pub(crate) async fn set_password(
     tag = "access",
     responses((status = 204, description = "There is none now"))
 )]
-pub(crate) async fn remove_password(State(app): State<Arc<App>>) -> Result<StatusCode, Problem> {
-    password::set(app.library.access(), None).await?;
+pub(crate) async fn remove_password(State(library): State<Library>) -> Result<StatusCode, Problem> {
+    password::set(library.access(), None).await?;
     tracing::info!("the household's password was removed");
     Ok(StatusCode::NO_CONTENT)
 }
@@ -152,14 +143,10 @@ pub(crate) async fn remove_password(State(app): State<Arc<App>>) -> Result<Statu
     tag = "access",
     responses((status = 200, body = String, content_type = "application/x-x509-ca-cert"))
 )]
-pub(crate) async fn root_certificate(State(app): State<Arc<App>>) -> Result<Response, Problem> {
-    let pem = tls::root_certificate(&app.library).await.map_err(|error| {
-        Problem::new(
-            StatusCode::INTERNAL_SERVER_ERROR,
-            "internal",
-            error.to_string(),
-        )
-    })?;
+pub(crate) async fn root_certificate(State(library): State<Library>) -> Result<Response, Problem> {
+    let pem = tls::root_certificate(&library)
+        .await
+        .map_err(|error| Problem::internal(error.to_string()))?;
     Ok(([(header::CONTENT_TYPE, "application/x-x509-ca-cert")], pem).into_response())
 }
 
@@ -173,9 +160,9 @@ pub(crate) async fn root_certificate(State(app): State<Arc<App>>) -> Result<Resp
     responses((status = 204, description = "`/kinfolio-ca.crt` has a new one"))
 )]
 pub(crate) async fn replace_root_certificate(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
 ) -> Result<StatusCode, Problem> {
-    tls::forget_root(&app.library).await?;
+    tls::forget_root(&library).await?;
     tracing::info!("the household's root certificate was replaced");
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,13 +1,10 @@
 //! Undo: takes back this device's last action in the whole household.
 
-use std::sync::Arc;
-
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
-use kinfolio_library::undo;
+use kinfolio_library::{Library, undo};
 
-use crate::App;
 use crate::dto::change::UndoDone;
 use crate::dto::foreseen::UndoForeseen;
 use crate::problem::Problem;
@@ -25,8 +22,8 @@ use crate::problem::Problem;
         (status = 200, body = UndoDone),
     )
 )]
-pub(crate) async fn undo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, Problem> {
-    Ok(Json(undo::undo(&app.library).await?.into()))
+pub(crate) async fn undo(State(library): State<Library>) -> Result<Json<UndoDone>, Problem> {
+    Ok(Json(undo::undo(&library).await?.into()))
 }
 
 /// Repeats the action that this device has undone last
@@ -34,12 +31,10 @@ pub(crate) async fn undo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, 
 /// `undone` counts the photos on which it was repeated. Photos that other devices have changed since stay as they are.
 /// `nothing_to_redo` (409) after any other action of this device, and after a restart.
 #[utoipa::path(post, path = "/api/v1/redo", tag = "photos", responses((status = 200, body = UndoDone)))]
-pub(crate) async fn redo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, Problem> {
+pub(crate) async fn redo(State(library): State<Library>) -> Result<Json<UndoDone>, Problem> {
     let detail =
         "there is nothing to redo: only undos since this device's last change can be redone";
-    let redone = undo::redo(&app.library)
-        .await?
-        .map(|done| Json(done.into()));
+    let redone = undo::redo(&library).await?.map(|done| Json(done.into()));
     redone.ok_or_else(|| Problem::new(StatusCode::CONFLICT, "nothing_to_redo", detail))
 }
 
@@ -57,9 +52,9 @@ pub(crate) async fn redo(State(app): State<Arc<App>>) -> Result<Json<UndoDone>, 
     )
 )]
 pub(crate) async fn preview_changes(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
 ) -> Result<Json<UndoForeseen>, Problem> {
-    Ok(Json(undo::consequences(&app.library).await?.into()))
+    Ok(Json(undo::consequences(&library).await?.into()))
 }
 
 #[cfg(test)]

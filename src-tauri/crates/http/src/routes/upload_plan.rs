@@ -1,13 +1,10 @@
 //! Which files of a folder a client uploads, and with which sidecars.
 
-use std::sync::Arc;
-
 use axum::extract::State;
-use kinfolio_library::upload;
+use kinfolio_library::{Library, upload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::App;
 use crate::extract::Json;
 use crate::problem::Problem;
 
@@ -50,10 +47,10 @@ pub(crate) struct PlannedUpload {
     responses((status = 200, body = UploadPlan))
 )]
 pub(crate) async fn plan_uploads(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Json(body): Json<UploadPaths>,
 ) -> Result<axum::Json<UploadPlan>, Problem> {
-    let planned = upload::plan(app.library.ingest(), body.paths)
+    let planned = upload::plan(library.ingest(), body.paths)
         .await?
         .into_iter();
     let uploads = planned.map(|one| PlannedUpload {

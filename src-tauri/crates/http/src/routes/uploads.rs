@@ -1,7 +1,5 @@
 //! Resumable uploads: tus 1.0 with the extensions `creation`, `termination` and `expiration`.
 
-use std::sync::Arc;
-
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
@@ -12,6 +10,7 @@ use futures_util::TryStreamExt;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use jiff::tz::TimeZone;
+use kinfolio_library::Library;
 use kinfolio_library::access::Scope;
 use kinfolio_library::phones::Sender;
 use kinfolio_library::upload::Upload;
@@ -19,7 +18,6 @@ use kinfolio_library::upload::resumable::{self, Progress, UploadId};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::App;
 use crate::access::Caller;
 use crate::extract::Segment;
 use crate::problem::Problem;
@@ -54,8 +52,8 @@ pub(crate) struct UploadProgress {
     tag = "import",
     responses((status = 204, description = "See `Tus-Version`, `Tus-Extension` and `Tus-Max-Size`"))
 )]
-pub(crate) async fn upload_options(State(app): State<Arc<App>>) -> Response {
-    let max = app.library.settings().limits.upload_bytes_max.to_string();
+pub(crate) async fn upload_options(State(library): State<Library>) -> Response {
+    let max = library.settings().limits.upload_bytes_max.to_string();
     let headers = [
         ("tus-extension", "creation,termination,expiration"),
         ("tus-max-size", &max),
@@ -86,7 +84,7 @@ pub(crate) async fn upload_options(State(app): State<Arc<App>>) -> Response {
     )
 )]
 pub(crate) async fn create_upload(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
@@ -99,11 +97,11 @@ pub(crate) async fn create_upload(
         .map(str::to_owned);
     let of_phone = caller.grant().filter(|grant| grant.scope == Scope::Phone);
     let sender = of_phone
-        .map(|grant| Sender::of(&app.library, grant))
+        .map(|grant| Sender::of(&library, grant))
         .transpose()?
         .map(|sender| sender.id);
     let id = resumable::create(
-        app.library.ingest(),
+        library.ingest(),
         Upload {
             origin: sender.into(),
             ..about(&headers)?
@@ -131,10 +129,10 @@ pub(crate) async fn create_upload(
     responses((status = 200, body = UploadProgress), (status = 507, response = Problem))
 )]
 pub(crate) async fn upload_progress(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<UploadId>,
 ) -> Result<Response, Problem> {
-    let progress = resumable::progress(app.library.ingest(), id).await?;
+    let progress = resumable::progress(library.ingest(), id).await?;
     let headers = progress_headers(&progress);
     let Progress {
         length,
@@ -172,7 +170,7 @@ pub(crate) async fn upload_progress(
     )
 )]
 pub(crate) async fn continue_upload(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<UploadId>,
     headers: HeaderMap,
     body: Body,
@@ -194,7 +192,7 @@ pub(crate) async fn continue_upload(
     }
     let bytes = body.into_data_stream().map_err(std::io::Error::other);
     let progress =
-        resumable::append(app.library.ingest(), id, number(&headers, OFFSET)?, bytes).await?;
+        resumable::append(library.ingest(), id, number(&headers, OFFSET)?, bytes).await?;
     Ok((
         StatusCode::NO_CONTENT,
         progress_headers(&progress),
@@ -212,10 +210,10 @@ pub(crate) async fn continue_upload(
     responses((status = 204, description = "Its bytes are deleted"))
 )]
 pub(crate) async fn cancel_upload(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<UploadId>,
 ) -> Result<StatusCode, Problem> {
-    resumable::cancel(app.library.ingest(), id).await?;
+    resumable::cancel(library.ingest(), id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -238,7 +236,7 @@ pub(crate) async fn cancel_upload(
     )
 )]
 pub(crate) async fn override_upload(
-    app: State<Arc<App>>,
+    library: State<Library>,
     id: Segment<UploadId>,
     headers: HeaderMap,
     body: Body,
@@ -247,11 +245,11 @@ pub(crate) async fn override_upload(
         .get("x-http-method-override")
         .map(HeaderValue::as_bytes)
     {
-        Some(b"PATCH") => continue_upload(app, id, headers, body).await,
-        Some(b"DELETE") => Ok(cancel_upload(app, id).await?.into_response()),
+        Some(b"PATCH") => continue_upload(library, id, headers, body).await,
+        Some(b"DELETE") => Ok(cancel_upload(library, id).await?.into_response()),
         _ => {
             let detail = "an upload is continued with PATCH: send that, or name it in X-HTTP-Method-Override";
-            Err(Problem::new(StatusCode::BAD_REQUEST, "bad_header", detail))
+            Err(Problem::bad_request("bad_header", detail))
         }
     }
 }
@@ -300,7 +298,7 @@ fn number(headers: &HeaderMap, name: &str) -> Result<u64, Problem> {
     number.ok_or_else(|| {
         let detail =
             format!("the header {name} is missing or not valid: send a number of bytes in it");
-        Problem::new(StatusCode::BAD_REQUEST, "bad_header", detail)
+        Problem::bad_request("bad_header", detail)
     })
 }
 
@@ -323,7 +321,7 @@ fn about(headers: &HeaderMap) -> Result<Upload, Problem> {
         };
         read().ok_or_else(|| {
             let detail = format!("{key} in Upload-Metadata is not valid: see /docs for its form, and encode it in base64");
-            Problem::new(StatusCode::BAD_REQUEST, "bad_header", detail)
+            Problem::bad_request( "bad_header", detail)
         })?;
     }
     Ok(about)

@@ -1,13 +1,13 @@
 //! Videos in a form that every browser plays.
 
 use std::io::{self, SeekFrom};
-use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_library::Library;
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::videos::{self, Playable};
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,6 @@ use tokio::io::{AsyncReadExt, AsyncSeekExt};
 use tokio_util::io::ReaderStream;
 use utoipa::ToSchema;
 
-use crate::App;
 use crate::extract::Segment;
 use crate::media::DURATION;
 use crate::problem::Problem;
@@ -56,10 +55,10 @@ pub(crate) struct Prepared {
     responses((status = 200, body = Prepared))
 )]
 pub(crate) async fn prepare(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
 ) -> Result<Json<Prepared>, Problem> {
-    let state = match videos::playable(&app.library, id).await? {
+    let state = match videos::playable(&library, id).await? {
         Playable::Ready { .. } => VideoState::Ready,
         Playable::Converting(_) => VideoState::Converting,
     };
@@ -84,23 +83,23 @@ pub(crate) async fn prepare(
     )
 )]
 pub(crate) async fn video(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(id): Segment<PhotoId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    converted(&app, id, &headers).await
+    converted(&library, id, &headers).await
 }
 
 pub(super) async fn converted(
-    app: &App,
+    library: &Library,
     id: PhotoId,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
     let unreadable = |error: io::Error| {
         let detail = format!("the converted video cannot be read ({error}): try again");
-        Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)
+        Problem::internal(detail)
     };
-    let (file, size, duration) = match videos::playable(&app.library, id).await? {
+    let (file, size, duration) = match videos::playable(library, id).await? {
         Playable::Ready {
             file,
             size,

@@ -1,14 +1,13 @@
 //! The routes for visitors of a shared album. They take no token and no session, only the cookie of a visit, and no
 //! other route takes that cookie.
 
-use std::sync::Arc;
-
 use axum::body::{Body, HttpBody};
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use futures_util::TryStreamExt;
+use kinfolio_library::Library;
 use kinfolio_library::browse::PreviewSize;
 use kinfolio_library::catalog::{Photo, PhotoId};
 use kinfolio_library::links::{LinkError, LinkId, Visit};
@@ -44,7 +43,7 @@ const SCREEN_PX: u32 = 2560;
     responses((status = 200, body = VisitBody), (status = 429, response = Problem))
 )]
 pub(crate) async fn begin_visit(
-    State(app): State<Arc<App>>,
+    State(app): State<App>,
     Extension(client): Extension<Client>,
     extract::Json(body): extract::Json<NewVisit>,
 ) -> Result<Response, Problem> {
@@ -70,10 +69,15 @@ pub(crate) async fn begin_visit(
         .into_response())
 }
 
-fn resume(app: &App, client: &Client, link: LinkId, headers: &HeaderMap) -> Result<Visit, Problem> {
+fn resume(
+    library: &Library,
+    client: &Client,
+    link: LinkId,
+    headers: &HeaderMap,
+) -> Result<Visit, Problem> {
     client.expect_secure()?;
     let visit = Visit::resume(
-        &app.library,
+        library,
         cookie::read_ticket(headers).ok_or(LinkError::Unknown)?,
     )?;
     Ok(Some(visit)
@@ -90,17 +94,15 @@ fn resume(app: &App, client: &Client, link: LinkId, headers: &HeaderMap) -> Resu
     responses((status = 200, body = SharedPage), (status = 403, response = Problem))
 )]
 pub(crate) async fn shared_photos(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(client): Extension<Client>,
     Segment(link): Segment<LinkId>,
     Query(params): Query<PageParams>,
     headers: HeaderMap,
 ) -> Result<Json<SharedPage>, Problem> {
-    let visit = resume(&app, &client, link, &headers)?;
+    let visit = resume(&library, &client, link, &headers)?;
     let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
-    let page = visit
-        .page(&app.library, params.from as usize, limit)
-        .await?;
+    let page = visit.page(&library, params.from as usize, limit).await?;
     Ok(Json(SharedPage {
         photos: page.photos.into_iter().map(Into::into).collect(),
         next: page.next,
@@ -151,15 +153,22 @@ pub(crate) struct VersionParams {
     )
 )]
 pub(crate) async fn shared_photo(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(client): Extension<Client>,
     Segments((link, id)): Segments<(LinkId, PhotoId)>,
     Query(VersionParams { version }): Query<VersionParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let visit = resume(&app, &client, link, &headers)?;
-    let photo = visit.photo(&app.library, id).await?;
-    let response = version_of(&app, &photo, version, visit.link().link.originals, &headers).await;
+    let visit = resume(&library, &client, link, &headers)?;
+    let photo = visit.photo(&library, id).await?;
+    let response = version_of(
+        &library,
+        &photo,
+        version,
+        visit.link().link.originals,
+        &headers,
+    )
+    .await;
     // The reasons name devices and folders of the household.
     let detail = "this photo is not available right now: try again later";
     let mut response = response.map_err(|problem| Problem {
@@ -175,7 +184,7 @@ pub(crate) async fn shared_photo(
 }
 
 async fn version_of(
-    app: &App,
+    library: &Library,
     photo: &Photo,
     version: Version,
     originals: bool,
@@ -185,10 +194,10 @@ async fn version_of(
     if let Some(response) = not_modified(headers, &tag, ASK_AGAIN) {
         return Ok(response);
     }
-    let preview = |size| pictures::preview(&app.library, photo.id, size, photo.adjustments);
+    let preview = |size| pictures::preview(library, photo.id, size, photo.adjustments);
     let copy = |edge, place| {
         pictures::jpeg(
-            app.library.exporter(),
+            library.exporter(),
             photo,
             Jpeg {
                 edge,
@@ -202,10 +211,10 @@ async fn version_of(
         Version::Small => preview(PreviewSize::Small).await?,
         Version::Large => preview(PreviewSize::Large).await?,
         Version::Download if originals && photo.adjustments.is_none() => {
-            return whole_file(app, photo, headers).await;
+            return whole_file(library, photo, headers).await;
         }
         Version::Screen | Version::Download if !photo.is_picture() => {
-            return converted(app, photo.id, headers).await;
+            return converted(library, photo.id, headers).await;
         }
         Version::Screen => copy(Some(SCREEN_PX), false).await?,
         Version::Download => {
@@ -237,17 +246,17 @@ pub(crate) struct GuestParams {
     responses((status = 204, description = "It is in the album"), (status = 409, response = Problem))
 )]
 pub(crate) async fn guest_upload(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(client): Extension<Client>,
     Segment(link): Segment<LinkId>,
     Query(params): Query<GuestParams>,
     headers: HeaderMap,
     body: Body,
 ) -> Result<StatusCode, Problem> {
-    let visit = resume(&app, &client, link, &headers)?;
+    let visit = resume(&library, &client, link, &headers)?;
     let size = body.size_hint().exact();
     let bytes = body.into_data_stream().map_err(std::io::Error::other);
-    match visit.add(&app.library, &params.name, size, bytes).await {
+    match visit.add(&library, &params.name, size, bytes).await {
         Ok(()) => Ok(StatusCode::NO_CONTENT),
         Err(LinkError::Library(error)) => {
             let detail = "this file was not added: try again later".to_owned();

@@ -1,16 +1,14 @@
 //! Watched folders and cards. Paths are those of the device, so only its own user can name them.
 
-use std::sync::Arc;
-
 use axum::extract::State;
 use axum::{Extension, Json};
+use kinfolio_library::Library;
 use kinfolio_library::import::path_text;
 use kinfolio_library::watched::{self, Folder};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::imports::absolute;
-use crate::App;
 use crate::access::Caller;
 use crate::dto::watched::{Cards, NewWatched, WatchedFolders};
 use crate::extract::{self, Query};
@@ -21,10 +19,10 @@ const ONLY_HERE: &str = "only the machine that holds the library can name its fo
 /// Lists the folders that this device watches
 #[utoipa::path(get, path = "/api/v1/watched", tag = "import", responses((status = 200, body = WatchedFolders)))]
 pub(crate) async fn watched_folders(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
 ) -> Result<Json<WatchedFolders>, Problem> {
     Ok(Json(WatchedFolders {
-        folders: watched::list(app.library.ingest())?
+        folders: watched::list(library.ingest())?
             .into_iter()
             .map(Into::into)
             .collect(),
@@ -41,13 +39,13 @@ pub(crate) async fn watched_folders(
     responses((status = 200, body = WatchedFolders))
 )]
 pub(crate) async fn watch(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     extract::Json(NewWatched { path, tags, albums }): extract::Json<NewWatched>,
 ) -> Result<Json<WatchedFolders>, Problem> {
     caller.expect_local(ONLY_HERE)?;
     watched::add(
-        app.library.ingest(),
+        library.ingest(),
         Folder {
             path: absolute(&path)?,
             tags,
@@ -55,7 +53,7 @@ pub(crate) async fn watch(
         },
     )
     .await?;
-    watched_folders(State(app)).await
+    watched_folders(State(library)).await
 }
 
 /// Names a watched folder.
@@ -80,22 +78,22 @@ pub(crate) struct FolderParams {
     )
 )]
 pub(crate) async fn unwatch(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Query(params): Query<FolderParams>,
 ) -> Result<Json<WatchedFolders>, Problem> {
-    watched::remove(app.library.ingest(), absolute(&params.path)?).await?;
-    watched_folders(State(app)).await
+    watched::remove(library.ingest(), absolute(&params.path)?).await?;
+    watched_folders(State(library)).await
 }
 
 /// Lists the cards and cameras that are plugged into this machine and not watched
 #[utoipa::path(get, path = "/api/v1/cards", tag = "import", responses((status = 200, body = Cards)))]
 pub(crate) async fn cards(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Cards>, Problem> {
     caller.expect_local(ONLY_HERE)?;
     let (folders, mut cards) = (
-        watched::list(app.library.ingest())?,
+        watched::list(library.ingest())?,
         tokio::task::spawn_blocking(watched::cards)
             .await
             .unwrap_or_default(),

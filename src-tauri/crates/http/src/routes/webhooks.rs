@@ -1,6 +1,6 @@
 //! The household's webhooks.
 
-use std::sync::Arc;
+use kinfolio_library::Library;
 
 use axum::extract::State;
 use axum::http::StatusCode;
@@ -11,7 +11,7 @@ use crate::access::client::Client;
 use crate::dto::access::{NewWebhook, WebhookCreated, Webhooks};
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
-use crate::{App, webhooks};
+use crate::webhooks;
 
 /// Lists the household's webhooks
 #[utoipa::path(
@@ -20,8 +20,8 @@ use crate::{App, webhooks};
     tag = "events",
     responses((status = 200, body = Webhooks))
 )]
-pub(crate) async fn list_webhooks(State(app): State<Arc<App>>) -> Json<Webhooks> {
-    let webhooks = webhooks::list(&app.library);
+pub(crate) async fn list_webhooks(State(library): State<Library>) -> Json<Webhooks> {
+    let webhooks = webhooks::list(&library);
     Json(Webhooks { webhooks })
 }
 
@@ -36,7 +36,7 @@ pub(crate) async fn list_webhooks(State(app): State<Arc<App>>) -> Json<Webhooks>
     responses((status = 201, body = WebhookCreated))
 )]
 pub(crate) async fn create_webhook(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Extension(caller): Extension<Caller>,
     Extension(client): Extension<Client>,
     extract::Json(body): extract::Json<NewWebhook>,
@@ -45,7 +45,7 @@ pub(crate) async fn create_webhook(
     caller.expect_token()?;
     Ok((
         StatusCode::CREATED,
-        Json(webhooks::create(&app.library, body).await?),
+        Json(webhooks::create(&library, body).await?),
     ))
 }
 
@@ -58,9 +58,9 @@ pub(crate) async fn create_webhook(
     responses((status = 204, description = "It is no longer called"))
 )]
 pub(crate) async fn remove_webhook(
-    State(app): State<Arc<App>>,
+    State(library): State<Library>,
     Segment(name): Segment<String>,
 ) -> Result<StatusCode, Problem> {
-    webhooks::remove(&app.library, &name).await?;
+    webhooks::remove(&library, &name).await?;
     Ok(StatusCode::NO_CONTENT)
 }

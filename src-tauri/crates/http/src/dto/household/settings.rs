@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::str::FromStr;
 
-use axum::http::StatusCode;
 use kinfolio_library::catalog::SettingsError;
 use kinfolio_library::household::{Device, Placement, Settings, SettingsChange, Span};
 use kinfolio_library::node::{DeviceId, Role};
@@ -170,11 +169,7 @@ fn origin(address: &str) -> Result<String, Problem> {
         .filter(|url| url.path() == "/" && (is_public(url) || is_local(url)));
     url.map(|url| url.origin().ascii_serialization())
         .ok_or_else(|| {
-            Problem::new(
-                StatusCode::BAD_REQUEST,
-                "bad_public_address",
-                SettingsError::Address.to_string(),
-            )
+            Problem::bad_request("bad_public_address", SettingsError::Address.to_string())
         })
 }
 
@@ -191,7 +186,6 @@ pub(crate) fn placed(text: &str) -> Result<Placement, Problem> {
 }
 
 fn value<T: FromStr<Err: Display>>(text: &str) -> Result<T, Problem> {
-    text.parse().map_err(|error: T::Err| {
-        Problem::new(StatusCode::BAD_REQUEST, "bad_setting", error.to_string())
-    })
+    text.parse()
+        .map_err(|error: T::Err| Problem::bad_request("bad_setting", error.to_string()))
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use axum::body::{Body, Bytes};
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{HeaderMap, header};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::ImportId;
@@ -109,5 +109,5 @@ fn broken(reason: &str, stored: usize) -> Problem {
     let detail = format!(
         "the form cannot be read ({reason}), and {stored} of its files were stored: send it again"
     );
-    Problem::new(StatusCode::BAD_REQUEST, "bad_body", detail)
+    Problem::bad_request("bad_body", detail)
 }
