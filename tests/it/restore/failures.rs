@@ -1,7 +1,6 @@
 //! Restores from a damaged backup or with wrong input, and restores that are interrupted.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
@@ -10,7 +9,7 @@ use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 
 use super::{
-    Place, all_is_there, backed_up_tip, bucket, caption, import, is_whole, restore, segments, tip,
+    Place, all_is_there, backed_up_tip, bucket, caption, import, is_whole, restore, segments,
 };
 
 /// A household with several segments in a folder, and its key.

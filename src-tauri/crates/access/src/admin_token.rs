@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::token::Token;
 
 use crate::Access;
@@ -17,13 +17,13 @@ pub(crate) struct AdminToken {
 ///
 /// # Errors
 /// The file cannot be read, or its token is too short.
-pub fn use_admin_token(access: &Access, path: &Path) -> Result<(), LibraryError> {
+pub fn use_admin_token(access: &Access, path: &Path) -> Result<()> {
     let (path, token) = (path.to_owned(), Token::read(path)?);
     *access.state.admin_token.lock() = Some(AdminToken { path, token });
     Ok(())
 }
 
-pub(crate) fn get(access: &Access) -> Result<Token, LibraryError> {
+pub(crate) fn get(access: &Access) -> Result<Token> {
     let mut known = access.state.admin_token.lock();
     if let Some(known) = &*known {
         return Ok(known.token.clone());
@@ -37,7 +37,7 @@ pub(crate) fn get(access: &Access) -> Result<Token, LibraryError> {
 ///
 /// # Errors
 /// The file cannot be written.
-pub async fn renew_admin_token(access: &Access) -> Result<Token, LibraryError> {
+pub async fn renew_admin_token(access: &Access) -> Result<Token> {
     let here = access.clone();
     let renew = move || {
         let mut known = here.state.admin_token.lock();

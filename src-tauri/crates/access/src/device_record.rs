@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use kinfolio_common::{now_ms, random};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
@@ -56,7 +56,7 @@ impl DeviceRecord {
     }
 
     /// Blocks until the content is on disk.
-    pub(crate) fn save(&self) -> Result<(), LibraryError> {
+    pub(crate) fn save(&self) -> Result<()> {
         let _writing = self.writing.lock();
         let content = {
             let (mut content, now) = (self.content(), now_ms());

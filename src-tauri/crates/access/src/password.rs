@@ -3,7 +3,7 @@
 use argon2::password_hash::{PasswordHash, SaltString};
 use argon2::{Argon2, PasswordHasher, PasswordVerifier};
 use kinfolio_common::random;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use tokio::sync::Semaphore;
 use unicode_normalization::UnicodeNormalization;
 
@@ -59,7 +59,7 @@ pub async fn hashed(access: &Access, password: &str) -> Result<String, AccessErr
 }
 
 /// Whether a password has this hash.
-pub async fn is_right(access: &Access, hash: String, given: &str) -> Result<bool, LibraryError> {
+pub async fn is_right(access: &Access, hash: String, given: &str) -> Result<bool> {
     let Some(given) = normalised(given) else {
         return Ok(false);
     };

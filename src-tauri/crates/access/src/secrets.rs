@@ -13,7 +13,7 @@ use futures_util::{TryStreamExt, stream};
 use kinfolio_catalog::{FeatureLevel, SettingsChange};
 use kinfolio_common::{now_ms, random};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::peers::FileKind;
@@ -68,7 +68,7 @@ pub struct Secrets {
 
 impl Secrets {
     /// A damaged file counts as empty: the other devices have its content.
-    pub fn read(path: PathBuf) -> Result<Self, LibraryError> {
+    pub fn read(path: PathBuf) -> Result<Self> {
         let file = StateFile::json(path);
         let entries = file.read_if_intact()?.unwrap_or_default();
         Ok(Self {
@@ -89,7 +89,7 @@ impl Secrets {
     }
 
     /// Blocks until the change is on disk.
-    fn change(&self, change: impl FnOnce(&mut Entries)) -> Result<(), LibraryError> {
+    fn change(&self, change: impl FnOnce(&mut Entries)) -> Result<()> {
         let _writing = self.writing.lock();
         let mut entries = self.entries.lock().clone();
         change(&mut entries);
@@ -140,7 +140,7 @@ pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
 ///
 /// # Errors
 /// It cannot be stored on this device.
-pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<(), LibraryError> {
+pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<()> {
     let (here, name) = (access.clone(), name.to_owned());
     let write = move |entries: &mut Entries| {
         let after = entries
@@ -156,7 +156,7 @@ pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<(
     Ok(())
 }
 
-async fn announce(access: &Access) -> Result<(), LibraryError> {
+async fn announce(access: &Access) -> Result<()> {
     // Devices that join later fetch all secrets anyway.
     if !access.belongs() || access.node().status().members.len() < 2 {
         return Ok(());
@@ -181,7 +181,7 @@ impl Worker<Access> for Fetching {
         Errors::Log("the household's secrets cannot be stored on this device");
     const CHANGES: &'static [Change] = &[Change::Household];
 
-    async fn round(&mut self, access: &Access) -> Result<Next, LibraryError> {
+    async fn round(&mut self, access: &Access) -> Result<Next> {
         let (version, status) = (settings(access).secrets_version, access.node().status());
         let members = status.members.iter().filter(|member| {
             let is_other_device = member.id != status.device.id && member.role != Role::Bucket;

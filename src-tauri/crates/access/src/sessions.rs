@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use hmac::{Hmac, Mac};
 use kinfolio_common::{now_ms, random};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use parking_lot::Mutex;
 use sha2::Sha256;
 
@@ -51,7 +51,7 @@ struct Session {
 ///
 /// # Errors
 /// The admin token cannot be read.
-pub fn begin(access: &Access, grant: Grant) -> Result<String, LibraryError> {
+pub fn begin(access: &Access, grant: Grant) -> Result<String> {
     let end_ms = now_ms().saturating_add_unsigned(LIFETIME.as_secs() * 1000);
     let scope = SCOPES
         .iter()
@@ -82,7 +82,7 @@ pub fn check(access: &Access, text: &str) -> Result<Grant, AccessError> {
 ///
 /// # Errors
 /// That cannot be recorded.
-pub async fn end(access: &Access, text: &str) -> Result<(), LibraryError> {
+pub async fn end(access: &Access, text: &str) -> Result<()> {
     let Ok(session) = read(access, text) else {
         return Ok(());
     };
@@ -100,7 +100,7 @@ pub async fn end(access: &Access, text: &str) -> Result<(), LibraryError> {
 ///
 /// # Errors
 /// That cannot be recorded.
-pub async fn end_all(access: &Access) -> Result<(), LibraryError> {
+pub async fn end_all(access: &Access) -> Result<()> {
     access.state.record.content().end_all_sessions();
     access.state.codes.0.lock().clear();
     save(access).await
@@ -173,7 +173,7 @@ fn parse(text: &str) -> Option<Session> {
     Some(Session { id, end_ms, grant })
 }
 
-fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>, LibraryError> {
+fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>> {
     let key = admin_token::get(access)?;
     Ok(Hmac::<Sha256>::new_from_slice(key.secret().as_bytes())
         .expect("HMAC takes keys of any length")
@@ -183,7 +183,7 @@ fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>, LibraryError> {
         .chain_update(text))
 }
 
-async fn save(access: &Access) -> Result<(), LibraryError> {
+async fn save(access: &Access) -> Result<()> {
     let here = access.clone();
     access.blocking(move || here.state.record.save()).await
 }

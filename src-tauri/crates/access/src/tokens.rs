@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kinfolio_catalog::settings::{NamedToken, TOKENS_MAX, TokenChanges, is_token_name};
 use kinfolio_catalog::{FeatureLevel, Revision, SettingsChange, Span};
 use kinfolio_common::{now_ms, random};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features;
 use kinfolio_core::submit::CommitState;
 use kinfolio_core::submit::record_settings;
@@ -55,7 +55,7 @@ pub(crate) fn hash(token: &str) -> TokenHash {
     Sha256::digest(token).into()
 }
 
-fn all(access: &Access) -> Result<Arc<Tokens>, LibraryError> {
+fn all(access: &Access) -> Result<Arc<Tokens>> {
     let view = access.shown().view();
     let mut cache = access.state.tokens.read.lock();
     match &*cache {
@@ -96,7 +96,7 @@ pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessEr
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn list(access: &Access) -> Result<Vec<Listed>, LibraryError> {
+pub fn list(access: &Access) -> Result<Vec<Listed>> {
     let tokens = all(access)?;
     let record = access.state.record.content();
     let listed = tokens.iter().map(|(hash, (token, is_pending))| Listed {
@@ -189,7 +189,7 @@ fn revocation(hash: &TokenHash) -> String {
     format!("revoked-token/{}", hex::encode(hash))
 }
 
-async fn write(access: &Access, tokens: TokenChanges) -> Result<CommitState, LibraryError> {
+async fn write(access: &Access, tokens: TokenChanges) -> Result<CommitState> {
     let change = SettingsChange {
         tokens,
         ..SettingsChange::default()

@@ -8,7 +8,7 @@
 //! since.
 
 use kinfolio_bucket::{Bucket, BucketError};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{EpochAuthor, EpochId, EpochStart, Height, HouseholdId, Node};
 use serde::{Deserialize, Serialize};
 
@@ -63,6 +63,13 @@ pub(crate) struct Part {
 }
 
 impl Part {
+    /// The branch that the household was founded on.
+    pub(crate) const FIRST: Self = Self {
+        line: None,
+        from: 0,
+        to: None,
+    };
+
     /// The name of its folder.
     pub(crate) fn folder(&self) -> Option<String> {
         self.line.map(|line| line.to_string())
@@ -99,7 +106,7 @@ pub(crate) struct Entries {
 
 impl Entries {
     /// Adds the entries that were created since.
-    pub(crate) async fn read_on(&mut self, bucket: &Bucket) -> Result<(), LibraryError> {
+    pub(crate) async fn read_on(&mut self, bucket: &Bucket) -> Result<()> {
         while self.next < ENTRIES_MAX {
             let found = entries_at(bucket, self.next).await?;
             if found.is_empty() {
@@ -113,14 +120,14 @@ impl Entries {
 }
 
 /// All entries about epochs.
-pub(crate) async fn entries(bucket: &Bucket) -> Result<Entries, LibraryError> {
+pub(crate) async fn entries(bucket: &Bucket) -> Result<Entries> {
     let mut entries = Entries::default();
     entries.read_on(bucket).await?;
     Ok(entries)
 }
 
 /// The entries with this number. Only a store without conditional writes can have several.
-pub(crate) async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry>, LibraryError> {
+pub(crate) async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry>> {
     let all = bucket.epochs(number).await.map_err(bucket_error)?;
     let entries = all.iter().map(|bytes| serde_json::from_slice(bytes));
     entries.collect::<Result<_, _>>().map_err(|error| {
@@ -133,11 +140,7 @@ pub(crate) async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry
 }
 
 /// Creates the entry with this number. Returns false if there is another one.
-pub(crate) async fn create(
-    bucket: &Bucket,
-    number: u64,
-    entry: &Entry,
-) -> Result<bool, LibraryError> {
+pub(crate) async fn create(bucket: &Bucket, number: u64, entry: &Entry) -> Result<bool> {
     let bytes = serde_json::to_vec(entry).map_err(|error| {
         bucket_error(BucketError::Failed {
             bucket: bucket.to_string(),
@@ -155,7 +158,7 @@ pub(crate) async fn tell(
     node: &Node,
     lines: &[EpochStart],
     left: Option<EpochId>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let status = node.status();
     let mut told = entries(bucket).await?;
     let mut missing = Vec::new();
@@ -227,7 +230,7 @@ pub(crate) async fn newest(
     bucket: &Bucket,
     entries: &[Entry],
     household: Option<HouseholdId>,
-) -> Result<Newest, LibraryError> {
+) -> Result<Newest> {
     let mut known: Vec<Known> = Vec::new();
     for entry in entries {
         let What::EpochStart {

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use kinfolio_bucket::{Bucket, BucketError, BundleFile};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::pending::{self, Finding, Listing, Source};
 use kinfolio_core::{peers, shown};
 use kinfolio_node::{
@@ -55,7 +55,7 @@ struct InBucket<'a>(&'a Bucket);
 impl Source for InBucket<'_> {
     type Name = BundleFile;
 
-    async fn read(&self, _: EditRange, file: &BundleFile) -> Result<Option<Bytes>, LibraryError> {
+    async fn read(&self, _: EditRange, file: &BundleFile) -> Result<Option<Bytes>> {
         match self.0.bundle(file, BUNDLE_BYTES_MAX as u64).await {
             Ok(bytes) => Ok(Some(bytes)),
             Err(BucketError::Missing { .. }) => Ok(None),
@@ -66,7 +66,7 @@ impl Source for InBucket<'_> {
     }
 }
 
-async fn list(bucket: &Bucket) -> Result<Listing<BundleFile>, LibraryError> {
+async fn list(bucket: &Bucket) -> Result<Listing<BundleFile>> {
     let files = bucket.bundles().await.map_err(bucket_error)?.into_iter();
     Ok(files
         .filter_map(|file| Some(((EditRange::from_bytes(&file.label)?, file), Finding::Open)))
@@ -81,7 +81,7 @@ impl Bundles {
     }
 
     /// Lists the bundles, reads the unknown ones and shows their edits. Returns whether any edits were new.
-    async fn fetch(&mut self, backup: &Backup, bucket: &Bucket) -> Result<bool, LibraryError> {
+    async fn fetch(&mut self, backup: &Backup, bucket: &Bucket) -> Result<bool> {
         let node = backup.node();
         if !self.knows(bucket) {
             backup.link().note(|status| status.backed_up = None);
@@ -126,26 +126,15 @@ impl Bundles {
         let is_wanted = |range: &EditRange, holding| {
             outdated.is_none() || range.author.device == here || holding != Holding::Missing
         };
-        let mut is_new = pending::take(
-            node,
-            &InBucket(bucket),
-            &mut self.listing,
-            Intake::InOrder,
-            is_wanted,
-        )
-        .await?;
+        let source = &InBucket(bucket);
+        let mut is_new =
+            pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
         // The rest may build on blocks that are only in the bucket. Other work reports what is wrong with those.
         if self.with(Finding::Open).next().is_some()
             && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
         {
-            is_new |= pending::take(
-                node,
-                &InBucket(bucket),
-                &mut self.listing,
-                Intake::InOrder,
-                is_wanted,
-            )
-            .await?;
+            is_new |=
+                pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
         }
         if is_new {
             shown::update(backup).await?;
@@ -154,7 +143,7 @@ impl Bundles {
     }
 
     /// Stores the pending edits that no good bundle has.
-    async fn store(&mut self, backup: &Backup, bucket: &Bucket) -> Result<(), LibraryError> {
+    async fn store(&mut self, backup: &Backup, bucket: &Bucket) -> Result<()> {
         let node = backup.node();
         let state = (node.tip().height, *node.watch_pending().borrow());
         let covered = self.covered();
@@ -173,7 +162,7 @@ impl Bundles {
     }
 
     /// Deletes the bundles whose edits are in the bucket's ledger, and bad ones that were replaced.
-    async fn tidy(&mut self, backup: &Backup, bucket: &Bucket) -> Result<(), LibraryError> {
+    async fn tidy(&mut self, backup: &Backup, bucket: &Bucket) -> Result<()> {
         let ranges = self.listing.keys().map(|(range, _)| *range).collect();
         let holdings = backup
             .node()
@@ -224,7 +213,7 @@ impl Bundles {
     }
 
     /// Says which changes in the backup are not shown here, and why.
-    fn report(&self, backup: &Backup, bucket: &Bucket) -> Result<(), LibraryError> {
+    fn report(&self, backup: &Backup, bucket: &Bucket) -> Result<()> {
         let names = BTreeMap::from_iter(backup.shown().view().devices()?);
         let name = |range: &EditRange| {
             names
@@ -298,7 +287,7 @@ impl Covered {
 }
 
 /// Returns once a restore from this bucket would bring back every edit that this device has now.
-pub(crate) async fn flush(backup: &Backup, bucket: &Bucket) -> Result<(), LibraryError> {
+pub(crate) async fn flush(backup: &Backup, bucket: &Bucket) -> Result<()> {
     if *backup.node().watch_pending().borrow() > 0 {
         let mut bundles = backup.state.bundles.lock().await;
         if !bundles.knows(bucket) {
@@ -311,7 +300,7 @@ pub(crate) async fn flush(backup: &Backup, bucket: &Bucket) -> Result<(), Librar
 }
 
 /// Shows the pending edits that are in the bucket now. Returns false if some of them have to wait.
-pub(crate) async fn fetch_all(backup: &Backup, bucket: &Bucket) -> Result<bool, LibraryError> {
+pub(crate) async fn fetch_all(backup: &Backup, bucket: &Bucket) -> Result<bool> {
     let mut bundles = backup.state.bundles.lock().await;
     bundles.fetch(backup, bucket).await?;
     Ok(bundles
@@ -339,7 +328,7 @@ impl Worker<Backup> for Carrying {
     ];
     const COLLECT: Duration = Duration::from_millis(300);
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(bucket) = backup
             .link()
             .open()

@@ -14,7 +14,7 @@ use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId}
 use kinfolio_common::random;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::shown;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
@@ -45,11 +45,10 @@ impl Worker<Backup> for Checking {
         Errors::Shown(|backup, error| backup.link().report(Work::Check, error));
     const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
-        let Some(bucket) = backup.link().open().await else {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
-        let bucket = bucket?;
         let name = bucket.to_string();
         let occasion = Some(*backup.link().disk_changes().borrow());
         if backup
@@ -80,7 +79,7 @@ impl Worker<Backup> for Checking {
 }
 
 /// Returns the number of originals that were missing or damaged.
-async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize, LibraryError> {
+async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
     // Originals that were purged while this device was off must not be stored again. Other work reports any error.
     if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
         shown::update(backup).await?;
@@ -109,18 +108,17 @@ async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize, LibraryError> 
             break;
         }
         if let Some(height) = seen.height.filter(|_| budget > 0) {
-            fs::write(&path, height.to_string())
-                .map_err(|source| LibraryError::io("write", &path, source))?;
+            fs::write(&path, height.to_string()).doing("write", &path)?;
         }
     }
     if sampled_to.is_some() {
-        fs::remove_file(&path).map_err(|source| LibraryError::io("remove", &path, source))?;
+        fs::remove_file(&path).doing("remove", &path)?;
     }
     Ok(lost)
 }
 
 /// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
-async fn record_disk(backup: &Backup, name: &str) -> Result<(), LibraryError> {
+async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     let address = address_of(name).to_owned();
     let Some(is_on_own_disk) = backup.link().is_on_own_disk(&address) else {
         return Ok(());
@@ -146,11 +144,7 @@ type Stored = (PhotoId, OriginalId, u64);
 
 /// A batch of originals that the ledger lists in this bucket, from photos that changed after a
 /// cursor, and the cursor that the batch reaches.
-async fn stored(
-    backup: &Backup,
-    name: &str,
-    seen: Cursor,
-) -> Result<(Vec<Stored>, Cursor), LibraryError> {
+async fn stored(backup: &Backup, name: &str, seen: Cursor) -> Result<(Vec<Stored>, Cursor)> {
     let name = name.to_owned();
     let look = backup.read(move |catalog| {
         let (ids, upto) = catalog.changes(seen, LOOK_MAX)?;
@@ -163,7 +157,7 @@ async fn stored(
         }
         Ok((stored, upto))
     });
-    Ok(look.await?.value)
+    look.await
 }
 
 /// The originals that are missing, have the wrong length, or are damaged and in a sample of about `budget` bytes.
@@ -172,7 +166,7 @@ async fn missing(
     inventory: &Inventory,
     stored: Vec<Stored>,
     budget: u64,
-) -> Result<Vec<PhotoId>, LibraryError> {
+) -> Result<Vec<PhotoId>> {
     let looks = stored.into_iter().map(|(id, object, size)| async move {
         let is_sampled =
             size <= budget && u64::from_le_bytes(random()) % inventory.bytes.max(1) < budget;
@@ -197,7 +191,7 @@ async fn missing(
 }
 
 /// Records in the ledger that the bucket does not hold these originals.
-async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<(), LibraryError> {
+async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<()> {
     for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
             originals: part.to_vec(),

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use kinfolio_bucket::{Bucket, BucketError, Content};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_node::{HouseholdId, Tip};
 use serde::{Deserialize, Serialize};
 
@@ -88,10 +88,7 @@ impl CheckpointManifest {
 }
 
 /// The number of the last manifest. The search starts at a manifest that is known to exist.
-pub(crate) async fn last_manifest(
-    bucket: &Bucket,
-    noted: Option<u64>,
-) -> Result<Option<u64>, LibraryError> {
+pub(crate) async fn last_manifest(bucket: &Bucket, noted: Option<u64>) -> Result<Option<u64>> {
     Numbered::Cards.last(bucket, noted).await
 }
 
@@ -99,7 +96,7 @@ pub(crate) async fn last_manifest(
 pub(crate) async fn read_manifest(
     bucket: &Bucket,
     number: u64,
-) -> Result<Option<CheckpointManifest>, LibraryError> {
+) -> Result<Option<CheckpointManifest>> {
     match bucket.manifest(number).await {
         Ok(bytes) => Ok(CheckpointManifest::decode(&bytes)),
         Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => Ok(None),

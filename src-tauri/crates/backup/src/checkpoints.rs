@@ -11,7 +11,7 @@ use std::time::Duration;
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::TaskName;
 
 use crate::checkpoint_manifest::{last_manifest, read_manifest};
@@ -55,15 +55,14 @@ impl Worker<Backup> for Checkpoints {
     const PAUSES: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(600));
 
     /// Stores a checkpoint if one is due and no other device is storing it.
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let edits = backup.node().status().edits;
         if !may_claim(backup) || !is_due(edits, None) {
             return Ok(Next::Change);
         }
-        let Some(bucket) = backup.link().open().await else {
+        let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
-        let bucket = bucket?;
         let address = bucket.to_string();
         if self.of.as_ref() != Some(&address) {
             *self = Self {
@@ -115,11 +114,7 @@ enum Stored {
 
 /// The number of the last manifest, and how many edits it saves. It saves none if its content has an
 /// older format or belongs to an abandoned branch.
-async fn look(
-    backup: &Backup,
-    bucket: &Bucket,
-    noted: Option<u64>,
-) -> Result<Option<(u64, u64)>, LibraryError> {
+async fn look(backup: &Backup, bucket: &Bucket, noted: Option<u64>) -> Result<Option<(u64, u64)>> {
     let Some(number) = last_manifest(bucket, noted).await? else {
         return Ok(None);
     };
@@ -133,17 +128,12 @@ async fn look(
     Ok(Some((number, if was_left { 0 } else { manifest.edits })))
 }
 
-async fn has_card(bucket: &Bucket, number: u64) -> Result<bool, LibraryError> {
+async fn has_card(bucket: &Bucket, number: u64) -> Result<bool> {
     bucket.has_card(number).await.map_err(bucket_error)
 }
 
 /// Stores checkpoint `number`, and deletes the ones that it replaces.
-async fn store(
-    backup: &Backup,
-    bucket: &Bucket,
-    number: u64,
-    last: Option<u64>,
-) -> Result<Stored, LibraryError> {
+async fn store(backup: &Backup, bucket: &Bucket, number: u64, last: Option<u64>) -> Result<Stored> {
     let here = backup.clone();
     let left = backup.blocking(move || spool::left(&here)).await?;
     let manifest =
@@ -179,7 +169,7 @@ async fn store(
 }
 
 /// Deletes the contents of all checkpoints except the last two.
-async fn delete_old(bucket: &Bucket, last: u64) -> Result<(), LibraryError> {
+async fn delete_old(bucket: &Bucket, last: u64) -> Result<()> {
     for number in (0..last.saturating_sub(1)).rev() {
         let Some(old) = read_manifest(bucket, number).await? else {
             break;
@@ -194,7 +184,7 @@ async fn delete_old(bucket: &Bucket, last: u64) -> Result<(), LibraryError> {
 
 /// Deletes an unfinished checkpoint. If one of the last two manifests, of which `last` is the later
 /// one, refers to it, only the local file is deleted.
-async fn clear(backup: &Backup, bucket: &Bucket, last: Option<u64>) -> Result<(), LibraryError> {
+async fn clear(backup: &Backup, bucket: &Bucket, last: Option<u64>) -> Result<()> {
     if !spool::is_there(backup.layout()) {
         return Ok(());
     }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use kinfolio_bucket::Address;
 use kinfolio_catalog::SettingsChange;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::{CommitState, record_settings};
 
@@ -18,11 +18,7 @@ const ASK: Duration = Duration::from_secs(5);
 
 /// Rejects a bucket that should be encrypted but holds unencrypted data, or the other way round. A
 /// bucket that cannot be checked is accepted; [`status`] reports its problems later.
-pub async fn check_kind(
-    backup: &Backup,
-    address: &str,
-    encrypted: bool,
-) -> Result<(), LibraryError> {
+pub async fn check_kind(backup: &Backup, address: &str, encrypted: bool) -> Result<()> {
     let Ok(bucket) = connect(backup.layout().root(), address) else {
         return Ok(());
     };
@@ -39,7 +35,7 @@ pub async fn check_kind(
 ///
 /// # Errors
 /// It is no valid address.
-pub fn normal_address(given: &str) -> Result<String, LibraryError> {
+pub fn normal_address(given: &str) -> Result<String> {
     Ok(given
         .parse::<Address>()
         .map_err(BackupError::BadBucket)?
@@ -50,7 +46,7 @@ pub fn normal_address(given: &str) -> Result<String, LibraryError> {
 ///
 /// # Errors
 /// The ledger or this device's notes cannot be written.
-pub async fn record(backup: &Backup, change: SettingsChange) -> Result<CommitState, LibraryError> {
+pub async fn record(backup: &Backup, change: SettingsChange) -> Result<CommitState> {
     let local = backup.link().local();
     if change
         .bucket

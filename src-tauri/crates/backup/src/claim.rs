@@ -8,7 +8,7 @@ use std::pin::pin;
 use std::time::Duration;
 
 use kinfolio_common::now_ms;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Height, TaskAnswer, TaskName, TaskOutcome, TaskState, Term};
 
@@ -35,7 +35,7 @@ pub(crate) enum Turn {
 }
 
 /// Claims a task, unless another device has it. Devices that wait write nothing.
-pub(crate) async fn claim(backup: &Backup, task: &TaskName) -> Result<Turn, LibraryError> {
+pub(crate) async fn claim(backup: &Backup, task: &TaskName) -> Result<Turn> {
     let failed = |error| backup.submit_error(error);
     let me = backup.device();
     match backup.node().task(task.clone()).await.map_err(failed)? {
@@ -61,11 +61,7 @@ pub(crate) async fn claim(backup: &Backup, task: &TaskName) -> Result<Turn, Libr
 }
 
 /// Renews a claim.
-pub(crate) async fn renew(
-    backup: &Backup,
-    task: &TaskName,
-    token: Height,
-) -> Result<(), LibraryError> {
+pub(crate) async fn renew(backup: &Backup, task: &TaskName, token: Height) -> Result<()> {
     let renewed = backup.node().renew(task.clone(), token, term()?).await;
     renewed
         .map(drop)
@@ -73,11 +69,7 @@ pub(crate) async fn renew(
 }
 
 /// Marks a task as done.
-pub(crate) async fn finish(
-    backup: &Backup,
-    task: TaskName,
-    token: Height,
-) -> Result<(), LibraryError> {
+pub(crate) async fn finish(backup: &Backup, task: TaskName, token: Height) -> Result<()> {
     let finished = backup.node().finish(task, token).await;
     finished
         .map(drop)
@@ -89,8 +81,8 @@ pub(crate) async fn while_held<T>(
     backup: &Backup,
     task: &TaskName,
     token: Option<Height>,
-    work: impl Future<Output = Result<T, LibraryError>>,
-) -> Result<T, LibraryError> {
+    work: impl Future<Output = Result<T>>,
+) -> Result<T> {
     let mut work = pin!(work);
     loop {
         tokio::select! {
@@ -102,7 +94,7 @@ pub(crate) async fn while_held<T>(
     }
 }
 
-fn term() -> Result<Term, LibraryError> {
+fn term() -> Result<Term> {
     Ok(Term::try_from(TERM).map_err(BackupError::Task)?)
 }
 

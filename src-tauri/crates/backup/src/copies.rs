@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_bucket::BucketError;
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::services::{BackupCopies, BackupPlace, ByteStream};
 
 use crate::error::bucket_error;
@@ -16,12 +16,7 @@ use crate::{Backup, check_request, moving, previews};
 
 #[async_trait]
 impl BackupCopies for Backup {
-    async fn fetch(
-        &self,
-        id: PhotoId,
-        size: u64,
-        offset: u64,
-    ) -> Result<Option<ByteStream>, LibraryError> {
+    async fn fetch(&self, id: PhotoId, size: u64, offset: u64) -> Result<Option<ByteStream>> {
         let Some(bucket) = self.link().open().await else {
             return Ok(None);
         };
@@ -55,7 +50,7 @@ impl BackupCopies for Backup {
         id: PhotoId,
         size: u64,
         offset: u64,
-    ) -> Result<Option<ByteStream>, LibraryError> {
+    ) -> Result<Option<ByteStream>> {
         let Some(bucket) = self.link().origin.open().await else {
             return Ok(None);
         };
@@ -93,7 +88,7 @@ impl BackupCopies for Backup {
         }
     }
 
-    fn request_scrub(&self) -> Result<(), LibraryError> {
+    fn request_scrub(&self) -> Result<()> {
         if let Some(address) = self.link().address() {
             for name in self.shown().view().stored_at(&address)?.keys() {
                 check_request::request_check(self, name);
@@ -106,20 +101,15 @@ impl BackupCopies for Backup {
         self.link().note(|status| status.arrived += count);
     }
 
-    async fn fetch_previews(&self, id: PhotoId) -> Result<bool, LibraryError> {
+    async fn fetch_previews(&self, id: PhotoId) -> Result<bool> {
         previews::fetch(self, id).await
     }
 
-    async fn holds_now(
-        &self,
-        id: PhotoId,
-        size: u64,
-        verified_ms: i64,
-    ) -> Result<Option<String>, LibraryError> {
+    async fn holds_now(&self, id: PhotoId, size: u64, verified_ms: i64) -> Result<Option<String>> {
         original_check::holds_now(self, id, size, verified_ms).await
     }
 
-    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool, LibraryError> {
+    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool> {
         original_check::lacks(self, id, size).await
     }
 }

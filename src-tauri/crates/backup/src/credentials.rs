@@ -6,7 +6,7 @@ use std::env;
 use std::path::Path;
 
 use kinfolio_bucket::{Address, Bucket, BucketError};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use parking_lot::Mutex;
@@ -16,16 +16,13 @@ use crate::error::{as_bucket_error, bucket_error};
 pub use kinfolio_bucket::Credentials;
 
 /// The bucket at this address, with the credentials of the library in `root`. Sends no request.
-pub(crate) fn connect(root: &Path, url: &str) -> Result<Bucket, LibraryError> {
+pub(crate) fn connect(root: &Path, url: &str) -> Result<Bucket> {
     let address = url.parse().map_err(bucket_error)?;
     connect_with(&address, saved(root, &address)?.as_ref())
 }
 
 /// The same with these credentials, or else the environment's.
-pub(crate) fn connect_with(
-    address: &Address,
-    credentials: Option<&Credentials>,
-) -> Result<Bucket, LibraryError> {
+pub(crate) fn connect_with(address: &Address, credentials: Option<&Credentials>) -> Result<Bucket> {
     let environment = env::vars_os()
         .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
     let variables = match credentials {
@@ -51,7 +48,7 @@ pub fn are_missing(root: &Path, url: &str) -> bool {
 }
 
 /// The credentials that were entered for this address.
-pub(crate) fn saved(root: &Path, address: &Address) -> Result<Option<Credentials>, LibraryError> {
+pub(crate) fn saved(root: &Path, address: &Address) -> Result<Option<Credentials>> {
     match address.folder() {
         Some(_) => Ok(None),
         None => Ok(read(root)?.remove(&address.to_string())),
@@ -59,11 +56,7 @@ pub(crate) fn saved(root: &Path, address: &Address) -> Result<Option<Credentials
 }
 
 /// Saves credentials. Those for other addresses stay, because an earlier backup may still hold originals.
-pub(crate) fn save(
-    root: &Path,
-    address: &Address,
-    credentials: Credentials,
-) -> Result<(), LibraryError> {
+pub(crate) fn save(root: &Path, address: &Address, credentials: Credentials) -> Result<()> {
     static WRITING: Mutex<()> = Mutex::new(());
     let _turn = WRITING.lock();
     let mut all = read(root)?;
@@ -72,7 +65,7 @@ pub(crate) fn save(
 }
 
 /// A damaged file counts as empty, so that the device asks for the credentials again.
-fn read(root: &Path) -> Result<BTreeMap<String, Credentials>, LibraryError> {
+fn read(root: &Path) -> Result<BTreeMap<String, Credentials>> {
     Ok(file(root).read_if_intact()?.unwrap_or_default())
 }
 

@@ -9,7 +9,7 @@
 use kinfolio_bucket::Bucket;
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::copy_counts::CopyCounts;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::BackupPlace;
 use kinfolio_node::TaskName;
 
@@ -30,7 +30,7 @@ pub(crate) enum Marked {
 }
 
 /// Writes the folder's marker before anything is recorded as stored there.
-pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked, LibraryError> {
+pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
     if bucket.is_marked() {
         return Ok(Marked::Before);
     }
@@ -63,11 +63,7 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked, L
 }
 
 /// Writes a bucket's marker and returns the bucket's new name. `None` if another device was faster.
-async fn put_mark(
-    backup: &Backup,
-    bucket: &Bucket,
-    first: bool,
-) -> Result<Option<String>, LibraryError> {
+async fn put_mark(backup: &Backup, bucket: &Bucket, first: bool) -> Result<Option<String>> {
     bucket.reach().await.map_err(bucket_error)?;
     if mark_of(bucket).await?.is_some() {
         return Ok(None);
@@ -87,7 +83,7 @@ async fn put_mark(
 ///
 /// # Errors
 /// No bucket is set, it is not a folder, or it holds another household's backup.
-pub async fn add_disk(backup: &Backup) -> Result<(), LibraryError> {
+pub async fn add_disk(backup: &Backup) -> Result<()> {
     let link = backup.link();
     let refused = match link.open().await {
         None => return Err(BackupError::NoBucket.into()),

@@ -10,7 +10,7 @@ use std::time::Duration;
 use kinfolio_bucket::Bucket;
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, EpochId, EpochStart, Height, Status};
 
@@ -53,7 +53,7 @@ impl Worker<Backup> for Diverged {
         Errors::Shown(|backup, error| backup.link().report(Work::Reach, error));
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         backup.after_first_photos().await;
         let mut known = std::mem::take(self);
         match look(backup, &mut known).await? {
@@ -66,11 +66,10 @@ impl Worker<Backup> for Diverged {
 }
 
 /// The message about a diverged ledger, if there is one.
-async fn look(backup: &Backup, known: &mut Diverged) -> Result<Option<String>, LibraryError> {
-    let Some(bucket) = backup.link().open().await else {
+async fn look(backup: &Backup, known: &mut Diverged) -> Result<Option<String>> {
+    let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(None);
     };
-    let bucket = bucket?;
     let name = bucket.to_string();
     if known.of != name {
         *known = Diverged {
@@ -97,7 +96,7 @@ async fn look(backup: &Backup, known: &mut Diverged) -> Result<Option<String>, L
         };
         if last.height() > fork && last.header().timestamp_ms >= oldest {
             let (height, writer) = (last.height(), last.header().proposer.device);
-            let names = backup.read(|view| Ok(view.devices()?)).await?.value;
+            let names = backup.read(|view| Ok(view.devices()?)).await?;
             let writer = names.into_iter().find(|(device, _)| *device == writer);
             let diverged = DivergedLedger {
                 started_by,
@@ -205,11 +204,7 @@ fn left(backup: &Backup, known: &Diverged) -> Vec<Branch> {
 }
 
 /// The last block of a branch in the bucket.
-async fn last_block(
-    bucket: &Bucket,
-    known: &mut Diverged,
-    part: &Part,
-) -> Result<Option<Block>, LibraryError> {
+async fn last_block(bucket: &Bucket, known: &mut Diverged, part: &Part) -> Result<Option<Block>> {
     let noted = known.last.get(&part.line).copied();
     let Some(last) = last_segment(bucket, part, noted).await? else {
         return Ok(None);

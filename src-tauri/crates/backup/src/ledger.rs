@@ -19,7 +19,7 @@ use std::time::{Duration, Instant};
 
 use kinfolio_bucket::{Bucket, BucketError, Segment};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{Block, EpochStart, Excerpt, Height};
 use tokio::time::sleep;
 
@@ -88,12 +88,7 @@ impl Kept {
     }
 
     /// Reads a segment. Segments never change once they exist.
-    async fn read(
-        &mut self,
-        bucket: &Bucket,
-        part: &Part,
-        number: u64,
-    ) -> Result<Option<Excerpt>, LibraryError> {
+    async fn read(&mut self, bucket: &Bucket, part: &Part, number: u64) -> Result<Option<Excerpt>> {
         match &self.theirs {
             Some((of, excerpt)) if *of == number => Ok(Some(excerpt.clone())),
             _ => {
@@ -147,7 +142,7 @@ impl Worker<Backup> for Ledger {
     const CHANGES: &'static [Change] = &[Change::Ledger, Change::BackupDisk];
     const COLLECT: Duration = GATHER;
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         if self.is_second {
             sleep(YIELD).await;
         }
@@ -179,21 +174,16 @@ impl Worker<Backup> for Ledger {
 }
 
 /// Stores the blocks of the local chain that the bucket does not have.
-async fn step(backup: &Backup, kept: &mut Kept) -> Result<Step, LibraryError> {
-    let Some(bucket) = backup.link().open().await else {
+async fn step(backup: &Backup, kept: &mut Kept) -> Result<Step> {
+    let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(Step::Done);
     };
-    let bucket = bucket?;
     fill(backup, &bucket, kept).await
 }
 
 /// Waits until the bucket holds the ledger up to `height`, and stores what is missing. The block at
 /// `height` must be decided here.
-pub(crate) async fn reach(
-    backup: &Backup,
-    bucket: &Bucket,
-    height: Height,
-) -> Result<(), LibraryError> {
+pub(crate) async fn reach(backup: &Backup, bucket: &Bucket, height: Height) -> Result<()> {
     // The caller may be ahead of the height that is published.
     let mut tip = backup.node().watch();
     let reached = tip.wait_for(|tip| tip.height >= height).await;
@@ -217,7 +207,7 @@ pub(crate) async fn reach(
 }
 
 /// The height after the last block that the bucket holds on the branch of the local chain.
-pub(crate) async fn end(backup: &Backup, bucket: &Bucket) -> Result<Height, LibraryError> {
+pub(crate) async fn end(backup: &Backup, bucket: &Bucket) -> Result<Height> {
     let mut kept = backup.state.kept.lock().await;
     let parts = kept.turn_to(backup, bucket);
     let Some(part) = parts.last() else {
@@ -239,7 +229,7 @@ pub(crate) async fn end(backup: &Backup, bucket: &Bucket) -> Result<Height, Libr
 }
 
 /// Stores the blocks of the local chain that this bucket does not have.
-async fn fill(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step, LibraryError> {
+async fn fill(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step> {
     let parts = kept.turn_to(backup, bucket);
     // If this fails, nothing is known of the bucket any more.
     let mut at = match kept.place.take() {
@@ -297,7 +287,7 @@ async fn fill(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step,
 }
 
 /// Finds out what the store can do, and reports if it deletes nothing.
-async fn probe(backup: &Backup, bucket: &Bucket) -> Result<(), LibraryError> {
+async fn probe(backup: &Backup, bucket: &Bucket) -> Result<()> {
     let is_conditional = bucket.is_conditional().await;
     // Only this device's settings can be the reason. Its own segments would end the bucket's vote.
     if !is_conditional.map_err(bucket_error)? && backup.node().bucket_voter().is_some() {
@@ -314,18 +304,17 @@ async fn probe(backup: &Backup, bucket: &Bucket) -> Result<(), LibraryError> {
     Ok(())
 }
 
-async fn has_own_segments(bucket: &Bucket) -> Result<bool, LibraryError> {
+async fn has_own_segments(bucket: &Bucket) -> Result<bool> {
     let has = bucket.has_own_segments().await;
     has.map_err(bucket_error)
 }
 
 /// Checks that the bucket still holds its segments: the last one, and some of the others in turn.
 /// If one is missing, reports it and continues from there.
-async fn look(backup: &Backup, kept: &mut Kept) -> Result<bool, LibraryError> {
-    let Some(bucket) = backup.link().open().await else {
+async fn look(backup: &Backup, kept: &mut Kept) -> Result<bool> {
+    let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(true);
     };
-    let bucket = bucket?;
     if backup.link().has_trouble(Work::Delete) {
         probe(backup, &bucket).await?;
     }
@@ -359,12 +348,7 @@ enum Created {
     Theirs(Excerpt),
 }
 
-async fn create(
-    backup: &Backup,
-    bucket: &Bucket,
-    part: &Part,
-    at: &mut Place,
-) -> Result<Created, LibraryError> {
+async fn create(backup: &Backup, bucket: &Bucket, part: &Part, at: &mut Place) -> Result<Created> {
     let (here, from, of) = (backup.clone(), at.next, *part);
     let Some(excerpt) = backup.blocking(move || take(&here, of, from)).await? else {
         return Ok(Created::Nothing);
@@ -396,7 +380,7 @@ async fn create(
 }
 
 /// The blocks of a part from `from` on, as many as fit into a segment.
-fn take(backup: &Backup, part: Part, from: Height) -> Result<Option<Excerpt>, LibraryError> {
+fn take(backup: &Backup, part: Part, from: Height) -> Result<Option<Excerpt>> {
     let mut blocks: Vec<Arc<Block>> = Vec::new();
     let mut bytes = 0;
     let tip = backup.node().tip().height;
@@ -425,7 +409,7 @@ async fn adopt(
     part: &Part,
     at: &mut Place,
     theirs: &Excerpt,
-) -> Result<bool, LibraryError> {
+) -> Result<bool> {
     let number = at.number;
     let household = backup.node().status().household_id;
     check(bucket, number, theirs, household, at.next)?;

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use kinfolio_bucket::{Address, Bucket, BucketError, Contents};
 use kinfolio_catalog::Settings;
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::layout::Layout;
 use kinfolio_core::opening::Parts;
 use kinfolio_core::services::BackupPlace;
@@ -120,7 +120,7 @@ impl Link {
     ///
     /// # Errors
     /// It cannot be read which backup this device was restored from.
-    pub fn new(layout: &Layout, parts: &Parts) -> Result<Self, LibraryError> {
+    pub fn new(layout: &Layout, parts: &Parts) -> Result<Self> {
         let root = layout.root();
         let url = std::env::var_os(URL).map(|url| url.to_string_lossy().into_owned());
         Ok(Self {
@@ -148,7 +148,7 @@ impl Link {
 
     /// Opens the bucket. `None` if none is set. The first time, this checks whether the bucket is
     /// encrypted. A folder is checked again whenever its disk may have changed.
-    pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>, LibraryError>> {
+    pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>>> {
         let awaited = self.lock().awaited.clone();
         if awaited.is_some_and(|folder| folder.is_dir()) {
             self.reconnect();
@@ -168,7 +168,7 @@ impl Link {
         Some(opened)
     }
 
-    async fn reopen(&self, url: &str) -> Result<Arc<Bucket>, LibraryError> {
+    async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
         let awaited = finding::folder_of(url).filter(|folder| !folder.is_dir());
         let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
@@ -204,13 +204,13 @@ impl Link {
     }
 
     /// The bucket at its address, without a check whether it is the household's.
-    pub(crate) async fn open_unchecked(&self) -> Result<Bucket, LibraryError> {
+    pub(crate) async fn open_unchecked(&self) -> Result<Bucket> {
         let url = self.address().ok_or(BackupError::NoBucket)?;
         Ok(self.unlocked(&url).await?.0)
     }
 
     /// The bucket with its key, if it needs one, and what is wrong with its encryption.
-    async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>), LibraryError> {
+    async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>)> {
         let bucket = connect(&self.root, url)?;
         let should_encrypt = self.should_encrypt();
         let contents = bucket.contents().await.map_err(bucket_error)?;

@@ -6,7 +6,7 @@ use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
 use kinfolio_common::platform::mounted_disks;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -56,7 +56,7 @@ impl LocalFile {
         self.local.lock().clone()
     }
 
-    pub(crate) fn change(&self, change: impl FnOnce(&mut Local)) -> Result<(), LibraryError> {
+    pub(crate) fn change(&self, change: impl FnOnce(&mut Local)) -> Result<()> {
         let mut local = self.local.lock();
         let before = local.clone();
         change(&mut local);

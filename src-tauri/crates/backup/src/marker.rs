@@ -6,7 +6,7 @@ use std::time::Duration;
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::Catalog;
 use kinfolio_common::{now_ms, random};
-use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{HouseholdId, Node};
 use serde::{Deserialize, Serialize};
@@ -138,7 +138,7 @@ impl Mark {
 }
 
 /// The bucket's marker. `None` if it has none that can be read.
-pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>, LibraryError> {
+pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>> {
     match bucket.mark().await {
         Ok(mark) => Ok(mark.and_then(|mark| serde_json::from_slice(&mark).ok())),
         Err(BucketError::Damaged { .. }) => Ok(None),
@@ -159,7 +159,7 @@ impl KnownHousehold {
     ///
     /// # Errors
     /// [`DiskError`] if the folder holds something else.
-    pub(crate) async fn recognise(&self, bucket: Bucket) -> Result<Bucket, LibraryError> {
+    pub(crate) async fn recognise(&self, bucket: Bucket) -> Result<Bucket> {
         let address = bucket.to_string();
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
@@ -180,28 +180,19 @@ impl KnownHousehold {
     }
 
     /// Whether the household already has a backup at this address.
-    async fn is_used(&self, address: &str) -> Result<bool, LibraryError> {
+    async fn is_used(&self, address: &str) -> Result<bool> {
         if segment_position::is_noted(&self.layout, address) {
             return Ok(true);
         }
         let (catalog, address) = (self.catalog.clone(), address.to_owned());
         let look = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
-        let looked = tokio::task::spawn_blocking(look).await;
-        looked.map_err(|_| LibraryError::Closing)?
+        tokio::task::spawn_blocking(look).await?
     }
 }
 
 /// Whether the bucket holds this household's ledger.
-pub(crate) async fn holds_ledger(
-    bucket: &Bucket,
-    household: HouseholdId,
-) -> Result<bool, LibraryError> {
-    let first = Part {
-        line: None,
-        from: 0,
-        to: None,
-    };
-    match read(bucket, &first, 0).await {
+pub(crate) async fn holds_ledger(bucket: &Bucket, household: HouseholdId) -> Result<bool> {
+    match read(bucket, &Part::FIRST, 0).await {
         Ok(Some(segment)) => match check(bucket, 0, &segment, household, 0) {
             Err(SegmentError::OtherHousehold { bucket, .. }) => {
                 Err(DiskError::OtherHousehold { bucket }.into())

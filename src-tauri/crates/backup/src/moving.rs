@@ -11,7 +11,7 @@ use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Cursor, Height, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_core::services::ByteStream;
 
@@ -48,7 +48,7 @@ impl Worker<Backup> for Moving {
     const COLLECT: Duration = Duration::from_secs(2);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(30));
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         // Other work reports what is wrong with the bucket.
         let bucket = backup.link().open().await.and_then(Result::ok);
         let Some(bucket) = bucket.filter(|bucket| bucket.is_marked() && backup.may_record()) else {
@@ -75,8 +75,7 @@ impl Worker<Backup> for Moving {
             let seen = self.seen;
             let (ids, upto) = backup
                 .read(move |view| Ok(view.changes(seen, LOOK_MAX)?))
-                .await?
-                .value;
+                .await?;
             self.copy(backup, &bucket, ids).await?;
             if std::mem::replace(&mut self.seen, upto) == upto {
                 break;
@@ -95,12 +94,7 @@ impl Worker<Backup> for Moving {
 }
 
 impl Moving {
-    async fn copy(
-        &mut self,
-        backup: &Backup,
-        bucket: &Bucket,
-        ids: Vec<PhotoId>,
-    ) -> Result<(), LibraryError> {
+    async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<PhotoId>) -> Result<()> {
         let (mut stored, mut stranded) = (Vec::new(), Vec::new());
         for one in candidates(backup, bucket.to_string(), ids.clone()).await? {
             let object = original_id(one.id, one.generation);
@@ -130,11 +124,7 @@ impl Moving {
     }
 }
 
-async fn candidates(
-    backup: &Backup,
-    name: String,
-    ids: Vec<PhotoId>,
-) -> Result<Vec<Candidate>, LibraryError> {
+async fn candidates(backup: &Backup, name: String, ids: Vec<PhotoId>) -> Result<Vec<Candidate>> {
     let (here, places) = (backup.clone(), Places::of(backup));
     let look = backup.read(move |view| {
         let mut found = Vec::new();
@@ -156,7 +146,7 @@ async fn candidates(
         }
         Ok(found)
     });
-    Ok(look.await?.value)
+    look.await
 }
 
 fn other_addresses(stored: Vec<(String, i64)>, name: &str) -> Vec<String> {
@@ -176,7 +166,7 @@ pub(crate) async fn fetch_elsewhere(
     id: PhotoId,
     size: u64,
     offset: u64,
-) -> Result<Option<ByteStream>, LibraryError> {
+) -> Result<Option<ByteStream>> {
     let look = backup.read(move |view| {
         // A pending edit of another device must not make this one contact a new server.
         let (mut stored, agreed) = (view.stored(&id)?, view.snapshot().settings()?.bucket);
@@ -192,7 +182,7 @@ pub(crate) async fn fetch_elsewhere(
             stored,
         ))
     });
-    let (generation, earlier, stored) = look.await?.value;
+    let (generation, earlier, stored) = look.await?;
     let mut places: Vec<_> = earlier
         .into_iter()
         .map(|earlier| (bucket.clone(), earlier))

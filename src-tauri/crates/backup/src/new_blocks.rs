@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use kinfolio_bucket::Bucket;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Excerpt, NodeError, Role, SubmitError};
 
@@ -44,7 +44,7 @@ impl Worker<Backup> for NewBlocks {
     const DELAY: Duration = OTHERS_FIRST;
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         // While other devices are reachable, they have all blocks. Afterwards this device continues
         // at another place, as it does after an error.
         let mut place = self.place.take();
@@ -58,7 +58,7 @@ impl Worker<Backup> for NewBlocks {
 }
 
 /// Downloads the new blocks now, if this device has no quorum. Returns whether there were any.
-pub async fn fetch(backup: &Backup) -> Result<bool, LibraryError> {
+pub async fn fetch(backup: &Backup) -> Result<bool> {
     Ok(is_alone(backup) && look(backup, &mut None).await?)
 }
 
@@ -78,11 +78,10 @@ fn is_alone(backup: &Backup) -> bool {
 }
 
 /// Takes over all blocks that follow the tip. Returns whether there were any.
-async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool, LibraryError> {
-    let Some(bucket) = backup.link().open().await else {
+async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool> {
+    let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(false);
     };
-    let bucket = bucket?;
     let name = bucket.to_string();
     let began = backup.node().tip().height;
     for part in way(backup, &bucket).await? {
@@ -116,7 +115,7 @@ async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool, Librar
 
 /// The path from the local tip: along the current branch, or along one that a surviving device
 /// started above the tip. For any other branch, the user has to decide whether to follow it.
-async fn way(backup: &Backup, bucket: &Bucket) -> Result<Vec<Part>, LibraryError> {
+async fn way(backup: &Backup, bucket: &Bucket) -> Result<Vec<Part>> {
     let own = parts(&backup.node().branches());
     let entries = entries(bucket).await?.all;
     if entries.is_empty() {
@@ -142,7 +141,7 @@ async fn take(
     part: &Part,
     number: u64,
     segment: &Excerpt,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let household = backup.node().status().household_id;
     let next = backup.node().tip().height + 1;
     check(bucket, number, segment, household, next)?;
@@ -174,7 +173,7 @@ fn refused(backup: &Backup, bucket: &Bucket, number: u64, error: SubmitError) ->
 
 /// The number of the segment to start at when searching for the block after the tip. Earlier
 /// segments are not read again.
-async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Result<u64, LibraryError> {
+async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Result<u64> {
     let next = backup.node().tip().height + 1;
     let begins_below = async |number| {
         let first = read(bucket, part, number).await?;

@@ -2,7 +2,7 @@
 //! list.
 
 use kinfolio_bucket::Bucket;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 
 use crate::branches::Part;
 use crate::error::bucket_error;
@@ -18,11 +18,7 @@ pub(crate) enum Numbered<'a> {
 
 impl Numbered<'_> {
     /// The number of the last existing object. `noted` is the number of one that existed earlier.
-    pub(crate) async fn last(
-        self,
-        bucket: &Bucket,
-        noted: Option<u64>,
-    ) -> Result<Option<u64>, LibraryError> {
+    pub(crate) async fn last(self, bucket: &Bucket, noted: Option<u64>) -> Result<Option<u64>> {
         let mut there = match noted {
             Some(noted) if self.has(bucket, noted).await? => noted,
             _ if self.has(bucket, 0).await? => 0,
@@ -43,7 +39,7 @@ impl Numbered<'_> {
         bucket: &Bucket,
         mut there: u64,
         mut missing: u64,
-    ) -> Result<u64, LibraryError> {
+    ) -> Result<u64> {
         while missing - there > 1 {
             let middle = there + (missing - there) / 2;
             match self.has(bucket, middle).await? {
@@ -54,7 +50,7 @@ impl Numbered<'_> {
         Ok(there)
     }
 
-    async fn has(self, bucket: &Bucket, number: u64) -> Result<bool, LibraryError> {
+    async fn has(self, bucket: &Bucket, number: u64) -> Result<bool> {
         match self {
             Self::Segments(part) => has(bucket, part, number).await,
             Self::Cards => bucket.has_card(number).await.map_err(bucket_error),

@@ -6,7 +6,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use kinfolio_bucket::{Bucket, BucketError, Contents};
-use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{Height, recovery_key};
@@ -30,14 +30,14 @@ pub(crate) struct Noted {
 }
 
 impl Noted {
-    pub(crate) fn write(&self, layout: &Layout) -> Result<(), LibraryError> {
+    pub(crate) fn write(&self, layout: &Layout) -> Result<()> {
         let name = self.name.as_deref().unwrap_or_default();
         let text = format!("{}\n{}\n{}\n{name}\n", self.bucket, self.told, self.height);
         StateFile::text(layout.restored_from()).write(&text)
     }
 
     /// The data saved in the library at `layout`. `None` if it was not restored.
-    pub(crate) fn read(layout: &Layout) -> Result<Option<Self>, LibraryError> {
+    pub(crate) fn read(layout: &Layout) -> Result<Option<Self>> {
         let path = layout.restored_from();
         let Some(text) = StateFile::text(path.clone()).read()? else {
             return Ok(None);
@@ -60,13 +60,13 @@ impl Noted {
     }
 
     /// Opens that bucket for the library in `root`.
-    pub(crate) async fn open(&self, root: &Path) -> Result<Bucket, LibraryError> {
+    pub(crate) async fn open(&self, root: &Path) -> Result<Bucket> {
         open_existing(root, &self.bucket).await
     }
 }
 
 /// Opens a backup of the library in `root` that is only read.
-pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket, LibraryError> {
+pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket> {
     let bucket = connect(root, address)?;
     let contents = bucket.contents().await.map_err(bucket_error)?;
     match contents {
@@ -84,7 +84,7 @@ pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket, 
 }
 
 /// The household's name for a bucket, if it has a marker.
-pub(crate) async fn name(bucket: &Bucket) -> Result<Option<String>, LibraryError> {
+pub(crate) async fn name(bucket: &Bucket) -> Result<Option<String>> {
     match bucket.is_folder() {
         true => {
             let mark = mark_of(bucket).await?;
@@ -106,7 +106,7 @@ impl SourceBucket {
     ///
     /// # Errors
     /// The saved data cannot be read.
-    pub(crate) fn of(root: &Path) -> Result<Self, LibraryError> {
+    pub(crate) fn of(root: &Path) -> Result<Self> {
         Ok(Self {
             root: root.to_path_buf(),
             noted: Noted::read(&Layout::new(root))?,
@@ -129,7 +129,7 @@ impl SourceBucket {
     ///
     /// # Errors
     /// It cannot be used.
-    pub(crate) async fn open(&self) -> Option<Result<&Bucket, LibraryError>> {
+    pub(crate) async fn open(&self) -> Option<Result<&Bucket>> {
         let noted = self.noted.as_ref()?;
         Some(self.opened.get_or_try_init(|| noted.open(&self.root)).await)
     }

@@ -7,7 +7,7 @@ use futures_util::stream::BoxStream;
 use kinfolio_bucket::{Bucket, BucketError, Contents, OriginalId};
 use kinfolio_catalog::{Height, PhotoId};
 use kinfolio_common::now_ms;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::settings::settings;
 
 use crate::Backup;
@@ -24,11 +24,10 @@ pub(crate) async fn holds_now(
     id: PhotoId,
     size: u64,
     verified_ms: i64,
-) -> Result<Option<String>, LibraryError> {
-    let Some(bucket) = backup.link().open().await else {
+) -> Result<Option<String>> {
+    let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(None);
     };
-    let bucket = bucket?;
     if !bucket.is_marked() {
         return Ok(None);
     }
@@ -52,9 +51,9 @@ pub(crate) async fn holds_now(
 }
 
 /// The original's name in the bucket.
-pub(crate) async fn object(backup: &Backup, id: PhotoId) -> Result<OriginalId, LibraryError> {
+pub(crate) async fn object(backup: &Backup, id: PhotoId) -> Result<OriginalId> {
     let generation = backup.read(move |catalog| Ok(catalog.generation(&id)?));
-    Ok(original_id(id, generation.await?.value))
+    Ok(original_id(id, generation.await?))
 }
 
 /// Whether an original is missing or damaged in the bucket. Returns false for a bucket without any
@@ -62,11 +61,10 @@ pub(crate) async fn object(backup: &Backup, id: PhotoId) -> Result<OriginalId, L
 ///
 /// # Errors
 /// Same as [`holds_now`].
-pub(crate) async fn lacks(backup: &Backup, id: PhotoId, size: u64) -> Result<bool, LibraryError> {
-    let Some(bucket) = backup.link().open().await else {
+pub(crate) async fn lacks(backup: &Backup, id: PhotoId, size: u64) -> Result<bool> {
+    let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(false);
     };
-    let bucket = bucket?;
     let object = object(backup, id).await?;
     match bucket.verify_original(object, size).await {
         Ok(()) => Ok(false),

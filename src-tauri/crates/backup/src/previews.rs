@@ -3,7 +3,7 @@
 
 use kinfolio_bucket::{Bucket, OriginalId};
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::error::{Result, preview_error};
 use kinfolio_photos::PreviewSize;
 
 use crate::Backup;
@@ -16,7 +16,7 @@ pub(crate) async fn store(
     bucket: &Bucket,
     id: PhotoId,
     object: OriginalId,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let here = backup.clone();
     let read = backup.read(move |view| {
         if !view.is_pending_photo(&id)? {
@@ -25,7 +25,7 @@ pub(crate) async fn store(
         let get = |size| here.previews().get(&id, size).ok().flatten();
         Ok(get(PreviewSize::Small).zip(get(PreviewSize::Large)))
     });
-    let Some((small, large)) = read.await?.value else {
+    let Some((small, large)) = read.await? else {
         return Ok(());
     };
     let both = [&(small.len() as u32).to_le_bytes()[..], &small, &large].concat();
@@ -36,11 +36,10 @@ pub(crate) async fn store(
 }
 
 /// Gets the previews of a pending photo. Returns whether they are here now.
-pub(crate) async fn fetch(backup: &Backup, id: PhotoId) -> Result<bool, LibraryError> {
+pub(crate) async fn fetch(backup: &Backup, id: PhotoId) -> Result<bool> {
     if !backup
         .read(move |view| Ok(view.is_pending_photo(&id)?))
         .await?
-        .value
     {
         return Ok(false);
     }

@@ -14,7 +14,7 @@ use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Height, Leftovers, LibraryEdit, PhotoId};
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::pending;
 use kinfolio_core::purge_conflict::{add_again, is_wanted};
 use kinfolio_core::services::BackupPlace;
@@ -41,7 +41,7 @@ impl Worker<Backup> for Purging {
         Errors::Shown(|backup, error| backup.link().report(Work::Purge, error));
     const CHANGES: &'static [Change] = &[Change::Catalogue];
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(address) = backup.link().name() else {
             return Ok(Next::Change);
         };
@@ -52,10 +52,9 @@ impl Worker<Backup> for Purging {
         if !backup.node().status().quorum {
             return Ok(Next::Within(LATER));
         }
-        let Some(bucket) = backup.link().open().await else {
+        let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
-        let bucket = bucket?;
         if bucket.to_string() != address {
             // Another disk is connected by now.
             return Ok(Next::Within(LATER));
@@ -105,17 +104,14 @@ impl Worker<Backup> for Purging {
 }
 
 /// The first batch to delete, and the ledger height that it is based on.
-async fn first(
-    backup: &Backup,
-    address: &str,
-) -> Result<Option<(Leftovers, Height)>, LibraryError> {
+async fn first(backup: &Backup, address: &str) -> Result<Option<(Leftovers, Height)>> {
     let address = address.to_owned();
     let look = backup.read(move |catalog| {
         let catalog = catalog.snapshot();
         let first = catalog.leftovers(&address)?;
         Ok(first.map(|first| (first, catalog.height().unwrap_or(0))))
     });
-    Ok(look.await?.value)
+    look.await
 }
 
 /// Deletes a batch, except for originals that are still being uploaded, and records what is gone.
@@ -125,7 +121,7 @@ async fn delete(
     bucket: &Bucket,
     address: &str,
     (lot, seen): (Leftovers, Height),
-) -> Result<usize, LibraryError> {
+) -> Result<usize> {
     let mut gone = Vec::with_capacity(lot.originals.len());
     let mut deletions = stream::iter(lot.originals.iter().copied())
         .map(|one| async move { (one, delete_one(backup, bucket, address, one).await) })
@@ -160,13 +156,13 @@ async fn delete_one(
     bucket: &Bucket,
     address: &str,
     (id, generation): (PhotoId, Height),
-) -> Result<bool, LibraryError> {
+) -> Result<bool> {
     if is_needed(backup, bucket, id, generation).await? {
         return Ok(false);
     }
     let at = address.to_owned();
     let lost = backup.read(move |catalog| Ok(catalog.snapshot().times_lost(&at, &id)?));
-    let upload = storing::task(id, generation, address, lost.await?.value)?;
+    let upload = storing::task(id, generation, address, lost.await?)?;
     let state = backup.node().task(upload).await;
     if let TaskState::Held(holding) = state.map_err(|error| backup.submit_error(error))?
         && !holding.is_lapsed(now_ms())
@@ -186,7 +182,7 @@ async fn is_needed(
     bucket: &Bucket,
     id: PhotoId,
     generation: Height,
-) -> Result<bool, LibraryError> {
+) -> Result<bool> {
     let name = bucket.to_string();
     let look = backup.read(move |view| {
         let is_back = !view.not_stored(&name, &[id])?.is_empty();
@@ -197,7 +193,7 @@ async fn is_needed(
             is_wanted(&view.snapshot().history(&id)?),
         ))
     });
-    let (is_back, rescued, is_decided) = look.await?.value;
+    let (is_back, rescued, is_decided) = look.await?;
     let Some(photo) = rescued else {
         return Ok(is_back);
     };
@@ -221,7 +217,7 @@ async fn record(
     address: &str,
     seen: Height,
     mut gone: Vec<(PhotoId, Height)>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     gone.sort_unstable_by_key(|(id, generation)| (*generation, *id));
     let of_one_life = gone.chunk_by(|(_, one), (_, other)| one == other);
     let lots = of_one_life.flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD));

@@ -18,7 +18,7 @@ use kinfolio_bucket::{Bucket, Contents};
 use kinfolio_catalog::{Catalog, Cursor, PhotoId};
 use kinfolio_core::checkpoint::{CheckpointVerification, mark_unproven};
 use kinfolio_core::device_settings::DeviceSettings;
-use kinfolio_core::error::{Code, FeatureError, LibraryError, node_error};
+use kinfolio_core::error::{Code, FeatureError, LibraryError, Result, node_error};
 use kinfolio_core::files::write_durably;
 use kinfolio_core::founding::{
     check_name, create_folders, make_library, prepare, reset_unfinished,
@@ -115,7 +115,7 @@ impl FeatureError for RestoreError {
 ///
 /// # Errors
 /// There is no library, or its copy of the key cannot be used.
-pub fn recovery_key(root: &Path) -> Result<RecoveryKey, LibraryError> {
+pub fn recovery_key(root: &Path) -> Result<RecoveryKey> {
     Layout::new(root).expect_library()?;
     kinfolio_node::recovery_key(root).map_err(|error| node_error(root, error))
 }
@@ -125,7 +125,7 @@ pub fn recovery_key(root: &Path) -> Result<RecoveryKey, LibraryError> {
 ///
 /// # Errors
 /// Same as [`recovery_key`], or the file cannot be written.
-pub fn save_recovery_key(root: &Path, file: &Path) -> Result<(), LibraryError> {
+pub fn save_recovery_key(root: &Path, file: &Path) -> Result<()> {
     let key = recovery_key(root)?;
     write_durably(file, format!("{}\n", key.to_text()).as_bytes())
 }
@@ -135,7 +135,7 @@ pub fn save_recovery_key(root: &Path, file: &Path) -> Result<(), LibraryError> {
 ///
 /// # Errors
 /// The address is not valid, or the saved origin cannot be read.
-pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool, LibraryError> {
+pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
     let layout = Layout::new(root);
     if !layout.settings().exists() {
         return Ok(false);
@@ -160,7 +160,7 @@ pub async fn restore(
     key: &RecoveryKey,
     device: &str,
     progress: &(dyn Fn(u64) + Sync),
-) -> Result<Restored, LibraryError> {
+) -> Result<Restored> {
     check_name("a device", device)?;
     // Check the address before anything is created, because most mistakes are there.
     let address = url.parse().map_err(bucket_error)?;
@@ -222,11 +222,7 @@ pub async fn restore(
 }
 
 /// Adds the pending edits in the bucket to the new ledger. They are adopted with this device's first change.
-async fn take_pending(
-    root: &Path,
-    bucket: &Bucket,
-    catalog: &Catalog,
-) -> Result<Vec<String>, LibraryError> {
+async fn take_pending(root: &Path, bucket: &Bucket, catalog: &Catalog) -> Result<Vec<String>> {
     if bucket.is_folder() {
         // The household may know the folder by the path that it had on another PC.
         let found = FoundFolder {
@@ -238,9 +234,7 @@ async fn take_pending(
     }
     let names = catalog.snapshot()?.devices()?.into_iter().collect();
     let path = root.to_owned();
-    let node = tokio::task::spawn_blocking(move || Node::open(&path))
-        .await
-        .map_err(|_| LibraryError::Closing)?;
+    let node = tokio::task::spawn_blocking(move || Node::open(&path)).await?;
     let node = node.map_err(|error| node_error(root, error))?;
     let left_out = take_for_restore(&node, bucket, &names).await;
     let kept = backup_choice::keep(root, &node, bucket).await;
@@ -254,7 +248,7 @@ async fn take_pending(
 ///
 /// # Errors
 /// The ledger cannot be read.
-pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>, LibraryError> {
+pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>> {
     let tip = backup.node().tip().height;
     let last = backup.node().block(tip).map_err(LibraryError::Node)?;
     let mut newest = last.map(|last| last.header().timestamp_ms);
@@ -280,12 +274,9 @@ pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>, LibraryError> {
 /// # Errors
 /// [`LibraryError::FalseCheckpoint`] if the library must be opened again; or the catalogue cannot
 /// be read, or the library closes.
-pub async fn originals(
-    backup: &Backup,
-    progress: impl Fn(u64, u64),
-) -> Result<Originals, LibraryError> {
+pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<Originals> {
     let counted = backup.read(|view| Ok(view.count()? + view.count_trashed()?));
-    let all = counted.await?.value;
+    let all = counted.await?;
     let mut coming = backup.download_progress().subscribe();
     let mut proving = backup.proving().subscribe();
     let closing = backup.closing();
@@ -315,23 +306,19 @@ pub async fn originals(
 }
 
 /// The bucket with its key, if it holds a ledger and the key is right.
-async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket, LibraryError> {
+async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket> {
     let bucket = match bucket.contents().await.map_err(bucket_error)? {
         Contents::Encrypted => bucket.encrypted(&key.bucket_key()),
         Contents::Plain | Contents::Nothing => bucket,
     };
     bucket.reach().await.map_err(bucket_error)?;
-    let first = Part {
-        line: None,
-        from: 0,
-        to: None,
-    };
-    if !has_segment(&bucket, &first, 0).await? {
+
+    if !has_segment(&bucket, &Part::FIRST, 0).await? {
         let bucket = bucket.to_string();
         return Err(LibraryError::from(RestoreError::NoLedger { bucket }));
     }
     // Damage is reported later, where the data is needed.
-    let founding = read_segment(&bucket, &first, 0).await.ok().flatten();
+    let founding = read_segment(&bucket, &Part::FIRST, 0).await.ok().flatten();
     let founding = founding.and_then(|first| first.blocks().first().cloned());
     match founding.map(|block| Restoring::check_key(key, &block)) {
         Some(Err(error @ NodeError::OtherRecoveryKey { .. })) => Err(LibraryError::Node(error)),

@@ -4,7 +4,7 @@ use std::fs;
 use std::time::UNIX_EPOCH;
 
 use kinfolio_bucket::Bucket;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use kinfolio_core::services::BackupPlace;
@@ -39,7 +39,7 @@ pub(crate) async fn find(
     bucket: &Bucket,
     parts: &[Part],
     index: usize,
-) -> Result<Place, LibraryError> {
+) -> Result<Place> {
     let part = &parts[index];
     let noted = noted(backup, bucket, part);
     if let Some(noted) = &noted
@@ -69,7 +69,7 @@ pub(crate) async fn last_segment(
     bucket: &Bucket,
     part: &Part,
     noted: Option<u64>,
-) -> Result<Option<u64>, LibraryError> {
+) -> Result<Option<u64>> {
     Numbered::Segments(part).last(bucket, noted).await
 }
 
@@ -121,7 +121,7 @@ pub(crate) fn noted_ms(layout: &Layout, name: &str) -> Option<i64> {
 }
 
 /// Whether a bucket without a marker is the one that the progress under its name was saved for.
-pub(crate) async fn fits(backup: &Backup, bucket: &Bucket) -> Result<bool, LibraryError> {
+pub(crate) async fn fits(backup: &Backup, bucket: &Bucket) -> Result<bool> {
     let parts = parts(&backup.node().branches());
     let noted = parts
         .iter()
@@ -156,7 +156,7 @@ pub(crate) async fn restart(
     part: &Part,
     index: usize,
     missing: u64,
-) -> Result<Place, LibraryError> {
+) -> Result<Place> {
     let segments = Numbered::Segments(part);
     let last = match has(bucket, part, 0).await? {
         true => Some(segments.last_between(bucket, 0, missing).await?),

@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use kinfolio_bucket::Bucket;
-use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_node::{Excerpt, ExcerptError, Height, HouseholdId};
 
 use crate::branches::Part;
@@ -110,11 +110,7 @@ impl FeatureError for SegmentError {
 ///
 /// If devices have written several, this is the one that reaches furthest. The next number continues
 /// one of them, so it cannot leave a gap after that one.
-pub(crate) async fn read(
-    bucket: &Bucket,
-    part: &Part,
-    number: u64,
-) -> Result<Option<Excerpt>, LibraryError> {
+pub(crate) async fn read(bucket: &Bucket, part: &Part, number: u64) -> Result<Option<Excerpt>> {
     let all = bucket.segments(part.folder().as_deref(), number).await;
     let all = all.map_err(bucket_error)?.into_iter();
     let all = all.map(|bytes| decode(bucket, number, bytes));
@@ -141,7 +137,7 @@ fn decode(bucket: &Bucket, number: u64, bytes: Bytes) -> Result<Excerpt, Segment
 }
 
 /// Whether a branch has a segment with this number.
-pub(crate) async fn has(bucket: &Bucket, part: &Part, number: u64) -> Result<bool, LibraryError> {
+pub(crate) async fn has(bucket: &Bucket, part: &Part, number: u64) -> Result<bool> {
     let has = bucket.has_segment(part.folder().as_deref(), number).await;
     has.map_err(bucket_error)
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use kinfolio_bucket::{Bucket, BucketError, Contents};
 use kinfolio_common::platform::{is_same_file_system, mounted_disks, sync_folder};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::services::BackupPlace;
 use tokio::runtime::Handle;
 use tokio::task::spawn_blocking;
@@ -63,7 +63,7 @@ pub struct Tested {
 ///
 /// # Errors
 /// It is no address.
-pub fn typed_address(text: &str) -> Result<Address, LibraryError> {
+pub fn typed_address(text: &str) -> Result<Address> {
     let path = Path::new(text);
     let is_path = path.is_dir() || path.components().count() > 1 && !text.contains(':');
     let whole = std::path::absolute(path).ok().filter(|_| is_path);
@@ -160,7 +160,7 @@ pub async fn test(
     url: &str,
     entered: Option<Credentials>,
     writes: bool,
-) -> Result<Tested, LibraryError> {
+) -> Result<Tested> {
     let address = url.parse().map_err(bucket_error)?;
     let bucket = connect_with(
         &address,
@@ -189,11 +189,7 @@ pub async fn test(
 ///
 /// # Errors
 /// Same as [`test`], or the credentials cannot be saved.
-pub async fn prepare(
-    backup: &Backup,
-    url: &str,
-    entered: Option<Credentials>,
-) -> Result<Tested, LibraryError> {
+pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -> Result<Tested> {
     let root = backup.layout().root();
     let address: Address = url.parse().map_err(bucket_error)?;
     let bucket = address.to_string();

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use futures_util::Stream;
 use kinfolio_catalog::{CHECKPOINT_FORMAT, Snapshot};
 use kinfolio_common::files::ignore_missing;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::write_durably;
 use kinfolio_core::layout::Layout;
 use kinfolio_node::Tip;
@@ -24,7 +24,7 @@ use crate::checkpoint_manifest::CheckpointManifest;
 const PIECE_BYTES: usize = 256 << 10;
 
 /// A complete checkpoint from an earlier run, if it belongs to this device's chain.
-pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>, LibraryError> {
+pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     let layout = backup.layout();
     let manifest = fs::read(layout.spooled_manifest()).ok();
     let Some(manifest) = manifest.and_then(|bytes| CheckpointManifest::decode(&bytes)) else {
@@ -38,7 +38,7 @@ pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>, Librar
 }
 
 /// Writes the current catalogue to the file. `None` if it does not match the chain at the moment.
-pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>, LibraryError> {
+pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     let status = backup.node().status();
     let snapshot = backup.catalog().snapshot()?;
     let Some(height) = snapshot.height() else {
@@ -69,11 +69,7 @@ pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>, Librar
 }
 
 /// Writes the rows, and returns the hash and the length. `None` if the library closes.
-fn write(
-    backup: &Backup,
-    snapshot: &Snapshot,
-    path: &Path,
-) -> Result<Option<([u8; 32], u64)>, LibraryError> {
+fn write(backup: &Backup, snapshot: &Snapshot, path: &Path) -> Result<Option<([u8; 32], u64)>> {
     let failed = |source| LibraryError::io("write", path, source);
     let closing = backup.closing();
     let mut file = BufWriter::new(File::create(path).map_err(failed)?);
@@ -95,10 +91,9 @@ fn write(
 /// Streams the file.
 pub(crate) async fn read(
     layout: &Layout,
-) -> Result<impl Stream<Item = io::Result<Bytes>> + Send + use<>, LibraryError> {
+) -> Result<impl Stream<Item = io::Result<Bytes>> + Send + use<>> {
     let path = layout.spooled();
-    let file = tokio::fs::File::open(&path).await;
-    let file = file.map_err(|source| LibraryError::io("read", &path, source))?;
+    let file = tokio::fs::File::open(&path).await.doing("read", &path)?;
     Ok(ReaderStream::with_capacity(file, PIECE_BYTES))
 }
 
@@ -108,10 +103,9 @@ pub(crate) fn is_there(layout: &Layout) -> bool {
 }
 
 /// Deletes the files, starting with the manifest: without it, the content is ignored.
-pub(crate) fn clear(layout: &Layout) -> Result<(), LibraryError> {
+pub(crate) fn clear(layout: &Layout) -> Result<()> {
     for path in [layout.spooled_manifest(), layout.spooled()] {
-        ignore_missing(fs::remove_file(&path))
-            .map_err(|source| LibraryError::io("remove", &path, source))?;
+        ignore_missing(fs::remove_file(&path)).doing("remove", &path)?;
     }
     Ok(())
 }

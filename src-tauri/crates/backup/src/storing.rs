@@ -17,7 +17,7 @@ use kinfolio_bucket::{Bucket, BucketError, Put};
 use kinfolio_catalog::{LibraryEdit, PhotoId};
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_node::{Height, TaskName};
@@ -73,7 +73,7 @@ impl Worker<Backup> for Storing {
         Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk, Change::Household];
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
         let address = link.name();
         let is_new = self.address != address;
@@ -112,12 +112,11 @@ async fn round(
     files: &dyn PhotoFiles,
     waiting: &mut UploadQueue,
     after_trouble: bool,
-) -> Result<bool, LibraryError> {
+) -> Result<bool> {
     let link = backup.link();
-    let Some(bucket) = link.open().await else {
+    let Some(bucket) = link.open().await.transpose()? else {
         return Ok(false);
     };
-    let bucket = bucket?;
     let address = bucket.to_string();
     look(backup, waiting, &address).await?;
     match marked(backup, &bucket).await? {
@@ -150,18 +149,14 @@ async fn round(
     stored.map(|()| true)
 }
 
-async fn look(
-    backup: &Backup,
-    waiting: &mut UploadQueue,
-    address: &str,
-) -> Result<(), LibraryError> {
+async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
     let (originals, address) = (backup.originals().clone(), address.to_owned());
     let mut looking = std::mem::take(waiting);
     let looked = backup.read(move |catalog| {
         looking.look(catalog, &originals, &address)?;
         Ok(looking)
     });
-    *waiting = looked.await?.value;
+    *waiting = looked.await?;
     let found = waiting.len();
     backup.link().note(|status| status.waiting = Some(found));
     Ok(())
@@ -186,19 +181,16 @@ async fn claim(
     waiting: &mut UploadQueue,
     address: &str,
     ready: Vec<(PhotoId, u64, Height)>,
-) -> Result<Vec<Claimed>, LibraryError> {
+) -> Result<Vec<Claimed>> {
     let at = address.to_owned();
     let lost = backup.read(move |catalog| {
         let snapshot = catalog.snapshot();
         let times =
             |(id, size, generation)| Ok((id, size, generation, snapshot.times_lost(&at, &id)?));
-        ready
-            .into_iter()
-            .map(times)
-            .collect::<Result<Vec<_>, LibraryError>>()
+        ready.into_iter().map(times).collect::<Result<Vec<_>>>()
     });
     let has_majority = may_claim(backup);
-    let claims = lost.await?.value.into_iter();
+    let claims = lost.await?.into_iter();
     let claims = claims.map(async |(id, size, generation, lost)| {
         let task = task(id, generation, address, lost)?;
         let turn = match has_majority {
@@ -236,7 +228,7 @@ async fn store(
     waiting: &mut UploadQueue,
     bucket: &Bucket,
     claimed: Vec<Claimed>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let mut held = claimed.clone();
     let mut stored = Vec::new();
     let mut recorded = Instant::now();
@@ -326,7 +318,7 @@ async fn record(
     bucket: &Bucket,
     held: &mut Vec<Claimed>,
     stored: &mut Vec<Claimed>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     if stored.is_empty() {
         return Ok(());
     }
@@ -357,7 +349,7 @@ pub(crate) async fn record_stored(
     backup: &Backup,
     bucket: &Bucket,
     mut stored: Vec<(Height, PhotoId)>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     if stored.is_empty() {
         return Ok(());
     }
@@ -380,7 +372,7 @@ pub(crate) async fn record_stored(
 }
 
 /// Renews the claims on originals that are still being stored.
-async fn renew(backup: &Backup, held: &[Claimed]) -> Result<(), LibraryError> {
+async fn renew(backup: &Backup, held: &[Claimed]) -> Result<()> {
     let renewals = held
         .iter()
         .filter_map(|one| Some(claim::renew(backup, &one.task, one.token?)));
@@ -392,12 +384,7 @@ async fn renew(backup: &Backup, held: &[Claimed]) -> Result<(), LibraryError> {
 
 /// The name of the task that stores an original. It changes with each generation, and each time the
 /// bucket has lost the original.
-pub(crate) fn task(
-    id: PhotoId,
-    generation: Height,
-    address: &str,
-    lost: u64,
-) -> Result<TaskName, LibraryError> {
+pub(crate) fn task(id: PhotoId, generation: Height, address: &str, lost: u64) -> Result<TaskName> {
     let mut name = match generation {
         0 => format!("store original {id} in {address}"),
         generation => {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use kinfolio_catalog::{Cursor, Height, PhotoId, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_photos::OriginalStore;
 
 /// Most originals kept in memory. The others are looked up after these are stored.
@@ -42,7 +42,7 @@ impl UploadQueue {
         catalog: &View,
         originals: &OriginalStore,
         bucket: &str,
-    ) -> Result<(), LibraryError> {
+    ) -> Result<()> {
         let known: Vec<_> = self.originals.keys().copied().collect();
         let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
         let is_missing = |id: &PhotoId, one: &Original| missing.contains(&(*id, one.generation));

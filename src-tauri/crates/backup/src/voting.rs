@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use kinfolio_bucket::{Bucket, BucketError, Version};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{DeviceId, Height, Member, Registers, VoteError};
 
 use crate::error::{BackupError, bucket_error};
@@ -29,10 +29,7 @@ struct Votes<'a> {
 
 impl Votes<'_> {
     /// The result of a request, or a timeout error.
-    async fn timely<T>(
-        &self,
-        request: impl Future<Output = Result<T, LibraryError>> + Send,
-    ) -> Result<T, LibraryError> {
+    async fn timely<T>(&self, request: impl Future<Output = Result<T>> + Send) -> Result<T> {
         let answer = tokio::time::timeout(REQUEST, request).await;
         answer.unwrap_or_else(|_| {
             Err(bucket_error(BucketError::Unreachable {
@@ -47,7 +44,7 @@ impl Registers for Votes<'_> {
     type Version = Version;
     type Error = LibraryError;
 
-    async fn read(&self, name: &str) -> Result<Option<(Bytes, Version)>, LibraryError> {
+    async fn read(&self, name: &str) -> Result<Option<(Bytes, Version)>> {
         self.timely(async {
             let read = self.bucket.register(&self.voter, name).await;
             read.map_err(bucket_error)
@@ -60,7 +57,7 @@ impl Registers for Votes<'_> {
         name: &str,
         bytes: Bytes,
         expected: Option<Version>,
-    ) -> Result<Option<Version>, LibraryError> {
+    ) -> Result<Option<Version>> {
         self.timely(async {
             let swapped = self.bucket.swap(&self.voter, name, bytes, expected).await;
             swapped.map_err(bucket_error)
@@ -69,11 +66,11 @@ impl Registers for Votes<'_> {
     }
 
     /// Has no timeout, because there may be much to store at first.
-    async fn keep(&self, height: Height) -> Result<(), LibraryError> {
+    async fn keep(&self, height: Height) -> Result<()> {
         ledger::reach(self.backup, &self.bucket, height).await
     }
 
-    async fn end(&self) -> Result<Height, LibraryError> {
+    async fn end(&self) -> Result<Height> {
         self.timely(ledger::end(self.backup, &self.bucket)).await
     }
 }
@@ -86,7 +83,7 @@ impl Worker<Backup> for Voting {
         Errors::Shown(|backup, error| backup.link().report(Work::Vote, error));
     const CHANGES: &'static [Change] = &[Change::Household];
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let node = backup.node();
         let Some(voter) = node.bucket_voter() else {
             return Ok(Next::Change);
@@ -102,7 +99,7 @@ impl Worker<Backup> for Voting {
     }
 }
 
-async fn serve(backup: &Backup, voter: DeviceId) -> Result<(), LibraryError> {
+async fn serve(backup: &Backup, voter: DeviceId) -> Result<()> {
     let bucket = backup.link().open().await;
     let bucket = bucket.unwrap_or(Err(BackupError::NoBucket.into()))?;
     let voter_name = voter.to_string();
@@ -133,7 +130,7 @@ async fn serve(backup: &Backup, voter: DeviceId) -> Result<(), LibraryError> {
 ///
 /// # Errors
 /// No bucket is set, it cannot vote, or it fails.
-pub async fn prepare(backup: &Backup) -> Result<Member, LibraryError> {
+pub async fn prepare(backup: &Backup) -> Result<Member> {
     let bucket = backup.link().open().await;
     let bucket = bucket.unwrap_or(Err(BackupError::NoBucket.into()))?;
     bucket.reach().await.map_err(bucket_error)?;

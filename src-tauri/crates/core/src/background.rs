@@ -13,7 +13,7 @@ use tokio::sync::watch;
 use tokio_stream::wrappers::WatchStream;
 
 use crate::Core;
-use crate::error::{Code, LibraryError};
+use crate::error::{Code, LibraryError, Result};
 use crate::log_limit::Repeated;
 
 /// Pause while the disk is full.
@@ -58,7 +58,7 @@ pub trait Worker<H: Host = Core>: Send + 'static {
     }
 
     /// Does one round of the work. A test can call this without the loop.
-    fn round(&mut self, host: &H) -> impl Future<Output = Result<Next, LibraryError>> + Send;
+    fn round(&mut self, host: &H) -> impl Future<Output = Result<Next>> + Send;
 }
 
 /// When the next round begins.

@@ -3,7 +3,7 @@
 use kinfolio_catalog::PhotoId;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::Result;
 
 /// A page of changes. Pending edits are not included: they have no height yet.
 #[derive(Clone, Debug)]
@@ -22,7 +22,7 @@ pub struct Changes {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn since(core: &Core, since: u64, limit: usize) -> Result<Changes, LibraryError> {
+pub async fn since(core: &Core, since: u64, limit: usize) -> Result<Changes> {
     let page = core.read(move |view| {
         let newest = view.height().unwrap_or(0);
         let restarted = since > newest;
@@ -37,5 +37,5 @@ pub async fn since(core: &Core, since: u64, limit: usize) -> Result<Changes, Lib
             restarted,
         })
     });
-    Ok(page.await?.value)
+    page.await
 }

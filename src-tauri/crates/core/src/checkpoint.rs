@@ -20,7 +20,7 @@ use kinfolio_node::{Invitation, save_shown_height};
 use tokio::sync::mpsc;
 
 use crate::Core;
-use crate::error::{LibraryError, node_error};
+use crate::error::{IoContext, LibraryError, Result, node_error};
 use crate::files::write_durably;
 use crate::layout::Layout;
 
@@ -58,7 +58,7 @@ pub fn proving(core: &Core) -> Option<CheckpointVerification> {
 ///
 /// # Errors
 /// The device sends none, or the data is not valid. No catalogue is left behind.
-pub(crate) async fn fetch(layout: &Layout, invitation: &Invitation) -> Result<(), LibraryError> {
+pub(crate) async fn fetch(layout: &Layout, invitation: &Invitation) -> Result<()> {
     let root = layout.root().to_path_buf();
     let failed = |error| node_error(layout.root(), error);
     let mut pieces = kinfolio_node::checkpoint(&root, invitation)
@@ -77,7 +77,7 @@ pub(crate) async fn fetch(layout: &Layout, invitation: &Invitation) -> Result<()
 pub async fn receive(
     folder: &Path,
     pieces: &mut (impl Stream<Item = io::Result<Bytes>> + Unpin),
-) -> Result<u64, LibraryError> {
+) -> Result<u64> {
     let (sender, mut received) = mpsc::channel::<io::Result<Bytes>>(PIECES_WAITING);
     let folder = folder.to_path_buf();
     let writing = tokio::task::spawn_blocking(move || {
@@ -97,12 +97,12 @@ pub async fn receive(
         }
     }
     drop(sender);
-    writing.await.map_err(|_| LibraryError::Closing)?
+    writing.await?
 }
 
 /// Marks the catalogue, which is durable at this height, as unverified. Without this mark it would
 /// count as built from the chain.
-pub fn mark_unproven(layout: &Layout, height: u64) -> Result<(), LibraryError> {
+pub fn mark_unproven(layout: &Layout, height: u64) -> Result<()> {
     write_durably(&layout.unproven(), format!("{height}\n").as_bytes())
 }
 
@@ -119,22 +119,21 @@ pub(crate) fn unproven(layout: &Layout, catalog: &Catalog) -> Option<CheckpointV
 }
 
 /// Deletes a catalogue that was found to be false.
-pub(crate) fn clear_false(layout: &Layout) -> Result<(), LibraryError> {
+pub(crate) fn clear_false(layout: &Layout) -> Result<()> {
     let mark = layout.rejected_checkpoint();
     if !mark.exists() {
         return Ok(());
     }
     for folder in [layout.index(), layout.catalog()] {
-        fs::remove_dir_all(&folder)
-            .map_err(|source| LibraryError::io("remove", &folder, source))?;
+        fs::remove_dir_all(&folder).doing("remove", &folder)?;
     }
     save_shown_height(layout.root(), None).map_err(LibraryError::Node)?;
-    fs::remove_file(&mark).map_err(|source| LibraryError::io("remove", &mark, source))
+    fs::remove_file(&mark).doing("remove", &mark)
 }
 
 /// Verifies the shown checkpoint, if there is one, while the chain arrives. Returns false if the
 /// checkpoint is false.
-pub async fn prove(core: &Core) -> Result<bool, LibraryError> {
+pub async fn prove(core: &Core) -> Result<bool> {
     let Some(CheckpointVerification { of, .. }) = proving(core) else {
         return Ok(true);
     };
@@ -153,7 +152,7 @@ pub async fn prove(core: &Core) -> Result<bool, LibraryError> {
 }
 
 /// Whether the chain produces the shown catalogue.
-async fn compare(core: &Core, of: u64) -> Result<bool, LibraryError> {
+async fn compare(core: &Core, of: u64) -> Result<bool> {
     let layout = core.layout().clone();
     let folder = layout.rebuilt_catalog();
     let own = core.blocking(move || Ok(Catalog::open(&folder)?)).await?;
@@ -184,20 +183,20 @@ async fn compare(core: &Core, of: u64) -> Result<bool, LibraryError> {
         let equal = own.state_hash()? == here.catalog().state_hash()?;
         drop(own);
         let proof = layout.rebuilt_catalog();
-        fs::remove_dir_all(&proof).map_err(|source| LibraryError::io("remove", &proof, source))?;
+        fs::remove_dir_all(&proof).doing("remove", &proof)?;
         let unproven = layout.unproven();
         let marked = match equal {
             true => fs::remove_file(&unproven),
             false => fs::rename(&unproven, layout.rejected_checkpoint()),
         };
-        marked.map_err(|source| LibraryError::io("remove", &unproven, source))?;
+        marked.doing("remove", &unproven)?;
         Ok(equal)
     };
     core.blocking(judge).await
 }
 
 /// Replays the blocks that the chain has so far.
-fn replay(core: &Core, own: &Catalog, of: u64) -> Result<(), LibraryError> {
+fn replay(core: &Core, own: &Catalog, of: u64) -> Result<()> {
     loop {
         let next = own.height().map_or(0, |height| height + 1);
         let wanted = (of + 1).saturating_sub(next).min(BLOCKS_PER_STEP);

@@ -11,7 +11,7 @@ use tokio::time::sleep;
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::backup_name::address_of;
-use crate::error::LibraryError;
+use crate::error::{IoContext, Result};
 use crate::safety::{Copies, Places, SafetyCounts};
 use crate::{Core, settings};
 
@@ -130,7 +130,7 @@ pub async fn wait_for_first(core: &Core) {
 
 /// Makes sure that the counts do not reassure anyone about photos that came after them. A small library is counted
 /// again. In a large one, these photos have one copy until the next count.
-pub async fn refresh(core: &Core) -> Result<(), LibraryError> {
+pub async fn refresh(core: &Core) -> Result<()> {
     let took = core
         .copy_counts()
         .borrow()
@@ -141,8 +141,7 @@ pub async fn refresh(core: &Core) -> Result<(), LibraryError> {
     }
     let (photos, trashed) = core
         .read(|view| Ok((view.count()?, view.count_trashed()?)))
-        .await?
-        .value;
+        .await?;
     core.copy_counts().send_modify(|counts| {
         let Some(CopyCounts { safety, bucket, .. }) = counts else {
             return;
@@ -164,14 +163,13 @@ impl Worker for Measuring {
     const ERRORS: Errors = Errors::Log("cannot measure the free disk space");
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         let root = core.layout().root().to_path_buf();
         // A disconnected disk may not answer for a long time.
         let measured = tokio::task::spawn_blocking(move || {
-            let free_bytes = fs4::available_space(&root);
-            free_bytes.map_err(|source| LibraryError::io("measure", &root, source))
+            fs4::available_space(&root).doing("measure", &root)
         });
-        let free_bytes = measured.await.map_err(|_| LibraryError::Closing)??;
+        let free_bytes = measured.await??;
         let full = free_bytes < ROOM_MIN || core.is_out_of_room();
         core.node().set_disk_space(free_bytes, full).await;
         Ok(Next::After(MEASURE_EVERY))
@@ -186,7 +184,7 @@ impl Worker for Counting {
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         core.after_first_photos().await;
         if let Some(took) = count(core).await? {
             sleep(REST_MIN.max(took * REST_PER_COUNT)).await;
@@ -201,7 +199,7 @@ impl Worker for Counting {
 }
 
 /// Counts the originals if anything has changed. Returns how long that took.
-async fn count(core: &Core) -> Result<Option<Duration>, LibraryError> {
+async fn count(core: &Core) -> Result<Option<Duration>> {
     let (name, address) = (
         core.backup_place().name(),
         core.backup_place().address().unwrap_or_default(),
@@ -250,7 +248,7 @@ async fn count(core: &Core) -> Result<Option<Duration>, LibraryError> {
         counts.took = began.elapsed();
         Ok(counts)
     });
-    let counts = counted.await?.value;
+    let counts = counted.await?;
     let took = counts.took;
     core.copy_counts().send_modify(|known| {
         // A count that began later may have ended first.

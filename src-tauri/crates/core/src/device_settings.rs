@@ -7,7 +7,7 @@ use std::path::Path;
 use kinfolio_node::DeviceId;
 use serde::Deserialize;
 
-use crate::error::LibraryError;
+use crate::error::{IoContext, LibraryError, Result};
 
 /// The settings of one device.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -57,9 +57,8 @@ impl Default for Limits {
 
 impl DeviceSettings {
     /// Reads the settings at `path`.
-    pub(crate) fn read(path: &Path) -> Result<Self, LibraryError> {
-        let text = std::fs::read_to_string(path)
-            .map_err(|source| LibraryError::io("read", path, source))?;
+    pub(crate) fn read(path: &Path) -> Result<Self> {
+        let text = std::fs::read_to_string(path).doing("read", path)?;
         let settings = Self::parse(&text).map_err(|source| LibraryError::BadSettings {
             path: path.to_path_buf(),
             source: Box::new(source),

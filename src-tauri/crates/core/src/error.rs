@@ -21,7 +21,10 @@ use kinfolio_search::{IndexError, QueryError};
 use words::{beginning, copy_locations, end, node_advice, submit_advice};
 
 pub use code::Code;
-pub use conversion::{node_error, original_error, preview_error};
+pub use conversion::{IoContext, node_error, original_error, preview_error};
+
+/// The result of a use case.
+pub type Result<T, E = LibraryError> = std::result::Result<T, E>;
 
 /// Why a use case failed.
 #[derive(Debug, thiserror::Error)]
@@ -135,10 +138,10 @@ pub enum LibraryError {
     },
     /// An invalid change.
     #[error(transparent)]
-    BadChange(ChangeError),
+    BadChange(#[from] ChangeError),
     /// A text that is not a valid tag, album or person.
     #[error(transparent)]
-    BadLabel(LabelError),
+    BadLabel(#[from] LabelError),
     /// No photo has this label, and it was never created.
     #[error("there is no {list} `{label}`: check its spelling, or create it first")]
     LabelUnknown {
@@ -157,7 +160,7 @@ pub enum LibraryError {
     },
     /// An invalid setting of the household.
     #[error(transparent)]
-    BadSetting(SettingsError),
+    BadSetting(#[from] SettingsError),
     /// Not a valid invitation.
     #[error(transparent)]
     BadInvitation(#[from] ParseInvitationError),
@@ -298,6 +301,12 @@ impl Error for Box<dyn FeatureError> {
 impl<E: FeatureError> From<E> for LibraryError {
     fn from(error: E) -> Self {
         Self::Feature(Box::new(error))
+    }
+}
+
+impl From<tokio::task::JoinError> for LibraryError {
+    fn from(_: tokio::task::JoinError) -> Self {
+        Self::Closing
     }
 }
 

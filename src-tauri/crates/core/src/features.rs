@@ -8,7 +8,7 @@ use kinfolio_node::{MemberStatus, Role};
 
 use crate::Core;
 use crate::background::{Change, Errors, Next, Worker};
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 
 /// The household's feature level compared with this version's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl Features {
 }
 
 /// The household's feature level compared with this version's.
-pub async fn features(core: &Core) -> Result<Features, LibraryError> {
+pub async fn features(core: &Core) -> Result<Features> {
     let here = core.clone();
     let read = move || {
         let snapshot = here.shown().view();
@@ -47,7 +47,7 @@ pub fn is_outdated(announced: Option<FeatureLevel>, member: &MemberStatus) -> bo
 }
 
 /// Records in the ledger which feature level this version supports, unless it already is there.
-pub async fn announce(core: &Core) -> Result<(), LibraryError> {
+pub async fn announce(core: &Core) -> Result<()> {
     let announced = core.announced();
     if announced.load(Ordering::Relaxed) {
         return Ok(());
@@ -67,7 +67,7 @@ pub async fn announce(core: &Core) -> Result<(), LibraryError> {
 }
 
 /// Checks that all devices that vote support a level.
-pub async fn need(core: &Core, level: FeatureLevel) -> Result<(), LibraryError> {
+pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
     if level == FeatureLevel::FIRST || features(core).await?.level >= level {
         return Ok(());
     }
@@ -88,7 +88,7 @@ impl Worker for Announcing {
     const ERRORS: Errors = Errors::Log("cannot record which feature level this device supports");
     const CHANGES: &'static [Change] = &[Change::Household];
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         // Of three voters that never meet, two learn only through the backup that the third one is updated.
         let status = core.node().status();
         let voters = status.members.iter().filter(|one| one.role == Role::Voter);
@@ -101,6 +101,6 @@ impl Worker for Announcing {
     }
 }
 /// The household's feature level.
-pub fn level(core: &Core) -> Result<FeatureLevel, LibraryError> {
+pub fn level(core: &Core) -> Result<FeatureLevel> {
     Ok(core.shown().view().snapshot().levels()?.level())
 }

@@ -8,7 +8,7 @@ use kinfolio_search::{Query, Sort, folded};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::Result;
 use crate::query::{self, SEARCH_LIMIT_MAX, Searcher};
 use crate::selection::too_many;
 
@@ -43,7 +43,7 @@ pub async fn find_by_name(
     searcher: &Searcher,
     names: Vec<String>,
     query: Option<&str>,
-) -> Result<Vec<FileNameMatches>, LibraryError> {
+) -> Result<Vec<FileNameMatches>> {
     too_many(names.len() as u64)?;
     let only: Option<HashSet<_>> = match query {
         Some(query) => Some(
@@ -71,7 +71,7 @@ pub async fn find_by_name(
 }
 
 /// The photos whose files have this name.
-pub fn named(core: &Core, view: &View, name: &str) -> Result<Vec<Photo>, LibraryError> {
+pub fn named(core: &Core, view: &View, name: &str) -> Result<Vec<Photo>> {
     let found = Wanted::read(name).look_up(core, view)?;
     let ids: Vec<_> = found.photos.iter().map(|one| one.id).collect();
     Ok(view.photos(&ids)?)
@@ -106,7 +106,7 @@ impl Wanted {
         }
     }
 
-    fn look_up(&self, core: &Core, view: &View) -> Result<FileNameMatches, LibraryError> {
+    fn look_up(&self, core: &Core, view: &View) -> Result<FileNameMatches> {
         let mut find_by_name = FileNameMatches::default();
         let Some(query) = phrase(&self.name) else {
             return Ok(find_by_name);

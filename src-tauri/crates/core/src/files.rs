@@ -9,7 +9,7 @@ use std::path::Path;
 
 use kinfolio_common::{files, platform};
 
-use crate::error::LibraryError;
+use crate::error::{IoContext, LibraryError, Result};
 use crate::folder_access;
 use crate::layout::Layout;
 
@@ -17,13 +17,13 @@ pub use append_log::{AppendLog, Cursor};
 pub use state_file::StateFile;
 
 /// Replaces a file durably.
-pub fn write_durably(path: &Path, bytes: &[u8]) -> Result<(), LibraryError> {
-    files::replace_durably(path, bytes).map_err(|source| LibraryError::io("write", path, source))
+pub fn write_durably(path: &Path, bytes: &[u8]) -> Result<()> {
+    files::replace_durably(path, bytes).doing("write", path)
 }
 
 /// Takes the library's lock, or reports who may hold it. From then on no other account can open the
 /// folder. If the access of other accounts cannot be removed, a new library is not created there.
-pub fn lock(layout: &Layout) -> Result<File, LibraryError> {
+pub fn lock(layout: &Layout) -> Result<File> {
     let root = layout.root();
     if let Err(source) = folder_access::restrict_access(root) {
         if !layout.settings().exists() {
@@ -37,7 +37,7 @@ pub fn lock(layout: &Layout) -> Result<File, LibraryError> {
         .create(true)
         .truncate(false)
         .open(&path)
-        .map_err(|source| LibraryError::io("open", &path, source))?;
+        .doing("open", &path)?;
     match file.try_lock() {
         Ok(()) => Ok(file),
         Err(TryLockError::WouldBlock) => Err(LibraryError::InUse {
@@ -47,12 +47,10 @@ pub fn lock(layout: &Layout) -> Result<File, LibraryError> {
     }
 }
 
-fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>, LibraryError> {
+fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>> {
     match fs::read(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        read => read
-            .map(Some)
-            .map_err(|source| LibraryError::io("read", path, source)),
+        read => read.map(Some).doing("read", path),
     }
 }
 

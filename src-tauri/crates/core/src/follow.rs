@@ -8,7 +8,7 @@ use tokio::sync::watch;
 use tokio::time::timeout;
 
 use crate::background::{Change, Errors, Next, Worker};
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::event::Event;
 use crate::follow_progress::Followed;
 use crate::{Core, checkpoint, shown};
@@ -28,7 +28,7 @@ impl Worker for CatalogFollower {
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         let blocked = |error: &LibraryError| core.notify_blocked(error);
         if !checkpoint::prove(core).await.inspect_err(blocked)? {
             return Ok(Next::Done);
@@ -61,7 +61,7 @@ impl Worker for DeviceEvents {
     const CHANGES: &'static [Change] = &[Change::Household];
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         let status = core.node().status();
         let reachable = status.members.iter().filter(|one| one.reachable);
         core.tell(Event::Devices {
@@ -80,7 +80,7 @@ pub(crate) struct SettingsFollower;
 impl Worker for SettingsFollower {
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         let after = core.agreed().borrow().prune_after;
         core.node().prune_after(after.map(Span::duration)).await;
         Ok(Next::Change)
@@ -101,7 +101,7 @@ impl Worker for IndexFollower {
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
     const NEEDS_PROOF: bool = false;
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         let here = core.clone();
         let followed = core.blocking(move || {
             let view = here.shown().view();

@@ -7,7 +7,7 @@ use kinfolio_catalog::{Revision, View};
 use kinfolio_common::files::is_disk_full;
 use tokio::sync::watch;
 
-use crate::error::{Code, LibraryError};
+use crate::error::{Code, LibraryError, Result};
 
 /// More disk space than the smallest step of a follower needs.
 const PROBE_BYTES: usize = 256 << 10;
@@ -77,7 +77,7 @@ pub async fn wait_for(
     there: impl Fn(&Followed) -> bool,
     what: &'static str,
     root: &Path,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let now = followed
         .wait_for(|now| there(now) || now.trouble.is_some())
         .await

@@ -13,7 +13,7 @@ use kinfolio_photos::OriginalStore;
 
 use crate::checkpoint;
 use crate::device_settings::DeviceSettings;
-use crate::error::{LibraryError, node_error, original_error};
+use crate::error::{IoContext, LibraryError, Result, node_error, original_error};
 use crate::files::{lock, write_durably};
 use crate::folder_access::{LINK_CHECK, check_file_system};
 use crate::layout::Layout;
@@ -37,7 +37,7 @@ pub struct Founding {
 ///
 /// # Errors
 /// The folder is not empty, a name is not allowed, or the disk cannot be written.
-pub fn found(root: &Path, founding: &Founding) -> Result<(), LibraryError> {
+pub fn found(root: &Path, founding: &Founding) -> Result<()> {
     check_name("a household", &founding.household)?;
     check_name("a device", &founding.device)?;
     let layout = Layout::new(root);
@@ -78,7 +78,7 @@ impl Joining {
     ///
     /// # Errors
     /// Same as [`found`].
-    pub fn begin(root: &Path, invitation: &Invitation, device: &str) -> Result<Self, LibraryError> {
+    pub fn begin(root: &Path, invitation: &Invitation, device: &str) -> Result<Self> {
         check_name("a device", device)?;
         let layout = Layout::new(root);
         let joining = layout.joining();
@@ -111,10 +111,7 @@ impl Joining {
     ///
     /// # Errors
     /// The household rejects this device, or the disk cannot be written.
-    pub async fn finish(
-        self,
-        stopped: impl Future<Output = ()>,
-    ) -> Result<Option<Joined>, LibraryError> {
+    pub async fn finish(self, stopped: impl Future<Output = ()>) -> Result<Option<Joined>> {
         let layout = &self.layout;
         let joined = tokio::select! {
             joined = self.newcomer.join() => joined,
@@ -141,7 +138,7 @@ impl Joining {
     }
 
     /// Leaves the folder as it was, unless it already had a key: that key may belong to a member.
-    fn leave(&self) -> Result<(), LibraryError> {
+    fn leave(&self) -> Result<()> {
         match self.had_key {
             true => Ok(()),
             false => leave(&self.layout, self.was_there),
@@ -164,7 +161,7 @@ fn is_final(error: &JoinError) -> bool {
 }
 
 /// Restores the folder to its state before a failed attempt to join.
-fn leave(layout: &Layout, was_there: bool) -> Result<(), LibraryError> {
+fn leave(layout: &Layout, was_there: bool) -> Result<()> {
     let root = layout.root();
     let failed = |path: &Path, source| LibraryError::io("remove", path, source);
     let identity = root.join(IDENTITY_FOLDER);
@@ -180,23 +177,21 @@ fn leave(layout: &Layout, was_there: bool) -> Result<(), LibraryError> {
 
 /// Renames the marker of the unfinished setup, which holds the settings, to the file that makes the
 /// folder a library.
-pub fn make_library(layout: &Layout, mark: &Path) -> Result<(), LibraryError> {
+pub fn make_library(layout: &Layout, mark: &Path) -> Result<()> {
     let settings = layout.settings();
     fs::rename(mark, &settings)
         .and_then(|()| platform::sync_folder(layout.root()))
-        .map_err(|source| LibraryError::io("write", &settings, source))
+        .doing("write", &settings)
 }
 
 /// Deletes what an unfinished setup left behind, except the paths in `keep`. As long as the folder
 /// has the setup's marker it was never a library, so nothing in it was ever in use.
-pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File, LibraryError> {
+pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File> {
     let root = layout.root();
     let lock = lock(layout)?;
-    let entries = fs::read_dir(root).map_err(|source| LibraryError::io("read", root, source))?;
+    let entries = fs::read_dir(root).doing("read", root)?;
     for entry in entries {
-        let path = entry
-            .map_err(|source| LibraryError::io("read", root, source))?
-            .path();
+        let path = entry.doing("read", root)?.path();
         if path == layout.lock() || keep.contains(&path) {
             continue;
         }
@@ -204,13 +199,13 @@ pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File, Libra
             true => fs::remove_dir_all(&path),
             false => fs::remove_file(&path),
         };
-        removed.map_err(|source| LibraryError::io("remove", &path, source))?;
+        removed.doing("remove", &path)?;
     }
     Ok(lock)
 }
 
 /// Creates the folder and takes its lock. The folder may contain only the allowed names.
-pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File, LibraryError> {
+pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File> {
     let root = layout.root();
     layout.expect_access()?;
     let was_there = root.exists();
@@ -224,8 +219,7 @@ pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File, LibraryError> 
             path: root.to_path_buf(),
         });
     }
-    platform::create_private_folder(root)
-        .map_err(|source| LibraryError::io("create", root, source))?;
+    platform::create_private_folder(root).doing("create", root)?;
     // Check before locking, because the lock file would stay in a folder that is not ours. Check
     // again with the lock, when no other process can change the folder.
     expect_empty(layout, allowed)?;
@@ -241,10 +235,9 @@ pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File, LibraryError> 
 }
 
 /// Checks that the folder contains only the allowed names and its lock.
-fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<(), LibraryError> {
+fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<()> {
     let root = layout.root();
-    let mut entries =
-        fs::read_dir(root).map_err(|source| LibraryError::io("read", root, source))?;
+    let mut entries = fs::read_dir(root).doing("read", root)?;
     let foreign = |name: &Path| {
         let is_allowed = allowed
             .iter()
@@ -261,7 +254,7 @@ fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<(), LibraryError> {
 }
 
 /// Creates the parts that every library has besides its ledger.
-pub fn create_folders(layout: &Layout) -> Result<(), LibraryError> {
+pub fn create_folders(layout: &Layout) -> Result<()> {
     let root = layout.root();
     for folder in [
         layout.imports(),
@@ -269,7 +262,7 @@ pub fn create_folders(layout: &Layout) -> Result<(), LibraryError> {
         layout.catalog(),
         layout.index(),
     ] {
-        fs::create_dir(&folder).map_err(|source| LibraryError::io("create", &folder, source))?;
+        fs::create_dir(&folder).doing("create", &folder)?;
     }
     OriginalStore::open(root).map_err(|error| original_error(root, error))?;
     Token::create(&layout.token())?;
@@ -277,7 +270,7 @@ pub fn create_folders(layout: &Layout) -> Result<(), LibraryError> {
 }
 
 /// Checks the name of `what`, which is "a household" or "a device".
-pub fn check_name(what: &'static str, given: &str) -> Result<(), LibraryError> {
+pub fn check_name(what: &'static str, given: &str) -> Result<()> {
     let bad = |reason| LibraryError::BadName {
         what,
         given: given.to_owned(),

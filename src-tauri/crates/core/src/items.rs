@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use kinfolio_catalog::{Part, Photo, PhotoId, View};
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::Result;
 
 /// The files that belong together with one.
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,7 @@ pub struct Item {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn item(core: &Core, id: PhotoId) -> Result<Item, LibraryError> {
+pub async fn item(core: &Core, id: PhotoId) -> Result<Item> {
     let read = move |view: &View| {
         let mut files = view.item(&id)?;
         files.retain(|file| *file != id);
@@ -30,7 +30,7 @@ pub async fn item(core: &Core, id: PhotoId) -> Result<Item, LibraryError> {
             parts: view.parts(&id)?,
         })
     };
-    Ok(core.read(read).await?.value)
+    core.read(read).await
 }
 
 /// Whole items.
@@ -42,7 +42,7 @@ pub struct Items {
 }
 
 /// The items to which these photos belong.
-pub async fn of(core: &Core, photos: Vec<PhotoId>) -> Result<Items, LibraryError> {
+pub async fn of(core: &Core, photos: Vec<PhotoId>) -> Result<Items> {
     let read = move |view: &View| {
         let mut met = HashSet::with_capacity(photos.len());
         let mut files = Vec::with_capacity(photos.len());
@@ -57,5 +57,5 @@ pub async fn of(core: &Core, photos: Vec<PhotoId>) -> Result<Items, LibraryError
         }
         Ok(Items { files, count })
     };
-    Ok(core.read(read).await?.value)
+    core.read(read).await
 }

@@ -6,7 +6,7 @@
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 
 /// The status of a long-running job.
 pub trait Job: Clone {
@@ -82,7 +82,7 @@ impl<J: Job, S> Entry<J, S> {
     }
 
     /// The final status, once the job is over.
-    pub async fn ended(mut self) -> Result<J, LibraryError> {
+    pub async fn ended(mut self) -> Result<J> {
         match self.job.wait_for(Job::is_over).await {
             Ok(job) => Ok(job.clone()),
             Err(_) => Err(LibraryError::Closing),

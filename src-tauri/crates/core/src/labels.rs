@@ -8,7 +8,7 @@ use kinfolio_catalog::{LabelCount, LabelKind, LabelRename, LibraryEdit, View};
 use kinfolio_search::folded;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::shown::At;
 use crate::submit::{self, CommitState, Done, undoable_context};
 
@@ -17,24 +17,20 @@ use crate::submit::{self, CommitState, Done, undoable_context};
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn list(
-    core: &Core,
-    list: LabelKind,
-    of_items: bool,
-) -> Result<At<Vec<LabelCount>>, LibraryError> {
+pub async fn list(core: &Core, list: LabelKind, of_items: bool) -> Result<At<Vec<LabelCount>>> {
     let read = move |catalog: &View| match of_items {
         true => Ok(catalog.item_labels(list)?),
         false => Ok(catalog.labels(list)?),
     };
-    core.read(read).await
+    core.read_at(read).await
 }
 
 /// Creates a label without photos. Does nothing if it already exists.
 ///
 /// # Errors
 /// The text is not a valid label for that list, or the ledger cannot write.
-pub async fn make(core: &Core, list: LabelKind, label: &str) -> Result<Done, LibraryError> {
-    let label = list.label(label).map_err(LibraryError::BadLabel)?;
+pub async fn make(core: &Core, list: LabelKind, label: &str) -> Result<Done> {
+    let label = list.label(label)?;
     let label = known(core, list, label).await?;
     let (wanted, known) = (label.clone(), self::list(core, list, false).await?);
     if known.value.iter().any(|one| one.name == wanted) {
@@ -53,13 +49,8 @@ pub async fn make(core: &Core, list: LabelKind, label: &str) -> Result<Done, Lib
 /// # Errors
 /// [`LibraryError::LabelUnknown`]; the new name, or that of a tag below, is not valid; or the
 /// ledger cannot write.
-pub async fn rename(
-    core: &Core,
-    list: LabelKind,
-    from: &str,
-    to: &str,
-) -> Result<Done, LibraryError> {
-    let to = list.label(to).map_err(LibraryError::BadLabel)?;
+pub async fn rename(core: &Core, list: LabelKind, from: &str, to: &str) -> Result<Done> {
+    let to = list.label(to)?;
     move_to(core, list, from, Some(to)).await
 }
 
@@ -67,21 +58,16 @@ pub async fn rename(
 ///
 /// # Errors
 /// [`LibraryError::LabelUnknown`], or the ledger cannot write.
-pub async fn remove(core: &Core, list: LabelKind, label: &str) -> Result<Done, LibraryError> {
+pub async fn remove(core: &Core, list: LabelKind, label: &str) -> Result<Done> {
     move_to(core, list, label, None).await
 }
 
-async fn move_to(
-    core: &Core,
-    list: LabelKind,
-    from: &str,
-    to: Option<String>,
-) -> Result<Done, LibraryError> {
-    let from = list.label(from).map_err(LibraryError::BadLabel)?;
+async fn move_to(core: &Core, list: LabelKind, from: &str, to: Option<String>) -> Result<Done> {
+    let from = list.label(from)?;
     let from = known(core, list, from).await?;
     let moved = LabelRename { list, from, to };
     let asked = moved.clone();
-    let found = core.read(move |catalog| {
+    let found = core.read_at(move |catalog| {
         let labels = catalog.labels(asked.list)?.into_iter();
         let labels: Vec<_> = labels.filter(|one| asked.affects(&one.name)).collect();
         let photos = catalog.labelled(&asked)?.len() as u64;
@@ -101,20 +87,14 @@ async fn move_to(
         });
     }
     for one in &labels {
-        moved
-            .check_new_name(&one.name)
-            .map_err(LibraryError::BadLabel)?;
+        moved.check_new_name(&one.name)?;
     }
     write(core, LibraryEdit::LabelMoved(moved), photos).await
 }
 
 /// Labels in the household's spelling: `Sea` for `sea`, if the household has only the former. A
 /// search could not tell the two apart.
-pub fn as_known(
-    view: &View,
-    list: LabelKind,
-    labels: Vec<String>,
-) -> Result<Vec<String>, LibraryError> {
+pub fn as_known(view: &View, list: LabelKind, labels: Vec<String>) -> Result<Vec<String>> {
     if labels.is_empty() {
         return Ok(labels);
     }
@@ -134,12 +114,12 @@ pub fn as_known(
 }
 
 /// The same for one label.
-pub async fn known(core: &Core, list: LabelKind, label: String) -> Result<String, LibraryError> {
+pub async fn known(core: &Core, list: LabelKind, label: String) -> Result<String> {
     let asked = vec![label.clone()];
     let found = core.read(move |view| as_known(view, list, asked));
-    Ok(found.await?.value.pop().unwrap_or(label))
+    Ok(found.await?.pop().unwrap_or(label))
 }
 
-async fn write(core: &Core, edit: LibraryEdit, photos: u64) -> Result<Done, LibraryError> {
+async fn write(core: &Core, edit: LibraryEdit, photos: u64) -> Result<Done> {
     submit::write(core, vec![edit.encode_on(undoable_context())], photos).await
 }

@@ -3,13 +3,91 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::folder_access::FolderError;
 
 /// The root folder of a library and the names inside it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Layout {
     root: PathBuf,
+}
+
+/// Defines a method of [`Layout`] for each file or folder directly in the root.
+macro_rules! paths {
+    ($($(#[$doc:meta])* $visibility:vis $method:ident = $name:literal;)*) => {
+        impl Layout {$(
+            $(#[$doc])*
+            $visibility fn $method(&self) -> PathBuf {
+                self.root.join($name)
+            }
+        )*}
+    };
+}
+
+paths! {
+    /// This device's settings, which can be edited by hand.
+    pub settings = "library.toml";
+    /// The token for HTTP clients, mode 0600.
+    pub token = "api-token";
+    /// When tokens were last used on this device, and which sessions have ended.
+    pub access = "access.json";
+    /// The household's secrets.
+    pub secrets = "secrets.json";
+    /// This device's credentials for clouds, mode 0600.
+    pub backup_credentials = "backup-credentials.json";
+    /// How far this device has delivered each webhook.
+    pub webhooks = "webhooks.json";
+    /// Uploads that can be continued.
+    pub uploads = "uploads";
+    /// The socket on which a running node serves the API to the current user of this machine, mode
+    /// 0600.
+    pub socket = "api.sock";
+    /// The file whose advisory lock marks the library as in use.
+    pub lock = "lock";
+    /// The chain.
+    pub ledger = "ledger";
+    /// The catalogue's database. Can be rebuilt.
+    pub catalog = "catalog";
+    /// Exists if a catalogue was found to contradict the chain.
+    pub(crate) rejected_checkpoint = "catalog.false";
+    /// The search index. Can be rebuilt.
+    pub index = "index";
+    /// The journals of unfinished imports.
+    pub imports = "imports";
+    /// Exists while this folder is being set up for a device that joins a household.
+    pub(crate) joining = "joining";
+    /// Exists while this folder is being restored from the household's bucket.
+    pub restoring = "restoring";
+    /// The bucket that this device was restored from, and how many epochs it listed then.
+    pub restored_from = "restored-from";
+    /// How much of the ledger each bucket is known to hold.
+    pub bucket_ledger = "bucket-ledger";
+    /// Exists while a backup must be checked for missing originals.
+    pub bucket_check = "bucket-check";
+    /// A checkpoint that is being uploaded to the bucket.
+    pub spooled = "bucket-checkpoint";
+    /// The manifest of that checkpoint. Exists once the checkpoint is complete.
+    pub spooled_manifest = "bucket-checkpoint.card";
+    /// What was read again from the files of photos, and is not in the ledger yet.
+    pub reread = "reread";
+    /// The progress of the latest scrub.
+    pub scrub = "scrub.json";
+    /// A node's log files, as JSON lines.
+    pub logs = "logs";
+    /// Copies of the photos that were last dragged out of the window.
+    pub dragged = "dragged";
+    /// Temporary files. They are deleted when the library is opened.
+    pub scratch = "scratch";
+    /// The files in the inboxes of phones that are no photos.
+    pub inboxes = "inbox";
+    /// The folders that this device watches, and the files that it has seen in them.
+    pub watched = "watched";
+    /// The street maps that people have added on this device.
+    pub streets = "streets";
+    /// What was recognised in photos.
+    pub recognised = "recognised";
+    /// The models that people add.
+    pub models = "models";
 }
 
 impl Layout {
@@ -31,7 +109,7 @@ impl Layout {
     /// # Errors
     /// [`LibraryError::NotALibrary`]; [`LibraryError::RestoreUnfinished`] if a restore into this
     /// folder was interrupted; the error of [`Layout::expect_access`].
-    pub fn expect_library(&self) -> Result<(), LibraryError> {
+    pub fn expect_library(&self) -> Result<()> {
         self.expect_access()?;
         let path = self.root.clone();
         match self.settings().exists() {
@@ -45,7 +123,7 @@ impl Layout {
     ///
     /// # Errors
     /// [`FolderError::Forbidden`].
-    pub fn expect_access(&self) -> Result<(), LibraryError> {
+    pub fn expect_access(&self) -> Result<()> {
         match self.settings().try_exists() {
             Err(error) if error.kind() == ErrorKind::PermissionDenied => {
                 let path = self.root.clone();
@@ -60,70 +138,9 @@ impl Layout {
         self.restoring().exists() && !self.settings().exists()
     }
 
-    /// This device's settings, which can be edited by hand.
-    pub fn settings(&self) -> PathBuf {
-        self.root.join("library.toml")
-    }
-
-    /// The token for HTTP clients, mode 0600.
-    pub fn token(&self) -> PathBuf {
-        self.root.join("api-token")
-    }
-
-    /// When tokens were last used on this device, and which sessions have ended.
-    pub fn access(&self) -> PathBuf {
-        self.root.join("access.json")
-    }
-
-    /// The household's secrets.
-    pub fn secrets(&self) -> PathBuf {
-        self.root.join("secrets.json")
-    }
-
-    /// This device's credentials for clouds, mode 0600.
-    pub fn backup_credentials(&self) -> PathBuf {
-        self.root.join("backup-credentials.json")
-    }
-
-    /// How far this device has delivered each webhook.
-    pub fn webhooks(&self) -> PathBuf {
-        self.root.join("webhooks.json")
-    }
-
-    /// Uploads that can be continued.
-    pub fn uploads(&self) -> PathBuf {
-        self.root.join("uploads")
-    }
-
-    /// The socket on which a running node serves the API to the current user of this machine, mode
-    /// 0600.
-    pub fn socket(&self) -> PathBuf {
-        self.root.join("api.sock")
-    }
-
-    /// The file whose advisory lock marks the library as in use.
-    pub fn lock(&self) -> PathBuf {
-        self.root.join("lock")
-    }
-
-    /// The chain.
-    pub fn ledger(&self) -> PathBuf {
-        self.root.join("ledger")
-    }
-
-    /// The catalogue's database. Can be rebuilt.
-    pub fn catalog(&self) -> PathBuf {
-        self.root.join("catalog")
-    }
-
     /// Exists while the catalogue comes from another device or the bucket and is not verified yet.
     pub(crate) fn unproven(&self) -> PathBuf {
         self.catalog().join("unproven")
-    }
-
-    /// Exists if a catalogue was found to contradict the chain.
-    pub(crate) fn rejected_checkpoint(&self) -> PathBuf {
-        self.root.join("catalog.false")
     }
 
     /// The catalogue built from the chain, to compare with the downloaded one.
@@ -131,76 +148,16 @@ impl Layout {
         self.catalog().join("proof")
     }
 
-    /// The search index. Can be rebuilt.
-    pub fn index(&self) -> PathBuf {
-        self.root.join("index")
-    }
-
-    /// The journals of unfinished imports.
-    pub fn imports(&self) -> PathBuf {
-        self.root.join("imports")
-    }
-
     /// Up to which block all `previews` or `originals` from other devices were downloaded.
     pub fn downloaded(&self, what: &str) -> PathBuf {
         self.root.join("thumbs").join(format!("gathered-{what}"))
-    }
-
-    /// Exists while this folder is being set up for a device that joins a household.
-    pub(crate) fn joining(&self) -> PathBuf {
-        self.root.join("joining")
-    }
-
-    /// Exists while this folder is being restored from the household's bucket.
-    pub fn restoring(&self) -> PathBuf {
-        self.root.join("restoring")
-    }
-
-    /// The bucket that this device was restored from, and how many epochs it listed then.
-    pub fn restored_from(&self) -> PathBuf {
-        self.root.join("restored-from")
-    }
-
-    /// How much of the ledger each bucket is known to hold.
-    pub fn bucket_ledger(&self) -> PathBuf {
-        self.root.join("bucket-ledger")
-    }
-
-    /// Exists while a backup must be checked for missing originals.
-    pub fn bucket_check(&self) -> PathBuf {
-        self.root.join("bucket-check")
-    }
-
-    /// A checkpoint that is being uploaded to the bucket.
-    pub fn spooled(&self) -> PathBuf {
-        self.root.join("bucket-checkpoint")
-    }
-
-    /// The manifest of that checkpoint. Exists once the checkpoint is complete.
-    pub fn spooled_manifest(&self) -> PathBuf {
-        self.root.join("bucket-checkpoint.card")
-    }
-
-    /// What was read again from the files of photos, and is not in the ledger yet.
-    pub fn reread(&self) -> PathBuf {
-        self.root.join("reread")
-    }
-
-    /// The progress of the latest scrub.
-    pub fn scrub(&self) -> PathBuf {
-        self.root.join("scrub.json")
-    }
-
-    /// A node's log files, as JSON lines.
-    pub fn logs(&self) -> PathBuf {
-        self.root.join("logs")
     }
 
     /// Renames the folder of a closed library, so that another one can take its place. Returns the new path.
     ///
     /// # Errors
     /// The folder cannot be renamed.
-    pub fn set_aside(&self) -> Result<PathBuf, LibraryError> {
+    pub fn set_aside(&self) -> Result<PathBuf> {
         let failed = |source| LibraryError::io("rename", &self.root, source);
         let root = std::fs::canonicalize(&self.root).map_err(failed)?;
         let mut aside = root.clone().into_os_string();
@@ -213,41 +170,6 @@ impl Layout {
             .and_then(|()| std::fs::create_dir(&root))
             .map_err(failed)?;
         Ok(aside.into())
-    }
-
-    /// Copies of the photos that were last dragged out of the window.
-    pub fn dragged(&self) -> PathBuf {
-        self.root.join("dragged")
-    }
-
-    /// Temporary files. They are deleted when the library is opened.
-    pub fn scratch(&self) -> PathBuf {
-        self.root.join("scratch")
-    }
-
-    /// The files in the inboxes of phones that are no photos.
-    pub fn inboxes(&self) -> PathBuf {
-        self.root.join("inbox")
-    }
-
-    /// The folders that this device watches, and the files that it has seen in them.
-    pub fn watched(&self) -> PathBuf {
-        self.root.join("watched")
-    }
-
-    /// The street maps that people have added on this device.
-    pub fn streets(&self) -> PathBuf {
-        self.root.join("streets")
-    }
-
-    /// What was recognised in photos.
-    pub fn recognised(&self) -> PathBuf {
-        self.root.join("recognised")
-    }
-
-    /// The models that people add.
-    pub fn models(&self) -> PathBuf {
-        self.root.join("models")
     }
 }
 

@@ -73,7 +73,7 @@ use claims::AddsInProgress;
 use copy_counts::CopyCounts;
 use device_settings::DeviceSettings;
 use download_progress::DownloadProgress;
-use error::{LibraryError, original_error};
+use error::{LibraryError, Result, original_error};
 use event::Event;
 use follow_progress::Followed;
 use layout::Layout;
@@ -141,12 +141,10 @@ impl Core {
     ///
     /// # Errors
     /// There is no library, another process owns it, or it is damaged.
-    pub async fn open(root: &Path) -> Result<Self, LibraryError> {
+    pub async fn open(root: &Path) -> Result<Self> {
         let layout = Layout::new(root);
         let open = move || Stores::open(layout)?.with_ledger(None, None, &Reporter::default());
-        let parts = tokio::task::spawn_blocking(open)
-            .await
-            .map_err(|_| LibraryError::Closing)??;
+        let parts = tokio::task::spawn_blocking(open).await??;
         parts.start(Arc::new(NoBackup), Arc::new(drop)).await
     }
 
@@ -299,7 +297,7 @@ impl Core {
     }
 
     /// Loads the household's settings from the catalogue.
-    pub fn follow_settings(&self) -> Result<(), LibraryError> {
+    pub fn follow_settings(&self) -> Result<()> {
         let view = self.shown().view();
         // A backup that was set up here is used at once. It is needed most when there is no majority.
         let (mut settings, pending) = (view.snapshot().settings()?, view.settings()?);
@@ -345,8 +343,8 @@ impl Core {
     /// Runs blocking work off the async threads.
     pub async fn blocking<T: Send + 'static>(
         &self,
-        work: impl FnOnce() -> Result<T, LibraryError> + Send + 'static,
-    ) -> Result<T, LibraryError> {
+        work: impl FnOnce() -> Result<T> + Send + 'static,
+    ) -> Result<T> {
         match self.inner.works.spawn_blocking(work).await {
             Ok(result) => result,
             Err(error) if error.is_panic() => std::panic::resume_unwind(error.into_panic()),

@@ -20,7 +20,7 @@ use crate::claims::AddsInProgress;
 use crate::clock::Clock;
 use crate::device_settings::DeviceSettings;
 use crate::download_progress::DownloadProgress;
-use crate::error::{LibraryError, node_error, original_error, preview_error};
+use crate::error::{IoContext, LibraryError, Result, node_error, original_error, preview_error};
 use crate::event::{Event, Listener};
 use crate::files::lock;
 use crate::follow_progress::Followed;
@@ -77,7 +77,7 @@ impl Stores {
     ///
     /// # Errors
     /// There is no library, another process owns it, or it cannot be read.
-    pub fn open(layout: Layout) -> Result<Self, LibraryError> {
+    pub fn open(layout: Layout) -> Result<Self> {
         layout.expect_library()?;
         let lock = lock(&layout)?;
         let settings = DeviceSettings::read(&layout.settings())?;
@@ -87,8 +87,7 @@ impl Stores {
         let root = layout.root();
         let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
         let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;
-        let converted_videos = ConvertedVideos::open(root)
-            .map_err(|source| LibraryError::io("open the videos in", root, source))?;
+        let converted_videos = ConvertedVideos::open(root).doing("open the videos in", root)?;
         let served = Served {
             originals,
             previews,
@@ -114,7 +113,7 @@ impl Stores {
         options: Option<NetworkOptions>,
         permission: Option<Arc<dyn RestorePermission>>,
         reporter: &Reporter,
-    ) -> Result<Parts, LibraryError> {
+    ) -> Result<Parts> {
         let (root, is_node) = (self.layout.root(), options.is_some());
         let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
@@ -154,7 +153,7 @@ impl Parts {
         self,
         backup_place: Arc<dyn BackupPlace>,
         listener: Listener<Event>,
-    ) -> Result<Core, LibraryError> {
+    ) -> Result<Core> {
         let Stores {
             layout,
             settings,
@@ -225,9 +224,9 @@ fn open_catalog(
     layout: &Layout,
     node: &Node,
     reporter: &Reporter,
-) -> Result<(Catalog, Option<CheckpointVerification>), LibraryError> {
+) -> Result<(Catalog, Option<CheckpointVerification>)> {
     let folder = layout.catalog();
-    let attempt = || -> Result<(Catalog, Option<CheckpointVerification>), LibraryError> {
+    let attempt = || -> Result<(Catalog, Option<CheckpointVerification>)> {
         let catalog = Catalog::open(&folder)?;
         if node.has_new_history() {
             // It is rebuilt before it is shown.
@@ -258,8 +257,7 @@ fn open_catalog(
     match attempt() {
         Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {
             tracing::warn!(%error, "rebuilding the catalogue from the ledger");
-            fs::remove_dir_all(&folder)
-                .map_err(|source| LibraryError::io("remove", &folder, source))?;
+            fs::remove_dir_all(&folder).doing("remove", &folder)?;
             attempt()
         }
         result => result,

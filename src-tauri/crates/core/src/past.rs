@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kinfolio_catalog::{Change, HistoryEvent, LabelKind, LabelRename, PhotoAdded, PhotoId, View};
 
-use crate::error::LibraryError;
+use crate::error::Result;
 
 /// The earlier metadata of one photo.
 pub struct Past {
@@ -24,7 +24,7 @@ enum Later {
 
 impl Past {
     /// Reads it from the photo's history.
-    pub fn of(view: &View, id: &PhotoId) -> Result<Self, LibraryError> {
+    pub fn of(view: &View, id: &PhotoId) -> Result<Self> {
         let history = view.history(id)?;
         let undone: BTreeSet<_> = history
             .iter()

@@ -11,7 +11,7 @@ use kinfolio_node::{
 };
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 pub(crate) use devices::FromDevices;
 
 pub use devices::{Offer, has_heard_all};
@@ -26,7 +26,7 @@ pub trait Source: Sync {
         &self,
         range: EditRange,
         name: &Self::Name,
-    ) -> impl Future<Output = Result<Option<Bytes>, LibraryError>> + Send;
+    ) -> impl Future<Output = Result<Option<Bytes>>> + Send;
 }
 
 /// The bundles of a source, those of each device in the order in which they were written.
@@ -52,7 +52,7 @@ pub async fn take<S: Source>(
     listing: &mut Listing<S::Name>,
     intake: Intake,
     is_wanted: impl Fn(&EditRange, Holding) -> bool,
-) -> Result<bool, LibraryError> {
+) -> Result<bool> {
     let holding = async |range| {
         let held = node
             .holding(vec![range])
@@ -97,10 +97,7 @@ pub async fn take<S: Source>(
 
 /// The name of a voter that may run a version which merges without notes. As long as there is one, no pending edits
 /// of others are taken. `updated` are devices that have just shown that they know bundles.
-pub fn outdated_voter(
-    core: &Core,
-    updated: &BTreeSet<DeviceId>,
-) -> Result<Option<String>, LibraryError> {
+pub fn outdated_voter(core: &Core, updated: &BTreeSet<DeviceId>) -> Result<Option<String>> {
     let (view, status) = (core.shown().view(), core.node().status());
     let levels = view.levels()?;
     let is_updated = |device| {
@@ -117,7 +114,7 @@ pub fn outdated_voter(
 }
 
 /// The bytes of a bundle of this device's pending log.
-pub async fn encode(node: &Node, plan: BundlePlan) -> Result<Bytes, LibraryError> {
+pub async fn encode(node: &Node, plan: BundlePlan) -> Result<Bytes> {
     let read = tokio::task::spawn_blocking(move || plan.read().map(|bundle| bundle.encode())).await;
     read.map_err(|_| LibraryError::Closing)?
         .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))

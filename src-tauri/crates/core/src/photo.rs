@@ -4,7 +4,7 @@ use kinfolio_catalog::{DeviceId, Photo, PhotoId};
 use kinfolio_photos::PreviewSize;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::shown::At;
 
 /// A value that refers to devices, together with their names.
@@ -20,9 +20,9 @@ pub struct WithDeviceNames<T> {
 ///
 /// # Errors
 /// [`LibraryError::PhotoUnknown`], or the catalogue cannot be read.
-pub async fn photo(core: &Core, id: PhotoId) -> Result<At<WithDeviceNames<Photo>>, LibraryError> {
+pub async fn photo(core: &Core, id: PhotoId) -> Result<At<WithDeviceNames<Photo>>> {
     let preview = core.previews().path(&id, PreviewSize::Small);
-    core.read(move |catalog| {
+    core.read_at(move |catalog| {
         let what = catalog.photo(&id)?;
         let mut what = what.ok_or(LibraryError::PhotoUnknown { id })?;
         // The importing device made no preview, for example without ffmpeg. This one has made it since.

@@ -3,7 +3,7 @@
 use kinfolio_catalog::{HistoryEntry, HistoryEvent, LibraryEdit, PhotoAdded};
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::Result;
 use crate::submit::send;
 
 /// Whether somebody edited a photo after it was purged, without knowing of the purge.
@@ -19,7 +19,7 @@ pub fn is_wanted(history: &[HistoryEntry]) -> bool {
 }
 
 /// Adds a purged photo again whose original is still here or in the backup. Its metadata is still in the ledger.
-pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<(), LibraryError> {
+pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
     let (id, name) = (photo.id, photo.name.clone());
     let photo = PhotoAdded {
         tags: Vec::new(),

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use kinfolio_catalog::{Adjustments, FieldType, Part, Photo, PhotoId};
 use kinfolio_search::{Named, Query, QueryError, folded};
 
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::services::Findings;
 use crate::settings::{self, settings};
 use crate::{Core, messages, safety};
@@ -70,13 +70,8 @@ pub struct Found {
 ///
 /// # Errors
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
-pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found, LibraryError> {
-    let mut query = parse(searcher, &wanted.query)?;
-    if wanted.of_items {
-        query = query.of_items();
-    }
-    let query = safety::resolve(searcher, query).await?;
-    let query = searcher.findings.add_to(query, &wanted.query).await?;
+pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
+    let query = prepare(searcher, &wanted.query, wanted.of_items).await?;
     searcher.wait_for_initial_index().await?;
     let here = searcher.clone();
     searcher
@@ -113,7 +108,7 @@ pub fn term(field: &str, value: &str) -> String {
 }
 
 /// Parses a query. Custom fields in it must be defined and have a matching type.
-pub fn parse(core: &Core, text: &str) -> Result<Query, LibraryError> {
+pub fn parse(core: &Core, text: &str) -> Result<Query> {
     let today = Timestamp::now().to_zoned(settings::zone(core, None)).date();
     let query = Query::typed(text, today).map_err(LibraryError::BadQuery)?;
     let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
@@ -152,12 +147,7 @@ pub struct Clusters {
 ///
 /// # Errors
 /// The area is not valid ([`LibraryError::BadQuery`] says where and why), or the index fails.
-pub async fn clusters(
-    core: &Core,
-    area: &str,
-    zoom: u8,
-    of_items: bool,
-) -> Result<Clusters, LibraryError> {
+pub async fn clusters(core: &Core, area: &str, zoom: u8, of_items: bool) -> Result<Clusters> {
     let query = Query::parse(&format!("in:\"{}\"", area.replace(['"', '\\'], " ")));
     let mut query = query.map_err(LibraryError::BadQuery)?;
     if of_items {
@@ -184,7 +174,7 @@ pub async fn clusters(
 ///
 /// # Errors
 /// The index cannot be read.
-pub async fn places(core: &Core) -> Result<Vec<(String, u64)>, LibraryError> {
+pub async fn places(core: &Core) -> Result<Vec<(String, u64)>> {
     names(core, Named::Places).await
 }
 
@@ -192,11 +182,11 @@ pub async fn places(core: &Core) -> Result<Vec<(String, u64)>, LibraryError> {
 ///
 /// # Errors
 /// The index cannot be read.
-pub async fn cameras(core: &Core) -> Result<Vec<(String, u64)>, LibraryError> {
+pub async fn cameras(core: &Core) -> Result<Vec<(String, u64)>> {
     names(core, Named::Cameras).await
 }
 
-async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>, LibraryError> {
+async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
     let all = parse(core, "")?;
     core.wait_for_initial_index().await?;
     let here = core.clone();
@@ -204,8 +194,16 @@ async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>, LibraryErro
     core.blocking(read).await
 }
 
+/// Parses a query, and adds what the index does not know.
+async fn prepare(searcher: &Searcher, text: &str, of_items: bool) -> Result<Query> {
+    let query = parse(searcher, text)?;
+    let query = if of_items { query.of_items() } else { query };
+    let query = safety::resolve(searcher, query).await?;
+    searcher.findings.add_to(query, text).await
+}
+
 /// The number of photos that match a query.
-pub async fn count(searcher: &Searcher, query: &str) -> Result<u64, LibraryError> {
+pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
     let wanted = Wanted {
         query: query.to_owned(),
         limit: 1,
@@ -218,21 +216,8 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64, LibraryError
 
 /// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that
 /// belong together count as one.
-pub async fn all(
-    searcher: &Searcher,
-    text: &str,
-    of_items: bool,
-) -> Result<Vec<PhotoId>, LibraryError> {
-    let mut query = searcher
-        .findings
-        .add_to(
-            safety::resolve(searcher, parse(searcher, text)?).await?,
-            text,
-        )
-        .await?;
-    if of_items {
-        query = query.of_items();
-    }
+pub async fn all(searcher: &Searcher, text: &str, of_items: bool) -> Result<Vec<PhotoId>> {
+    let query = prepare(searcher, text, of_items).await?;
     searcher.wait_until_indexed().await?;
     let here = searcher.clone();
     searcher

@@ -4,7 +4,7 @@
 use tokio::sync::watch;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::Result;
 
 /// How far the work is: in blocks for the catalogue, otherwise in photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,10 +28,10 @@ pub enum Rebuilding {
 pub type Reporter = watch::Sender<Option<Rebuilding>>;
 
 /// The progress of the search index, if it is far behind the catalogue.
-pub async fn index(core: &Core) -> Result<Option<Progress>, LibraryError> {
+pub async fn index(core: &Core) -> Result<Option<Progress>> {
     let here = core.clone();
     let read = core.read(move |view| Ok(here.index().progress(view)?));
-    Ok(read.await?.value.map(|(done, of)| Progress { done, of }))
+    Ok(read.await?.map(|(done, of)| Progress { done, of }))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use kinfolio_catalog::{Catalog, PhotoId};
 use kinfolio_node::{Batch, Block, Node};
 
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::event::PHOTOS_NAMED_MAX;
 
 /// Most blocks applied in one transaction.
@@ -17,8 +17,8 @@ pub(crate) const BYTES_PER_STEP: usize = 8 << 20;
 pub(crate) fn catch_up(
     node: &Node,
     catalog: &Catalog,
-    took: impl Fn() -> Result<(), LibraryError>,
-) -> Result<Vec<PhotoId>, LibraryError> {
+    took: impl Fn() -> Result<()>,
+) -> Result<Vec<PhotoId>> {
     let mut changed = Vec::new();
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
@@ -33,7 +33,7 @@ pub(crate) fn catch_up(
 }
 
 /// The first of the blocks from `from` to `to`, as many as one step takes.
-pub fn next_blocks(node: &Node, from: u64, to: u64) -> Result<Vec<Block>, LibraryError> {
+pub fn next_blocks(node: &Node, from: u64, to: u64) -> Result<Vec<Block>> {
     let (mut blocks, mut bytes) = (Vec::new(), 0);
     for height in (from..=to).take(BLOCKS_PER_STEP) {
         let Some(block) = node.block(height).map_err(LibraryError::Node)? else {

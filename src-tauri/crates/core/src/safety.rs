@@ -10,7 +10,7 @@ use kinfolio_search::Query;
 
 use crate::Core;
 use crate::backup_name::address_of;
-use crate::error::LibraryError;
+use crate::error::Result;
 use crate::settings::settings;
 
 pub use kinfolio_catalog::Safety;
@@ -87,7 +87,7 @@ impl Places {
     }
 
     /// The copies of one original. What the records say about this device is compared with its disk.
-    pub fn copies(&self, view: &View, id: &PhotoId) -> Result<Copies, LibraryError> {
+    pub fn copies(&self, view: &View, id: &PhotoId) -> Result<Copies> {
         let mut recorded = view.recorded_copies(id, &self.devices)?;
         let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
             return Ok(self.judge(id, recorded));
@@ -118,16 +118,12 @@ impl Places {
     }
 
     /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
-    pub fn is_lost(&self, view: &View, id: &PhotoId) -> Result<bool, LibraryError> {
+    pub fn is_lost(&self, view: &View, id: &PhotoId) -> Result<bool> {
         Ok(view.contains_unpurged(id)? && self.copies(view, id)?.safety == Safety::Lost)
     }
 
     /// Visits the copies of every original by the records alone, with whether its photo is in the trash.
-    pub fn visit(
-        &self,
-        view: &View,
-        mut visit: impl FnMut(PhotoId, bool, Copies),
-    ) -> Result<(), LibraryError> {
+    pub fn visit(&self, view: &View, mut visit: impl FnMut(PhotoId, bool, Copies)) -> Result<()> {
         Ok(
             view.visit_copies(&self.devices, |id, is_trashed, recorded| {
                 visit(id, is_trashed, self.judge(&id, recorded));
@@ -223,7 +219,7 @@ pub fn counts(core: &Core) -> Option<SafetyCounts> {
 }
 
 /// Answers `is:safe`, `is:only-copy` and `is:lost` in a query.
-pub async fn resolve(core: &Core, mut query: Query) -> Result<Query, LibraryError> {
+pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
     if !query.asks_for_safety() {
         return Ok(query);
     }
@@ -234,7 +230,7 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query, LibraryErro
         query.set_safety(&photos);
         Ok(query)
     });
-    Ok(resolved.await?.value)
+    resolved.await
 }
 
 /// Whether a folder is known not to be on the disk of another device, by what that device has recorded.

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use kinfolio_catalog::{PhotoId, View};
 
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::items::{self, Items};
 use crate::query::{self, Searcher};
 
@@ -37,14 +37,14 @@ impl Selection {
 }
 
 /// As [`selected`], for work that takes at most [`PHOTOS_MAX`] files.
-pub async fn resolve(searcher: &Searcher, selection: Selection) -> Result<Items, LibraryError> {
+pub async fn resolve(searcher: &Searcher, selection: Selection) -> Result<Items> {
     let items = selected(searcher, selection).await?;
     too_many(items.files.len() as u64)?;
     Ok(items)
 }
 
 /// The files of a selection, and the number of photos that people see in it.
-pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Items, LibraryError> {
+pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Items> {
     let is_of_items = selection.is_of_items();
     let mut photos = match selection {
         Selection::Query {
@@ -59,10 +59,7 @@ pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Items
         }
         Selection::Ids(ids) | Selection::Items(ids) => {
             too_many(ids.len() as u64)?;
-            searcher
-                .read(move |catalog| known(catalog, ids))
-                .await?
-                .value
+            searcher.read(move |catalog| known(catalog, ids)).await?
         }
     };
     photos.sort_unstable();
@@ -78,7 +75,7 @@ pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Items
 }
 
 /// Returns `ids` if the catalogue contains all of them.
-pub fn known(catalog: &View, ids: Vec<PhotoId>) -> Result<Vec<PhotoId>, LibraryError> {
+pub fn known(catalog: &View, ids: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
     for &id in &ids {
         if !catalog.contains(&id)? {
             return Err(LibraryError::PhotoUnknown { id });
@@ -90,7 +87,7 @@ pub fn known(catalog: &View, ids: Vec<PhotoId>) -> Result<Vec<PhotoId>, LibraryE
     Ok(ids)
 }
 
-pub(crate) fn too_many(given: u64) -> Result<(), LibraryError> {
+pub(crate) fn too_many(given: u64) -> Result<()> {
     let max = PHOTOS_MAX as u64;
     if given > max {
         Err(LibraryError::TooManyPhotos { given, max })

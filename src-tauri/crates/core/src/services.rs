@@ -13,7 +13,7 @@ use kinfolio_photos::PreviewSize;
 use kinfolio_search::Query;
 use tokio::sync::watch;
 
-use crate::error::LibraryError;
+use crate::error::Result;
 
 /// The bytes of a file, piece by piece.
 pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
@@ -75,12 +75,7 @@ impl BackupPlace for NoBackup {}
 #[async_trait]
 pub trait BackupCopies: Send + Sync {
     /// The verified bytes of an original from `offset` on. `None` if the backup lacks it, or if none is set.
-    async fn fetch(
-        &self,
-        id: PhotoId,
-        size: u64,
-        offset: u64,
-    ) -> Result<Option<ByteStream>, LibraryError>;
+    async fn fetch(&self, id: PhotoId, size: u64, offset: u64) -> Result<Option<ByteStream>>;
 
     /// The same from the backup that this device was restored from. The household may use another one.
     async fn fetch_from_origin(
@@ -88,21 +83,16 @@ pub trait BackupCopies: Send + Sync {
         id: PhotoId,
         size: u64,
         offset: u64,
-    ) -> Result<Option<ByteStream>, LibraryError>;
+    ) -> Result<Option<ByteStream>>;
 
     /// Gets the previews of a pending photo. Returns whether they are here now.
-    async fn fetch_previews(&self, id: PhotoId) -> Result<bool, LibraryError>;
+    async fn fetch_previews(&self, id: PhotoId) -> Result<bool>;
 
     /// The name of the backup, if it has a good copy right now. That copy was last verified at `verified_ms`.
-    async fn holds_now(
-        &self,
-        id: PhotoId,
-        size: u64,
-        verified_ms: i64,
-    ) -> Result<Option<String>, LibraryError>;
+    async fn holds_now(&self, id: PhotoId, size: u64, verified_ms: i64) -> Result<Option<String>>;
 
     /// Whether the backup answers and has no good copy.
-    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool, LibraryError>;
+    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool>;
 
     /// Notes the originals that are missing there, while the ledger does not record this yet.
     fn found_missing(&self, lost: &BTreeSet<PhotoId>);
@@ -117,39 +107,31 @@ pub trait BackupCopies: Send + Sync {
     ///
     /// # Errors
     /// The catalogue cannot be read.
-    fn request_scrub(&self) -> Result<(), LibraryError>;
+    fn request_scrub(&self) -> Result<()>;
 }
 
 /// The files of photos, from this device or from wherever they are.
 #[async_trait]
 pub trait PhotoFiles: Send + Sync {
     /// Streams an original, or the part in `range`.
-    async fn original(
-        &self,
-        photo: &Photo,
-        range: Option<Range<u64>>,
-    ) -> Result<ByteStream, LibraryError>;
+    async fn original(&self, photo: &Photo, range: Option<Range<u64>>) -> Result<ByteStream>;
 
     /// Makes sure that an intact original is on this device.
-    async fn fetch_original(&self, photo: &Photo) -> Result<(), LibraryError>;
+    async fn fetch_original(&self, photo: &Photo) -> Result<()>;
 
     /// Downloads an original again if it turns out to be damaged. Returns whether that helped.
-    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool, LibraryError>;
+    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool>;
 
     /// A preview as an upright JPEG. If nobody has one, the original is downloaded for it.
-    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes, LibraryError>;
+    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes>;
 
     /// The same, but no original is downloaded.
-    async fn available_preview(
-        &self,
-        id: PhotoId,
-        size: PreviewSize,
-    ) -> Result<Bytes, LibraryError>;
+    async fn available_preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes>;
 }
 
 /// What was recognised in photos, for searches.
 #[async_trait]
 pub trait Findings: Send + Sync {
     /// The query with the photos that findings add to it. `text` is the query as it was typed.
-    async fn add_to(&self, query: Query, text: &str) -> Result<Query, LibraryError>;
+    async fn add_to(&self, query: Query, text: &str) -> Result<Query>;
 }

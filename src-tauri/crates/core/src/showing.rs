@@ -1,11 +1,11 @@
 //! What the library currently shows, and how to wait for changes to appear. Does not know what
 //! causes the changes.
 
-use kinfolio_catalog::{Revision, View};
+use kinfolio_catalog::{Photo, PhotoId, Revision, View};
 use tokio::sync::watch;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::follow_progress::{self, Followed};
 use crate::shown::{At, Shown};
 
@@ -51,41 +51,47 @@ impl Core {
     /// Reads from a single revision of what is shown, off the async threads.
     pub async fn read<T: Send + 'static>(
         &self,
-        read: impl FnOnce(&View) -> Result<T, LibraryError> + Send + 'static,
-    ) -> Result<At<T>, LibraryError> {
+        read: impl FnOnce(&View) -> Result<T> + Send + 'static,
+    ) -> Result<T> {
         let here = self.clone();
-        self.blocking(move || {
-            let view = here.shown().view();
-            let value = read(&view)?;
-            Ok(At {
-                height: view.height().unwrap_or(0),
-                value,
-            })
-        })
-        .await
+        self.blocking(move || read(&here.shown().view())).await
+    }
+
+    /// Like [`Core::read`], with the height of that revision.
+    pub async fn read_at<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&View) -> Result<T> + Send + 'static,
+    ) -> Result<At<T>> {
+        let both = self.read(|view| Ok((view.height().unwrap_or(0), read(view)?)));
+        both.await.map(|(height, value)| At { height, value })
+    }
+
+    /// The record of a photo, if the library has one.
+    pub async fn find_photo(&self, id: PhotoId) -> Result<Option<Photo>> {
+        self.read(move |view| Ok(view.photo(&id)?)).await
     }
 
     /// Waits until the catalogue shows `height`.
-    pub async fn wait_until_shown(&self, height: u64) -> Result<(), LibraryError> {
+    pub async fn wait_until_shown(&self, height: u64) -> Result<()> {
         let showing = self.inner.showing.subscribe();
         let there = move |now: &Followed| now.height >= Some(height);
         self.wait_for(showing, there, "catalogue").await
     }
 
     /// Waits until searches include everything that is shown now.
-    pub async fn wait_until_indexed(&self) -> Result<(), LibraryError> {
+    pub async fn wait_until_indexed(&self) -> Result<()> {
         self.wait_until_indexed_from(self.shown().view().revision())
             .await
     }
 
     /// Waits until searches include what was shown when the library was opened.
-    pub async fn wait_for_initial_index(&self) -> Result<(), LibraryError> {
+    pub async fn wait_for_initial_index(&self) -> Result<()> {
         let opened_at = self.inner.opened_at.get().copied();
         self.wait_until_indexed_from(opened_at.unwrap_or(0)).await
     }
 
     /// Waits until searches include a revision.
-    pub async fn wait_until_indexed_from(&self, revision: Revision) -> Result<(), LibraryError> {
+    pub async fn wait_until_indexed_from(&self, revision: Revision) -> Result<()> {
         let indexed = self.inner.indexed.clone();
         let there = move |now: &Followed| now.height.is_some() && now.revision >= revision;
         self.wait_for(indexed, there, "search index").await
@@ -97,7 +103,7 @@ impl Core {
         followed: watch::Receiver<Followed>,
         there: impl Fn(&Followed) -> bool,
         what: &'static str,
-    ) -> Result<(), LibraryError> {
+    ) -> Result<()> {
         let closing = self.closing();
         tokio::select! {
             biased;

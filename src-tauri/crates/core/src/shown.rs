@@ -9,7 +9,7 @@ use parking_lot::{Mutex, RwLock};
 use tokio::runtime::Handle;
 
 use crate::Core;
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::event::{Event, PHOTOS_NAMED_MAX};
 use crate::replay::{BYTES_PER_STEP, catch_up, next_blocks};
 
@@ -42,7 +42,7 @@ impl Shown {
 }
 
 /// Shows everything that the ledger has now, and tells those who wait for it.
-pub async fn update(core: &Core) -> Result<(), LibraryError> {
+pub async fn update(core: &Core) -> Result<()> {
     let here = core.clone();
     // All of it runs to its end, even if the caller leaves.
     core.blocking(move || {
@@ -67,7 +67,7 @@ pub async fn update(core: &Core) -> Result<(), LibraryError> {
 }
 
 /// Returns the photos that changed, or at least one more than an event names.
-fn advance(core: &Core) -> Result<Vec<PhotoId>, LibraryError> {
+fn advance(core: &Core) -> Result<Vec<PhotoId>> {
     let (node, catalog, shown) = (core.node(), core.catalog(), core.shown());
     // A catalogue from another device stays at its height until it is verified, and has none of the pending edits.
     let is_given = core.proving().borrow().is_some();
@@ -133,8 +133,8 @@ fn append(
     core: &Core,
     update: &mut Update<'_>,
     waiting: &Waiting,
-    fits: impl Fn(&[Batch]) -> Result<bool, LibraryError>,
-) -> Result<bool, LibraryError> {
+    fits: impl Fn(&[Batch]) -> Result<bool>,
+) -> Result<bool> {
     let node = core.node();
     let mut stored = waiting.batches.iter().peekable();
     while stored.peek().is_some() {
@@ -160,7 +160,7 @@ fn append(
 
 /// Makes the catalogue's state the next revision. The ledger hears of it first, so that no edit of a pending photo is
 /// written without naming it.
-fn publish(core: &Core) -> Result<(), LibraryError> {
+fn publish(core: &Core) -> Result<()> {
     let next = core.shown().view().next(core.catalog())?;
     if next.pending_batches() > 0 {
         Handle::current().block_on(core.node().set_shown_edits(next.last_pending_edits()?));

@@ -7,7 +7,7 @@ use kinfolio_catalog::{
 use kinfolio_common::{now_ms, random};
 use kinfolio_node::Receipt;
 
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::{Core, changing, features, shown};
 
 /// Most photos listed in one payload: 32 bytes each, within the ledger's limit of 1 MiB.
@@ -79,7 +79,7 @@ pub fn payloads(
 }
 
 /// Submits the edits that change this number of photos, if there are any.
-pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Done, LibraryError> {
+pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Done> {
     if payloads.is_empty() {
         return Ok(Done::nothing(core));
     }
@@ -88,7 +88,7 @@ pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Don
 }
 
 /// Submits `payloads` to the ledger together and waits until the library shows them.
-pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent, LibraryError> {
+pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     let receipt: Receipt = core
         .node()
         .submit(payloads)
@@ -143,11 +143,8 @@ pub fn edit_context() -> EditContext {
 ///
 /// # Errors
 /// A value is not valid, or the ledger cannot write.
-pub async fn record_settings(
-    core: &Core,
-    change: SettingsChange,
-) -> Result<CommitState, LibraryError> {
-    let edit = LibraryEdit::Settings(change.checked().map_err(LibraryError::BadSetting)?);
+pub async fn record_settings(core: &Core, change: SettingsChange) -> Result<CommitState> {
+    let edit = LibraryEdit::Settings(change.checked()?);
     Ok(send(core, vec![edit.encode_on(edit_context())])
         .await?
         .settled)

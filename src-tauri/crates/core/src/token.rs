@@ -6,7 +6,7 @@ use std::path::Path;
 use kinfolio_common::random;
 use subtle::ConstantTimeEq;
 
-use crate::error::LibraryError;
+use crate::error::{IoContext, LibraryError, Result};
 use crate::files::write_durably;
 
 /// A secret for HTTP clients. `Debug` does not print it.
@@ -17,7 +17,7 @@ pub struct Token(String);
 impl Token {
     /// Creates a token of 32 random bytes in hex, and writes it to `path` with mode 0600 and
     /// synced.
-    pub fn create(path: &Path) -> Result<Self, LibraryError> {
+    pub fn create(path: &Path) -> Result<Self> {
         let token = Self::temporary();
         write_durably(path, format!("{}\n", token.0).as_bytes())?;
         Ok(token)
@@ -32,9 +32,8 @@ impl Token {
     ///
     /// # Errors
     /// The file cannot be read, or holds fewer than 16 characters.
-    pub fn read(path: &Path) -> Result<Self, LibraryError> {
-        let text = std::fs::read_to_string(path)
-            .map_err(|source| LibraryError::io("read", path, source))?;
+    pub fn read(path: &Path) -> Result<Self> {
+        let text = std::fs::read_to_string(path).doing("read", path)?;
         let token = text.trim();
         if token.len() < 16 {
             return Err(LibraryError::TokenTooShort {

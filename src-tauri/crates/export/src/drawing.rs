@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Adjustments, Photo, Precision};
-use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::error::{LibraryError, Result, preview_error};
 use kinfolio_photos::described::{CurrentDetails, Described, embed};
 use kinfolio_photos::exif;
 use kinfolio_photos::preview::Rendering;
@@ -43,11 +43,7 @@ impl Jpeg {
 ///
 /// # Errors
 /// [`LibraryError::NoPreview`] for files that cannot be displayed; [`LibraryError::OriginalMissing`].
-pub async fn whole(
-    exporter: &Exporter,
-    photo: &Photo,
-    adjustments: Adjustments,
-) -> Result<Bytes, LibraryError> {
+pub async fn whole(exporter: &Exporter, photo: &Photo, adjustments: Adjustments) -> Result<Bytes> {
     let (id, orientation) = (photo.id, photo.metadata.orientation);
     draw(exporter, photo, move |here| {
         here.previews()
@@ -61,7 +57,7 @@ pub async fn whole(
 ///
 /// # Errors
 /// The same as [`whole`].
-pub async fn jpeg(exporter: &Exporter, photo: &Photo, wanted: Jpeg) -> Result<Bytes, LibraryError> {
+pub async fn jpeg(exporter: &Exporter, photo: &Photo, wanted: Jpeg) -> Result<Bytes> {
     let how = Rendering {
         orientation: photo.metadata.orientation,
         adjustments: photo.adjustments,
@@ -125,7 +121,7 @@ pub async fn draw(
     exporter: &Exporter,
     photo: &Photo,
     work: impl FnOnce(&Exporter) -> Result<Bytes, kinfolio_photos::PreviewError> + Send + 'static,
-) -> Result<Bytes, LibraryError> {
+) -> Result<Bytes> {
     if photo.purged {
         return Err(LibraryError::Purged { id: photo.id });
     }

@@ -24,8 +24,7 @@ use std::sync::Arc;
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::{hex_id, random};
-use kinfolio_core::Core;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::jobs::{self, Entry, Jobs};
 use kinfolio_core::query::{self, Searcher};
@@ -239,12 +238,12 @@ impl Default for Exports {
 
 impl Exports {
     /// Waits until this export may start.
-    async fn turn(&self) -> Result<SemaphorePermit<'_>, LibraryError> {
+    async fn turn(&self) -> Result<SemaphorePermit<'_>> {
         let turn = self.turns.acquire().await;
         turn.map_err(|_| LibraryError::Closing)
     }
 
-    fn find(&self, id: ExportId) -> Result<Entry<Job, CancellationToken>, LibraryError> {
+    fn find(&self, id: ExportId) -> Result<Entry<Job, CancellationToken>> {
         let found = self.jobs.find(id);
         found.ok_or_else(|| ExportError::Unknown { id }.into())
     }
@@ -254,7 +253,7 @@ impl Exports {
 ///
 /// # Errors
 /// The query is invalid, or the folder cannot be created.
-pub async fn start(exporter: &Exporter, mut request: Request) -> Result<Job, LibraryError> {
+pub async fn start(exporter: &Exporter, mut request: Request) -> Result<Job> {
     match &mut request.photos {
         Selection::Query { query, .. } => drop(query::parse(exporter, query)?),
         Selection::Ids(ids) | Selection::Items(ids) => {
@@ -287,7 +286,7 @@ pub fn list(exporter: &Exporter) -> Vec<Job> {
 ///
 /// # Errors
 /// [`ExportError::Unknown`].
-pub fn get(exporter: &Exporter, id: ExportId) -> Result<Job, LibraryError> {
+pub fn get(exporter: &Exporter, id: ExportId) -> Result<Job> {
     Ok(exporter.state.find(id)?.now())
 }
 
@@ -295,7 +294,7 @@ pub fn get(exporter: &Exporter, id: ExportId) -> Result<Job, LibraryError> {
 ///
 /// # Errors
 /// [`ExportError::Unknown`].
-pub async fn ended(exporter: &Exporter, id: ExportId) -> Result<Job, LibraryError> {
+pub async fn ended(exporter: &Exporter, id: ExportId) -> Result<Job> {
     exporter.state.find(id)?.ended().await
 }
 
@@ -303,7 +302,7 @@ pub async fn ended(exporter: &Exporter, id: ExportId) -> Result<Job, LibraryErro
 ///
 /// # Errors
 /// [`ExportError::Unknown`].
-pub async fn cancel(exporter: &Exporter, id: ExportId) -> Result<Job, LibraryError> {
+pub async fn cancel(exporter: &Exporter, id: ExportId) -> Result<Job> {
     let entry = exporter.state.find(id)?;
     entry.stop.cancel();
     entry.ended().await

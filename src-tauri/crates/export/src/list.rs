@@ -10,7 +10,7 @@ use std::path::Path;
 use futures_util::{Stream, StreamExt, stream};
 use kinfolio_catalog::{FieldType, Kind, Photo, PhotoId, Precision, WallTime};
 use kinfolio_common::random;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo;
 use kinfolio_core::query::{Wanted, parse, search};
 use kinfolio_core::selection::Selection;
@@ -76,8 +76,7 @@ pub struct ListRequest {
 pub fn photo_list(
     exporter: &Exporter,
     request: ListRequest,
-) -> Result<impl Stream<Item = Result<String, LibraryError>> + Send + 'static + use<>, LibraryError>
-{
+) -> Result<impl Stream<Item = Result<String>> + Send + 'static + use<>> {
     if let Selection::Query { query, .. } = &request.photos {
         parse(exporter, query)?;
     }
@@ -107,7 +106,7 @@ pub async fn write_photo_list(
     exporter: &Exporter,
     request: ListRequest,
     path: &Path,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let failed = |source| LibraryError::io("write", path, source);
     let mut pieces = std::pin::pin!(photo_list(exporter, request)?);
     let folder = path.parent().unwrap_or(path);
@@ -161,7 +160,7 @@ impl Rest {
 }
 
 impl Listing {
-    async fn next(mut self) -> Result<Option<(String, Self)>, LibraryError> {
+    async fn next(mut self) -> Result<Option<(String, Self)>> {
         if let Some(begun) = self.begun.take() {
             return Ok(Some((begun, self)));
         }
@@ -177,7 +176,7 @@ impl Listing {
                     return Ok(None);
                 }
                 let photos = self.exporter.read(move |view| Ok(view.photos(&ids)?));
-                photos.await?.value
+                photos.await?
             }
             Rest::Query {
                 query,

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Kind, Photo};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 
 use crate::drawing::{self, Jpeg};
 use crate::error::ExportError;
@@ -25,11 +25,7 @@ pub enum Exported {
 ///
 /// # Errors
 /// The photo cannot be drawn, or it is a video with a place that `format` leaves out.
-pub async fn one(
-    exporter: &Exporter,
-    photo: &Photo,
-    format: Format,
-) -> Result<Exported, LibraryError> {
+pub async fn one(exporter: &Exporter, photo: &Photo, format: Format) -> Result<Exported> {
     let wanted = match format {
         Format::Shown if photo.is_picture() && !photo.adjustments.is_none() => Jpeg::COMPLETE,
         Format::Jpeg(wanted) if photo.is_picture() => wanted,

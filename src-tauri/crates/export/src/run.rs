@@ -10,7 +10,7 @@ use std::{fs, io, mem};
 use bytes::Bytes;
 use futures_util::StreamExt;
 use kinfolio_catalog::{Photo, PhotoId, Role};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::items;
 use kinfolio_core::query::{Wanted, search};
 use kinfolio_core::selection::Selection;
@@ -79,7 +79,7 @@ struct Export<'a> {
 }
 
 impl Export<'_> {
-    async fn all(&mut self) -> Result<(), LibraryError> {
+    async fn all(&mut self) -> Result<()> {
         let exporter = self.exporter;
         let _turn = self.unless_stopped(exporter.state.turn()).await?;
         let to = self.request.to.clone();
@@ -96,14 +96,14 @@ impl Export<'_> {
     }
 
     /// The files to export of these items.
-    async fn files_of(&self, items: Vec<PhotoId>) -> Result<Vec<PhotoId>, LibraryError> {
+    async fn files_of(&self, items: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
         match self.request.format {
             Format::Jpeg(_) => Ok(items),
             Format::Shown | Format::Originals => Ok(items::of(self.exporter, items).await?.files),
         }
     }
 
-    async fn each(&mut self, ids: Vec<PhotoId>) -> Result<(), LibraryError> {
+    async fn each(&mut self, ids: Vec<PhotoId>) -> Result<()> {
         self.change(|job| job.found = ids.len() as u64);
         for id in ids {
             self.photo(id, id.to_string()).await?;
@@ -117,7 +117,7 @@ impl Export<'_> {
         query: String,
         except: &HashSet<PhotoId>,
         of_items: bool,
-    ) -> Result<(), LibraryError> {
+    ) -> Result<()> {
         let finds = async {
             Ok(tokio::time::timeout(INDEX_PATIENCE, self.exporter.wait_until_indexed()).await)
         };
@@ -166,7 +166,7 @@ impl Export<'_> {
     }
 
     /// Exports a photo, or notes why it failed. Returns an error only if the export was stopped.
-    async fn photo(&mut self, id: PhotoId, mut name: String) -> Result<(), LibraryError> {
+    async fn photo(&mut self, id: PhotoId, mut name: String) -> Result<()> {
         let done = self.one(id, &mut name).await;
         if self.stop.is_cancelled() && done.is_err() {
             return Err(LibraryError::Closing);
@@ -196,7 +196,7 @@ impl Export<'_> {
     }
 
     /// Exports a photo. Returns whether its original was already there.
-    async fn one(&mut self, id: PhotoId, name: &mut String) -> Result<bool, LibraryError> {
+    async fn one(&mut self, id: PhotoId, name: &mut String) -> Result<bool> {
         let needs_details = self.request.sidecars || self.request.embed;
         let photo = self.exporter.read(move |view| {
             let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
@@ -205,7 +205,7 @@ impl Export<'_> {
             let outgoing = (needs_details && !is_notes).then(|| Outgoing::of(view, &photo));
             Ok((photo, outgoing.transpose()?))
         });
-        let (photo, outgoing) = self.unless_stopped(photo).await?.value;
+        let (photo, outgoing) = self.unless_stopped(photo).await?;
         name.clone_from(&photo.name);
         self.change(|job| job.current = Some(photo.name.clone()));
         let exported = rendered::one(self.exporter, &photo, self.request.format);
@@ -240,7 +240,7 @@ impl Export<'_> {
     }
 
     /// Writes the JPEG copy of a photo, which has its details in it. Returns whether it was already there.
-    async fn jpeg(&mut self, photo: Photo, bytes: Bytes) -> Result<bool, LibraryError> {
+    async fn jpeg(&mut self, photo: Photo, bytes: Bytes) -> Result<bool> {
         let Place { path, existing, .. } =
             self.place(&Arc::new(photo), Some(bytes.clone())).await?;
         if existing != Existing::Nothing {
@@ -258,19 +258,14 @@ impl Export<'_> {
     }
 
     /// The path of a photo in the export. Creates its folder.
-    async fn place(
-        &mut self,
-        photo: &Arc<Photo>,
-        rendered: Option<Bytes>,
-    ) -> Result<Place, LibraryError> {
+    async fn place(&mut self, photo: &Arc<Photo>, rendered: Option<Bytes>) -> Result<Place> {
         let mut names = mem::take(&mut self.names);
         let (request, photo, device) = (Arc::clone(&self.request), Arc::clone(photo), self.device);
         let place = self.exporter.blocking(move || {
             let placed = expect_disk(&request.to, device).and_then(|()| {
                 let place = names.place(&request, &photo, rendered.as_deref());
                 if let Some(folder) = place.path.parent() {
-                    let made = fs::create_dir_all(folder);
-                    made.map_err(|source| LibraryError::io("create", folder, source))?;
+                    fs::create_dir_all(folder).doing("create", folder)?;
                 }
                 Ok(place)
             });
@@ -289,7 +284,7 @@ impl Export<'_> {
         path: &Path,
         existing: Existing,
         outgoing: &Arc<Outgoing>,
-    ) -> Result<bool, LibraryError> {
+    ) -> Result<bool> {
         let is_possible = photo.size <= embed::FILE_BYTES_MAX
             && embed::FORMATS.contains(&photo.metadata.mime.as_str());
         if !is_possible || existing == Existing::Original {
@@ -337,7 +332,7 @@ impl Export<'_> {
 
     /// Writes an original. Creates the file first: if that fails, the original need not be
     /// downloaded.
-    async fn original(&mut self, photo: &Photo, path: &Path) -> Result<(), LibraryError> {
+    async fn original(&mut self, photo: &Photo, path: &Path) -> Result<()> {
         self.expect_room(photo.size).await?;
         let failed = |source| LibraryError::io("write", path, source);
         let mut part = self.part(path).await?;
@@ -365,7 +360,7 @@ impl Export<'_> {
         photo: &Photo,
         outgoing: &Arc<Outgoing>,
         path: PathBuf,
-    ) -> Result<(), LibraryError> {
+    ) -> Result<()> {
         let looked = path.clone();
         let look = move || Ok(is_another_programs(&looked));
         if self.exporter.blocking(look).await? {
@@ -387,7 +382,7 @@ impl Export<'_> {
     }
 
     /// Writes a damaged sidecar as it was imported, beside the new one.
-    async fn damaged(&mut self, imported: &[u8], beside: &Path) -> Result<(), LibraryError> {
+    async fn damaged(&mut self, imported: &[u8], beside: &Path) -> Result<()> {
         let path = with_ending(beside, ".damaged");
         let failed = |source| LibraryError::io("write", &path, source);
         let mut part = self.part(&path).await?;
@@ -401,16 +396,15 @@ impl Export<'_> {
         Ok(())
     }
 
-    async fn part(&self, path: &Path) -> Result<Part, LibraryError> {
+    async fn part(&self, path: &Path) -> Result<Part> {
         let id = self.publisher.borrow().id;
         let folder = path.parent().unwrap_or(&self.request.to);
-        let part = Part::create(folder, id).await;
-        part.map_err(|source| LibraryError::io("write", path, source))
+        Part::create(folder, id).await.doing("write", path)
     }
 
     /// Once the disk was full, photos that are too large are skipped, while smaller ones may still
     /// fit.
-    async fn expect_room(&self, bytes: u64) -> Result<(), LibraryError> {
+    async fn expect_room(&self, bytes: u64) -> Result<()> {
         if !self.is_full {
             return Ok(());
         }
@@ -425,10 +419,7 @@ impl Export<'_> {
 
     /// Runs `work` unless the export is stopped in the meantime. The work may take long and must
     /// not leave anything behind.
-    async fn unless_stopped<T>(
-        &self,
-        work: impl Future<Output = Result<T, LibraryError>>,
-    ) -> Result<T, LibraryError> {
+    async fn unless_stopped<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
         let done = self.stop.run_until_cancelled(work).await;
         done.unwrap_or(Err(LibraryError::Closing))
     }
@@ -460,7 +451,7 @@ impl Export<'_> {
         self.exporter.tell(told);
     }
 
-    fn end(&mut self, ended: Result<(), LibraryError>) {
+    fn end(&mut self, ended: Result<()>) {
         let by_a_person = self.stop.is_cancelled() && !self.exporter.closing().is_cancelled();
         self.change(|job| {
             job.current = None;

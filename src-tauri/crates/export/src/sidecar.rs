@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
 use kinfolio_catalog::{Change, LabelKind, Photo, PhotoId, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::past::Past;
 use kinfolio_photos::described::{
     CurrentDetails, Described, FaceRegions, Removed, is_own_sidecar, kept, merged_sidecar,
@@ -44,16 +44,16 @@ pub(crate) struct NewSidecar {
 ///
 /// # Errors
 /// [`LibraryError::PhotoUnknown`], or the catalogue cannot be read.
-pub async fn xmp(exporter: &Exporter, id: PhotoId) -> Result<String, LibraryError> {
+pub async fn xmp(exporter: &Exporter, id: PhotoId) -> Result<String> {
     let outgoing = exporter.read(move |view| match view.photo(&id)? {
         Some(photo) => Outgoing::of(view, &photo),
         None => Err(LibraryError::PhotoUnknown { id }),
     });
-    Ok(outgoing.await?.value.sidecar().text)
+    Ok(outgoing.await?.sidecar().text)
 }
 
 impl Outgoing {
-    pub(crate) fn of(view: &View, photo: &Photo) -> Result<Self, LibraryError> {
+    pub(crate) fn of(view: &View, photo: &Photo) -> Result<Self> {
         let past = Past::of(view, &photo.id)?;
         Ok(Self {
             now: CurrentDetails {
@@ -80,7 +80,7 @@ impl Outgoing {
     }
 }
 
-fn regions(view: &View, photo: &Photo) -> Result<FaceRegions, LibraryError> {
+fn regions(view: &View, photo: &Photo) -> Result<FaceRegions> {
     let (file, named) = (&photo.metadata, named_areas(&view.people_in(&photo.id)?));
     let is_turned = (5..=8).contains(&file.orientation);
     Ok(FaceRegions {

@@ -8,7 +8,7 @@ use std::time::Instant;
 use bytes::Bytes;
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{ActionId, EditContext, ImportId, PhotoId};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::settings::{self, settings};
@@ -151,7 +151,7 @@ impl Admission {
     }
 
     /// Decides about a file. Its edits are written by [`Admission::write_due`] or [`Admission::finish`].
-    pub(crate) async fn admit(&mut self, file: File) -> Result<Verdict, LibraryError> {
+    pub(crate) async fn admit(&mut self, file: File) -> Result<Verdict> {
         let prepared = match file {
             File::Known {
                 id,
@@ -174,7 +174,6 @@ impl Admission {
         if ingest
             .read(move |view| Ok(view.contains_unpurged(&id)?))
             .await?
-            .value
         {
             drop(claim);
             let path = prepared.path.display().to_string();
@@ -214,7 +213,7 @@ impl Admission {
         path: String,
         described: Described,
         repaired: bool,
-    ) -> Result<Verdict, LibraryError> {
+    ) -> Result<Verdict> {
         if self.rights.has_labels {
             self.note_undefined(&described);
             self.merger
@@ -231,7 +230,7 @@ impl Admission {
                 is_pending: view.is_pending_photo(&id)?,
             })
         });
-        let duplicate = look.await?.value;
+        let duplicate = look.await?;
         if duplicate.returned || repaired {
             // The check records that this device holds it.
             self.ingest.suspect_copies().here(id);
@@ -245,7 +244,7 @@ impl Admission {
     }
 
     /// Writes the edits that have waited long enough. `is_idle` says that no further file is ready.
-    pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<(), LibraryError> {
+    pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<()> {
         if self.batch.is_due(Instant::now(), is_idle) {
             self.write_records().await?;
         }
@@ -257,7 +256,7 @@ impl Admission {
 
     /// Writes all edits, and shares labels among the files of each new photo. A `note` about the files is written with
     /// their records, or last if there are none.
-    pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<(), LibraryError> {
+    pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<()> {
         if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
             self.batch.attach(note);
         }
@@ -268,7 +267,6 @@ impl Admission {
                 .ingest
                 .read(move |view| missing_labels(view, &added))
                 .await?
-                .value
             {
                 self.merger.note(id, String::new(), change, &[]);
             }
@@ -281,7 +279,7 @@ impl Admission {
     }
 
     /// Writes the records of new photos. Afterwards the catalogue shows them.
-    async fn write_records(&mut self) -> Result<(), LibraryError> {
+    async fn write_records(&mut self) -> Result<()> {
         if self.batch.ids().is_empty() {
             return Ok(());
         }
@@ -293,15 +291,14 @@ impl Admission {
     }
 
     /// Writes what files say about existing photos, including photos that were added just now.
-    async fn write_merged(&mut self) -> Result<(), LibraryError> {
+    async fn write_merged(&mut self) -> Result<()> {
         self.write_records().await?;
         while !self.merger.is_empty() {
             let (waiting, context) = (self.merger.take(), self.context());
             let merged = self
                 .ingest
                 .read(move |view| waiting.edits(view, context))
-                .await?
-                .value;
+                .await?;
             for edits in together(merged.edits) {
                 self.send(edits).await?;
             }
@@ -311,7 +308,7 @@ impl Admission {
         Ok(())
     }
 
-    async fn send(&mut self, edits: Vec<Bytes>) -> Result<(), LibraryError> {
+    async fn send(&mut self, edits: Vec<Bytes>) -> Result<()> {
         self.written.last = Some(send(&self.ingest, edits).await?);
         Ok(())
     }

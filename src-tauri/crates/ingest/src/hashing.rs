@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{DeviceId, LibraryEdit, PhotoId, Sha1, UploadNote};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::settings::allows_phones;
 use kinfolio_core::submit::send;
 use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
@@ -35,7 +35,7 @@ impl Worker<Ingest> for Hashing {
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
     const COLLECT: Duration = Duration::from_secs(2);
 
-    async fn round(&mut self, ingest: &Ingest) -> Result<Next, LibraryError> {
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         if !allows_phones(ingest) || !ingest.belongs() {
             return Ok(Next::Change);
         }
@@ -63,7 +63,7 @@ impl Worker<Ingest> for Hashing {
                 height == view.height(),
             ))
         });
-        let (mut missing, mine, height, is_last) = page.await?.value;
+        let (mut missing, mine, height, is_last) = page.await?;
         for ids in mine.chunks(PAGE) {
             let mut notes = Vec::new();
             for &id in ids {

@@ -15,7 +15,7 @@ use std::path::PathBuf;
 
 use kinfolio_catalog::{ImportId, LabelKind, PhotoId, labels};
 use kinfolio_common::random;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::jobs::{self, Jobs};
 use kinfolio_messages::Message;
 use kinfolio_photos::Cancel;
@@ -181,7 +181,7 @@ impl jobs::Job for Job {
 ///
 /// # Errors
 /// No path is given, a tag is not valid, or the job cannot be written to disk.
-pub async fn start(ingest: &Ingest, request: Request) -> Result<Job, LibraryError> {
+pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     if request.paths.is_empty() {
         return Err(IngestError::NothingToImport.into());
     }
@@ -260,7 +260,7 @@ pub(crate) async fn automatically(
 ///
 /// # Errors
 /// The journals cannot be read.
-pub async fn resume(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
+pub async fn resume(ingest: &Ingest) -> Result<Vec<Job>> {
     let folder = ingest.layout().imports();
     let plans = ingest.blocking(move || journal::read_all(&folder)).await?;
     let fresh = plans
@@ -273,7 +273,7 @@ pub async fn resume(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
 ///
 /// # Errors
 /// The journals cannot be read.
-pub async fn unfinished(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
+pub async fn unfinished(ingest: &Ingest) -> Result<Vec<Job>> {
     let here = ingest.clone();
     let left = move || {
         let plans = journal::read_all(&here.layout().imports())?;
@@ -301,7 +301,7 @@ pub fn list(ingest: &Ingest) -> Vec<Job> {
 ///
 /// # Errors
 /// [`IngestError::ImportUnknown`].
-pub fn get(ingest: &Ingest, id: ImportId) -> Result<Job, LibraryError> {
+pub fn get(ingest: &Ingest, id: ImportId) -> Result<Job> {
     Ok(found(ingest, id)?.now())
 }
 
@@ -309,7 +309,7 @@ pub fn get(ingest: &Ingest, id: ImportId) -> Result<Job, LibraryError> {
 ///
 /// # Errors
 /// [`IngestError::ImportUnknown`].
-pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Job, LibraryError> {
+pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Job> {
     let entry = found(ingest, id)?;
     entry.stop.cancel();
     entry.ended().await
@@ -320,7 +320,7 @@ pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Job, LibraryError> 
 ///
 /// # Errors
 /// The journals cannot be read.
-pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
+pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>> {
     let folder = ingest.layout().imports();
     let plans = ingest.blocking(move || journal::read_all(&folder)).await?;
     let mut given_up = Vec::new();
@@ -346,7 +346,7 @@ pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>, LibraryError> {
     Ok(given_up)
 }
 
-fn found(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Job, Cancel>, LibraryError> {
+fn found(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Job, Cancel>> {
     let found = ingest.state.imports.find(id);
     Ok(found.ok_or_else(|| IngestError::ImportUnknown { id: id.to_string() })?)
 }

@@ -12,7 +12,7 @@ use bytes::Bytes;
 use kinfolio_catalog::{
     Change, EditContext, FeatureLevel, LabelKind, LibraryEdit, Photo, PhotoId, Position, View,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::past::Past;
 use kinfolio_core::settings::settings;
 use kinfolio_messages::Message;
@@ -153,11 +153,7 @@ impl MetadataMerger {
     }
 
     /// The edits that merge the metadata into the photos.
-    pub(crate) fn edits(
-        self,
-        view: &View,
-        context: EditContext,
-    ) -> Result<MergedEdits, LibraryError> {
+    pub(crate) fn edits(self, view: &View, context: EditContext) -> Result<MergedEdits> {
         let mut united = MergedEdits::default();
         // Older devices cannot store differing values, so those are only reported.
         let keeps_all = view.snapshot().levels()?.level() >= FeatureLevel::FOUND_VALUES;
@@ -246,7 +242,7 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
 
 /// The new part of a file's metadata. Values that the photo had at any time before are not new: the
 /// user has changed them since, or still sees them.
-fn news(view: &View, photo: &Photo, told: Change) -> Result<News, LibraryError> {
+fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
     let mut told = without(told, photo);
     let mut news = News::default();
     // Usually the same sidecar as before, which is cheap to find out.

@@ -15,7 +15,7 @@ use kinfolio_catalog::{
     DeviceId, EditContext, FeatureLevel, LibraryEdit, PhotoId, READING_REVISION, View,
 };
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::error::{Result, preview_error};
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::settings;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
@@ -50,7 +50,7 @@ impl Worker<Ingest> for Rereading {
     const COLLECT: Duration = Duration::from_secs(2);
     const DELAY: Duration = Duration::from_secs(5);
 
-    async fn round(&mut self, ingest: &Ingest) -> Result<Next, LibraryError> {
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         if !is_ready(ingest).await? {
             return Ok(Next::Change);
         }
@@ -65,7 +65,7 @@ impl Worker<Ingest> for Rereading {
             let last = ids.last().copied();
             Ok((last, mine(view, ids, &ahead)?))
         });
-        let (last, mine) = page.await?.value;
+        let (last, mine) = page.await?;
         for id in mine {
             if journal.contains(&id) || self.unreadable.contains(&id) || !is_stored(ingest, id) {
                 continue;
@@ -87,7 +87,7 @@ impl Worker<Ingest> for Rereading {
 }
 
 /// Whether there is anything to read, and the household can record it.
-async fn is_ready(ingest: &Ingest) -> Result<bool, LibraryError> {
+async fn is_ready(ingest: &Ingest) -> Result<bool> {
     if !ingest.belongs() || !ingest.node().status().quorum {
         return Ok(false);
     }
@@ -96,11 +96,11 @@ async fn is_ready(ingest: &Ingest) -> Result<bool, LibraryError> {
         let is_supported = snapshot.levels()?.level() >= FeatureLevel::READ_AGAIN;
         Ok(is_supported && !snapshot.outdated(None, 1)?.is_empty())
     });
-    Ok(look.await?.value)
+    look.await
 }
 
 /// The devices within reach that read a photo before this one does, if they hold its original.
-pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>, LibraryError> {
+pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
     let here = ingest.device();
     let levels = ingest.catalog().snapshot()?.levels()?;
     let members = ingest.node().status().members.into_iter();
@@ -113,11 +113,7 @@ pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>, LibraryErr
 
 /// Those of the photos that this device has to read. Photos with pending edits are left for later: one of these may
 /// contain the result.
-pub(crate) fn mine(
-    view: &View,
-    mut ids: Vec<PhotoId>,
-    ahead: &[DeviceId],
-) -> Result<Vec<PhotoId>, LibraryError> {
+pub(crate) fn mine(view: &View, mut ids: Vec<PhotoId>, ahead: &[DeviceId]) -> Result<Vec<PhotoId>> {
     ids.retain(|id| view.is_pending(id).is_ok_and(|is_pending| !is_pending));
     if ahead.is_empty() {
         return Ok(ids);
@@ -132,7 +128,7 @@ pub(crate) fn mine(
 }
 
 /// Reads the original of a photo. `None` if that is impossible here.
-async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>, LibraryError> {
+async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
     let here = ingest.clone();
     let began = Instant::now();
     let read = ingest.blocking(move || {
@@ -169,7 +165,7 @@ fn zone(ingest: &Ingest) -> TimeZone {
 }
 
 /// Writes all results of the journal into the ledger, and then deletes it.
-async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<(), LibraryError> {
+async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<()> {
     let (edits, action) = journal.read()?;
     // An earlier attempt may have written some of them.
     let edits = ingest.read(move |view| {
@@ -189,7 +185,7 @@ async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<(), LibraryErro
         action: Some(action),
         ..undoable_context()
     };
-    for (id, edit) in edits.await?.value {
+    for (id, edit) in edits.await? {
         match &edit {
             LibraryEdit::Reread { metadata: None, .. } => same.push(id),
             _ => better.push(edit.encode_on(context)),

@@ -3,16 +3,13 @@
 use std::collections::{BTreeSet, HashSet};
 
 use kinfolio_catalog::{Change, Photo, PhotoId, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 
 use crate::origin::Guest;
 
 /// The labels, caption and stars that some files lack and others of the same item have, as changes. Only for items
 /// with one of `files`.
-pub(crate) fn missing_labels(
-    view: &View,
-    files: &[PhotoId],
-) -> Result<Vec<(PhotoId, Change)>, LibraryError> {
+pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(PhotoId, Change)>> {
     let (mut met, mut changes) = (HashSet::new(), Vec::new());
     for file in files {
         if met.contains(file) {

@@ -4,7 +4,7 @@
 use std::sync::OnceLock;
 
 use kinfolio_catalog::{Photo, PhotoId, Precision, View, WallTime};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::file_names::{named, phrase};
 use kinfolio_core::query::SEARCH_LIMIT_MAX;
 use kinfolio_photos::described::late_json::{
@@ -117,7 +117,7 @@ impl TakeoutParts {
         })
     }
 
-    fn for_each(&self, query: &str, mut each: impl FnMut(Photo)) -> Result<(), LibraryError> {
+    fn for_each(&self, query: &str, mut each: impl FnMut(Photo)) -> Result<()> {
         let view = self.ingest.shown().view();
         let query = Query::parse(query).map_err(LibraryError::BadQuery)?;
         let mut cursor: Option<String> = None;

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use kinfolio_catalog::{Change, Photo, PhotoId, View};
 use kinfolio_common::now_ms;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::file_names;
 use kinfolio_core::submit::{edit_context, payloads, write};
 
@@ -19,7 +19,7 @@ const AGE_MAX_MS: i64 = 7 * 24 * 60 * 60 * 1000;
 const CHUNK_BYTES: usize = 64 << 10;
 
 /// Trashes the unfinished forms of these new photos among those with the same name.
-pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<PhotoId>) -> Result<(), LibraryError> {
+pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<PhotoId>) -> Result<()> {
     if !new.is_empty() {
         ingest.wait_until_indexed().await?;
     }
@@ -29,11 +29,7 @@ pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<PhotoId>) -> Result<
 }
 
 /// Trashes `earlier` if it is an unfinished form of `new`.
-pub async fn trash_if_continued(
-    ingest: &Ingest,
-    earlier: PhotoId,
-    new: PhotoId,
-) -> Result<(), LibraryError> {
+pub async fn trash_if_continued(ingest: &Ingest, earlier: PhotoId, new: PhotoId) -> Result<()> {
     trash(ingest, vec![new], move |_, view, _| {
         Ok(view.photos(&[earlier])?)
     })
@@ -43,8 +39,8 @@ pub async fn trash_if_continued(
 async fn trash(
     ingest: &Ingest,
     new: Vec<PhotoId>,
-    candidates: impl Fn(&Ingest, &View, &Photo) -> Result<Vec<Photo>, LibraryError> + Send + 'static,
-) -> Result<(), LibraryError> {
+    candidates: impl Fn(&Ingest, &View, &Photo) -> Result<Vec<Photo>> + Send + 'static,
+) -> Result<()> {
     let here = ingest.clone();
     let find = move || {
         let (view, mut found) = (here.shown().view(), Vec::new());

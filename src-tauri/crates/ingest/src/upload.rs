@@ -9,7 +9,7 @@ use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{ImportId, InboxFile, LibraryEdit, PhotoId, Sha1, UploadNote};
 use kinfolio_common::{now_ms, random};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
 use kinfolio_messages::Message;
 use kinfolio_photos::Pipeline;
@@ -92,7 +92,7 @@ pub struct Uploaded {
 ///
 /// # Errors
 /// The library is closing.
-pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<Vec<PlannedUpload>, LibraryError> {
+pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<Vec<PlannedUpload>> {
     ingest.blocking(move || Ok(upload_plan::plan(&paths))).await
 }
 
@@ -101,7 +101,7 @@ pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<Vec<PlannedUplo
 ///
 /// # Errors
 /// The stream failed or was too long, the disk is full, or the ledger cannot write.
-pub async fn store<S>(ingest: &Ingest, upload: Upload, bytes: S) -> Result<Uploaded, LibraryError>
+pub async fn store<S>(ingest: &Ingest, upload: Upload, bytes: S) -> Result<Uploaded>
 where
     S: Stream<Item = std::io::Result<Bytes>> + Send,
 {
@@ -126,19 +126,14 @@ impl Received {
     ///
     /// # Errors
     /// The stream failed or was too long, or the disk is full.
-    pub async fn from_sender<S>(ingest: &Ingest, bytes: S) -> Result<Self, LibraryError>
+    pub async fn from_sender<S>(ingest: &Ingest, bytes: S) -> Result<Self>
     where
         S: Stream<Item = std::io::Result<Bytes>> + Send,
     {
         Self::with(ingest, bytes, u64::MAX, true).await
     }
 
-    async fn with<S>(
-        ingest: &Ingest,
-        bytes: S,
-        max: u64,
-        wants_sha1: bool,
-    ) -> Result<Self, LibraryError>
+    async fn with<S>(ingest: &Ingest, bytes: S, max: u64, wants_sha1: bool) -> Result<Self>
     where
         S: Stream<Item = std::io::Result<Bytes>> + Send,
     {
@@ -168,11 +163,7 @@ impl Received {
 ///
 /// # Errors
 /// The name is too long, the disk is full, or the ledger cannot write.
-pub async fn record(
-    ingest: &Ingest,
-    upload: Upload,
-    received: Received,
-) -> Result<Uploaded, LibraryError> {
+pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Result<Uploaded> {
     check_name(&upload.name)?;
     let id = received.file.id;
     let notes = notes(ingest, &upload, id, received.sha1)?;
@@ -238,7 +229,7 @@ fn store_and_read(
     pipeline: Pipeline,
     upload: Upload,
     file: Staged,
-) -> Result<File, LibraryError> {
+) -> Result<File> {
     let stored = ingest
         .originals()
         .publish(vec![file])
@@ -269,7 +260,7 @@ fn store_and_read(
     file.map_err(|error| ingest.import_error(error))
 }
 
-fn check_name(name: &str) -> Result<(), LibraryError> {
+fn check_name(name: &str) -> Result<()> {
     let last = name.rsplit(['/', '\\']).next().unwrap_or_default();
     if last.len() > NAME_BYTES_MAX || name.len() > PATH_BYTES_MAX {
         let reason = "the limit is 1000 bytes, or 8192 including its folders";
@@ -306,7 +297,7 @@ pub(crate) fn notes(
     upload: &Upload,
     photo: PhotoId,
     sha1: Option<Sha1>,
-) -> Result<Vec<UploadNote>, LibraryError> {
+) -> Result<Vec<UploadNote>> {
     let Some(sender) = upload.origin.sender() else {
         return Ok(Vec::new());
     };

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{LabelKind, labels};
 use kinfolio_common::now_ms;
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -106,7 +106,7 @@ fn seen_file(ingest: &Ingest, folder: &Path) -> PathBuf {
         .join(format!("{}.seen", hex::encode(&hash[..8])))
 }
 
-fn folders(ingest: &Ingest) -> Result<Vec<Folder>, LibraryError> {
+fn folders(ingest: &Ingest) -> Result<Vec<Folder>> {
     Ok(list_file(ingest).read()?.unwrap_or_default())
 }
 
@@ -114,7 +114,7 @@ fn folders(ingest: &Ingest) -> Result<Vec<Folder>, LibraryError> {
 ///
 /// # Errors
 /// The list cannot be read.
-pub fn list(ingest: &Ingest) -> Result<Vec<(Folder, Option<Status>)>, LibraryError> {
+pub fn list(ingest: &Ingest) -> Result<Vec<(Folder, Option<Status>)>> {
     let (folders, running) = (folders(ingest)?, ingest.state.watched.running.lock());
     let with_status = |folder: Folder| {
         let status = running.get(&folder.path).map(|(_, status)| status.clone());
@@ -128,8 +128,8 @@ pub fn list(ingest: &Ingest) -> Result<Vec<(Folder, Option<Status>)>, LibraryErr
 /// # Errors
 /// It is no folder, a label is not valid, or the list cannot be written.
 pub async fn add(ingest: &Ingest, mut folder: Folder) -> Result<(), WatchError> {
-    folder.tags = labels(LabelKind::Tags, &folder.tags).map_err(LibraryError::BadLabel)?;
-    folder.albums = labels(LabelKind::Albums, &folder.albums).map_err(LibraryError::BadLabel)?;
+    folder.tags = labels(LabelKind::Tags, &folder.tags).map_err(LibraryError::from)?;
+    folder.albums = labels(LabelKind::Albums, &folder.albums).map_err(LibraryError::from)?;
     folder.path = folder.path.components().collect();
     let root = tokio::fs::canonicalize(ingest.layout().root())
         .await
@@ -157,7 +157,7 @@ pub async fn remove(ingest: &Ingest, path: PathBuf) -> Result<(), WatchError> {
     }
 }
 
-async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result<(), LibraryError> {
+async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result<()> {
     let here = ingest.clone();
     let change = move || {
         let _changing = here.state.watched.changing.lock();

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use kinfolio_catalog::{
     FeatureLevel, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange, View,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::query::{self, Found};
 use kinfolio_core::submit::CommitState;
 use kinfolio_core::{features, labels, photo};
@@ -52,7 +52,7 @@ pub struct Listed {
 }
 
 /// The settings of all albums that have any.
-pub(crate) fn settings(library: &Library) -> Result<Albums, LibraryError> {
+pub(crate) fn settings(library: &Library) -> Result<Albums> {
     let view = library.shown().view();
     let mut cached = library.inner.albums.0.lock();
     if cached.revision != Some(view.revision()) {
@@ -69,7 +69,7 @@ pub(crate) fn settings(library: &Library) -> Result<Albums, LibraryError> {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>, LibraryError> {
+pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>> {
     let counts = labels::list(library, LabelKind::Albums, of_items)
         .await?
         .value;
@@ -88,9 +88,9 @@ pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>, Libr
                 album,
             })
         });
-        listed.collect::<Result<_, LibraryError>>()
+        listed.collect::<Result<_>>()
     };
-    Ok(library.read(read).await?.value)
+    library.read(read).await
 }
 
 /// The query for the photos of an album.
@@ -103,14 +103,9 @@ pub fn query(name: &str, album: &Album) -> String {
 }
 
 /// An album's name in the household's spelling.
-pub(crate) async fn known(library: &Library, name: &str) -> Result<String, LibraryError> {
+pub(crate) async fn known(library: &Library, name: &str) -> Result<String> {
     let list = LabelKind::Albums;
-    let label = labels::known(
-        library,
-        list,
-        list.label(name).map_err(LibraryError::BadLabel)?,
-    )
-    .await?;
+    let label = labels::known(library, list, list.label(name)?).await?;
     match labels::list(library, list, false)
         .await?
         .value
@@ -130,7 +125,7 @@ pub async fn change(
     library: &Library,
     name: &str,
     settings: Vec<AlbumSetting>,
-) -> Result<CommitState, LibraryError> {
+) -> Result<CommitState> {
     let name = known(library, name).await?;
     for setting in &settings {
         match setting {
@@ -158,7 +153,7 @@ pub(crate) async fn write(
     library: &Library,
     name: &str,
     settings: Vec<AlbumSetting>,
-) -> Result<CommitState, LibraryError> {
+) -> Result<CommitState> {
     features::need(library, FeatureLevel::ALBUM_SETTINGS).await?;
     let albums = settings
         .into_iter()
@@ -184,7 +179,7 @@ pub async fn reorder(
     name: &str,
     moved: HashSet<PhotoId>,
     before: Option<PhotoId>,
-) -> Result<CommitState, LibraryError> {
+) -> Result<CommitState> {
     let name = known(library, name).await?;
     let now = photos(library, &name).await?;
     let at = now
@@ -218,12 +213,7 @@ pub async fn reorder(
 ///
 /// # Errors
 /// The album is unknown, or the index fails.
-pub async fn page(
-    library: &Library,
-    name: &str,
-    from: usize,
-    limit: usize,
-) -> Result<Found, LibraryError> {
+pub async fn page(library: &Library, name: &str, from: usize, limit: usize) -> Result<Found> {
     let all = photos(library, &known(library, name).await?).await?;
     page_of(library, all, from, limit).await
 }
@@ -233,7 +223,7 @@ pub(crate) async fn page_of(
     all: Arc<[PhotoId]>,
     from: usize,
     limit: usize,
-) -> Result<Found, LibraryError> {
+) -> Result<Found> {
     let read = move |view: &View| {
         let end = from.saturating_add(limit).min(all.len());
         let photos = view.photos(&all[from.min(end)..end])?;
@@ -250,11 +240,11 @@ pub(crate) async fn page_of(
             phrases: Vec::new(),
         })
     };
-    Ok(library.read(read).await?.value)
+    library.read(read).await
 }
 
 /// All photos of the album with exactly this name, in its order.
-pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId]>, LibraryError> {
+pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId]>> {
     let album = settings(library)?.get(name).cloned().unwrap_or_default();
     let revision = {
         let cached = library.inner.albums.0.lock();
@@ -285,7 +275,7 @@ pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId
         }
         in_order(view, &album, photos)
     };
-    let photos: Arc<[PhotoId]> = library.read(read).await?.value.into();
+    let photos: Arc<[PhotoId]> = library.read(read).await?.into();
     let mut cached = library.inner.albums.0.lock();
     if cached.revision == revision {
         if cached.photos.len() >= CACHED_MAX {
@@ -299,11 +289,7 @@ pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId
 }
 
 /// Sorts photos that are given newest first.
-fn in_order(
-    view: &View,
-    album: &Album,
-    mut photos: Vec<PhotoId>,
-) -> Result<Vec<PhotoId>, LibraryError> {
+fn in_order(view: &View, album: &Album, mut photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
     if album.order != AlbumOrder::Newest {
         photos.reverse();
     }
@@ -313,7 +299,7 @@ fn in_order(
             let names = photos
                 .iter()
                 .map(|id| Ok((*id, view.photo(id)?.map(|photo| natural(&photo.name)))));
-            let names = names.collect::<Result<HashMap<_, _>, LibraryError>>()?;
+            let names = names.collect::<Result<HashMap<_, _>>>()?;
             photos.sort_by_key(|id| &names[id]);
         }
         AlbumOrder::Manual => {

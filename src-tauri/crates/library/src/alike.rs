@@ -8,7 +8,7 @@
 use std::cmp::Reverse;
 
 use kinfolio_catalog::{Change, ChangeError, LabelKind, LibraryEdit, Photo, PhotoId};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::items;
 use kinfolio_core::submit::{Done, send, undoable_context};
 
@@ -43,7 +43,7 @@ pub async fn groups(
     skip: usize,
     limit: usize,
     of_items: bool,
-) -> Result<Groups, LibraryError> {
+) -> Result<Groups> {
     library.wait_for_initial_index().await?;
     let here = library.clone();
     library
@@ -86,7 +86,7 @@ pub async fn keep(
     kept: PhotoId,
     others: Vec<PhotoId>,
     of_items: bool,
-) -> Result<Done, LibraryError> {
+) -> Result<Done> {
     let mut others = others;
     others.sort_unstable();
     others.dedup();
@@ -107,7 +107,7 @@ pub async fn keep(
             .collect::<Result<Vec<_>, _>>()?;
         Ok((photo(kept)?, others))
     });
-    let (photo, merged) = read.await?.value;
+    let (photo, merged) = read.await?;
     let mut kept = vec![kept];
     if of_items {
         kept = items::of(library, kept).await?.files;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use kinfolio_catalog::{
     DeviceId, HistoryEntry, Kind, MonthCount, Photo, PhotoId, TimelineRow, View, YearMonth,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_photos::playback;
 
@@ -23,15 +23,12 @@ pub use kinfolio_replication::reading::{original, preview};
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn months(
-    library: &Library,
-    of_items: bool,
-) -> Result<At<Vec<MonthCount>>, LibraryError> {
+pub async fn months(library: &Library, of_items: bool) -> Result<At<Vec<MonthCount>>> {
     let read = move |catalog: &View| match of_items {
         true => Ok(catalog.item_months()?),
         false => Ok(catalog.months()?),
     };
-    library.read(read).await
+    library.read_at(read).await
 }
 
 /// A part of a month.
@@ -48,7 +45,7 @@ pub struct MonthPart {
 }
 
 impl MonthPart {
-    fn read(self, catalog: &View) -> Result<Vec<TimelineRow>, LibraryError> {
+    fn read(self, catalog: &View) -> Result<Vec<TimelineRow>> {
         let Self {
             month, from, limit, ..
         } = self;
@@ -63,11 +60,8 @@ impl MonthPart {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn month(
-    library: &Library,
-    part: MonthPart,
-) -> Result<At<Vec<TimelineRow>>, LibraryError> {
-    library.read(move |catalog| part.read(catalog)).await
+pub async fn month(library: &Library, part: MonthPart) -> Result<At<Vec<TimelineRow>>> {
+    library.read_at(move |catalog| part.read(catalog)).await
 }
 
 /// The days of the same photos on which one place dominates, newest first. Reads each photo's
@@ -75,9 +69,9 @@ pub async fn month(
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn days(library: &Library, part: MonthPart) -> Result<At<Vec<Day>>, LibraryError> {
+pub async fn days(library: &Library, part: MonthPart) -> Result<At<Vec<Day>>> {
     let read = move |catalog: &View| days::of(catalog, &part.read(catalog)?);
-    library.read(read).await
+    library.read_at(read).await
 }
 
 /// Every edit of a photo, in ledger order, with pending ones last.
@@ -87,9 +81,9 @@ pub async fn days(library: &Library, part: MonthPart) -> Result<At<Vec<Day>>, Li
 pub async fn history(
     library: &Library,
     id: PhotoId,
-) -> Result<At<WithDeviceNames<Vec<HistoryEntry>>>, LibraryError> {
+) -> Result<At<WithDeviceNames<Vec<HistoryEntry>>>> {
     library
-        .read(move |catalog| {
+        .read_at(move |catalog| {
             if !catalog.contains(&id)? {
                 return Err(LibraryError::PhotoUnknown { id });
             }
@@ -114,13 +108,10 @@ pub struct Replica {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>, LibraryError> {
+pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>> {
     let here = library.device();
     let places = Places::of(library).with_all_members();
-    let copies = library
-        .read(move |view| places.copies(view, &id))
-        .await?
-        .value;
+    let copies = library.read(move |view| places.copies(view, &id)).await?;
     let stored = is_stored(library, id);
     let mut replicas: Vec<_> = copies
         .devices

@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 
 use kinfolio_catalog::{PhotoId, TimelineRow, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::photo;
 
 /// Photo records held in memory at a time.
@@ -32,7 +32,7 @@ enum PhotoPlace {
 
 /// The days of a month on which one place dominates, in the order of `rows`. Reads the records of
 /// all the month's photos.
-pub(crate) fn of(view: &View, rows: &[TimelineRow]) -> Result<Vec<Day>, LibraryError> {
+pub(crate) fn of(view: &View, rows: &[TimelineRow]) -> Result<Vec<Day>> {
     let mut days = Vec::new();
     for rows in rows.chunk_by(|one, other| day_of(one) == day_of(other)) {
         let mut taken = Vec::with_capacity(rows.len());

@@ -3,7 +3,7 @@
 pub(crate) mod parts;
 
 use kinfolio_catalog::{Change, LabelKind, WallTime};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::items::Items;
 use kinfolio_core::selection::selected;
 use kinfolio_core::submit::{payloads, undoable_context};
@@ -20,12 +20,8 @@ pub use kinfolio_core::submit::{CommitState, Done};
 ///
 /// # Errors
 /// A value is out of range, a photo is unknown, the query is invalid, or the ledger cannot write.
-pub async fn apply(
-    library: &Library,
-    selection: Selection,
-    change: Change,
-) -> Result<Done, LibraryError> {
-    let change = change.checked().map_err(LibraryError::BadChange)?;
+pub async fn apply(library: &Library, selection: Selection, change: Change) -> Result<Done> {
+    let change = change.checked()?;
     let change = fields::checked(library, change)?;
     let change = as_known(library, change).await?;
     features::need(library, change.level()).await?;
@@ -35,8 +31,7 @@ pub async fn apply(
     };
     let files = library
         .read(move |view| Ok(view.in_import_order(files)?))
-        .await?
-        .value;
+        .await?;
     let parts = parts::split(payloads(&files, &change, undoable_context()).collect());
     let files = files.len() as u64;
     if parts.len() == 1 {
@@ -48,11 +43,11 @@ pub async fn apply(
         let _alone = here.undoing().lock().await;
         parts::write(&here, parts, files, count).await
     });
-    written.await.map_err(|_| LibraryError::Closing)?
+    written.await?
 }
 
 /// The change with its labels in the household's spelling.
-async fn as_known(library: &Library, change: Change) -> Result<Change, LibraryError> {
+async fn as_known(library: &Library, change: Change) -> Result<Change> {
     let known = library.read(move |view| {
         let of = |list, labels| labels::as_known(view, list, labels);
         Ok(Change {
@@ -65,7 +60,7 @@ async fn as_known(library: &Library, change: Change) -> Result<Change, LibraryEr
             ..change
         })
     });
-    Ok(known.await?.value)
+    known.await
 }
 
 /// Parses a capture time: RFC 3339, or the same without an offset (the offset is then unknown),
@@ -73,7 +68,7 @@ async fn as_known(library: &Library, change: Change) -> Result<Change, LibraryEr
 ///
 /// # Errors
 /// [`EditError::BadTime`] says which format is expected.
-pub fn parse_taken(text: &str) -> Result<WallTime, LibraryError> {
+pub fn parse_taken(text: &str) -> Result<WallTime> {
     let trimmed = text.trim().replacen(' ', "T", 1);
     let candidates = [
         trimmed.clone(),

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{Change, ChangeError, FieldType, SettingsChange, SettingsError, field};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::query;
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::CommitState;
@@ -36,7 +36,7 @@ pub struct CustomField {
 ///
 /// # Errors
 /// The index cannot be read.
-pub async fn list(library: &Library) -> Result<Vec<CustomField>, LibraryError> {
+pub async fn list(library: &Library) -> Result<Vec<CustomField>> {
     let mut fields = Vec::new();
     for (name, of) in settings(library).fields {
         let count = query::count(library.searcher(), &format!("field.{name}:*")).await?;
@@ -50,7 +50,7 @@ pub async fn list(library: &Library) -> Result<Vec<CustomField>, LibraryError> {
 ///
 /// # Errors
 /// The index cannot be read.
-pub async fn offered(library: &Library) -> Result<Vec<CustomField>, LibraryError> {
+pub async fn offered(library: &Library) -> Result<Vec<CustomField>> {
     let defined = settings(library).fields;
     library.wait_until_indexed().await?;
     let here = library.clone();
@@ -97,11 +97,7 @@ fn type_of(values: &[&str]) -> FieldType {
 /// # Errors
 /// The name or the choices are invalid, another field's name differs only in case or accents, there
 /// are too many fields, or the ledger cannot write.
-pub async fn define(
-    library: &Library,
-    name: &str,
-    of: FieldType,
-) -> Result<CommitState, LibraryError> {
+pub async fn define(library: &Library, name: &str, of: FieldType) -> Result<CommitState> {
     let known = settings(library).fields;
     let alike = known.keys().find(|one| folded(one) == folded(name));
     if let Some(alike) = alike.filter(|alike| *alike != name) {
@@ -122,11 +118,7 @@ pub async fn define(
 ///
 /// # Errors
 /// [`EditError::FieldUnknown`], the choices are invalid, or the ledger cannot write.
-pub async fn change(
-    library: &Library,
-    name: &str,
-    of: FieldType,
-) -> Result<CommitState, LibraryError> {
+pub async fn change(library: &Library, name: &str, of: FieldType) -> Result<CommitState> {
     let (name, _) = known(library, name)?;
     set(library, &name, Some(of)).await
 }
@@ -136,16 +128,12 @@ pub async fn change(
 ///
 /// # Errors
 /// [`EditError::FieldUnknown`], or the ledger cannot write.
-pub async fn remove(library: &Library, name: &str) -> Result<CommitState, LibraryError> {
+pub async fn remove(library: &Library, name: &str) -> Result<CommitState> {
     let (name, _) = known(library, name)?;
     set(library, &name, None).await
 }
 
-async fn set(
-    library: &Library,
-    name: &str,
-    of: Option<FieldType>,
-) -> Result<CommitState, LibraryError> {
+async fn set(library: &Library, name: &str, of: Option<FieldType>) -> Result<CommitState> {
     let change = SettingsChange {
         fields: BTreeMap::from([(name.to_owned(), of)]),
         ..SettingsChange::default()
@@ -155,7 +143,7 @@ async fn set(
 
 /// Finds a field by its name, ignoring case. Returns its name in the household's spelling and its
 /// type.
-fn known(library: &Library, name: &str) -> Result<(String, FieldType), LibraryError> {
+fn known(library: &Library, name: &str) -> Result<(String, FieldType)> {
     let known = settings(library).fields;
     let alike = known.iter().find(|(one, _)| folded(one) == folded(name));
     if let Some((name, of)) = known.get_key_value(name).or(alike) {
@@ -174,7 +162,7 @@ fn known(library: &Library, name: &str) -> Result<(String, FieldType), LibraryEr
 ///
 /// # Errors
 /// A field is not defined, or does not accept the value.
-pub(crate) fn checked(library: &Library, mut change: Change) -> Result<Change, LibraryError> {
+pub(crate) fn checked(library: &Library, mut change: Change) -> Result<Change> {
     let asked = std::mem::take(&mut change.fields);
     for (name, value) in asked {
         let found = known(library, &name);
@@ -203,11 +191,7 @@ pub fn searches(library: &Library) -> BTreeMap<String, String> {
 ///
 /// # Errors
 /// The query or the name is invalid, there are too many, or the ledger cannot write.
-pub async fn save_search(
-    library: &Library,
-    name: &str,
-    query: String,
-) -> Result<CommitState, LibraryError> {
+pub async fn save_search(library: &Library, name: &str, query: String) -> Result<CommitState> {
     query::parse(library, &query)?;
     let known = searches(library);
     let many = kinfolio_catalog::settings::SEARCHES_MAX;
@@ -224,7 +208,7 @@ pub async fn save_search(
 ///
 /// # Errors
 /// There is none with this name, or the ledger cannot write.
-pub async fn forget_search(library: &Library, name: &str) -> Result<CommitState, LibraryError> {
+pub async fn forget_search(library: &Library, name: &str) -> Result<CommitState> {
     if !searches(library).contains_key(name) {
         return Err(EditError::SearchUnknown {
             name: name.to_owned(),
@@ -234,11 +218,7 @@ pub async fn forget_search(library: &Library, name: &str) -> Result<CommitState,
     set_search(library, name, None).await
 }
 
-async fn set_search(
-    library: &Library,
-    name: &str,
-    query: Option<String>,
-) -> Result<CommitState, LibraryError> {
+async fn set_search(library: &Library, name: &str, query: Option<String>) -> Result<CommitState> {
     let name = name.trim().to_owned();
     if name.is_empty() {
         return Err(LibraryError::BadSetting(SettingsError::Search));

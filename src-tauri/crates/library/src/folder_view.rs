@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinfolio_catalog::{LabelKind, Photo, Revision};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::{labels, query};
 use parking_lot::Mutex;
 
@@ -29,7 +29,7 @@ impl FolderView {
     ///
     /// # Errors
     /// The index fails, or the folder has too many photos.
-    pub async fn list(&self, library: &Library, parts: &[&str]) -> Result<Listing, LibraryError> {
+    pub async fn list(&self, library: &Library, parts: &[&str]) -> Result<Listing> {
         let revision = library.shown().view().revision();
         if let Some((.., listing)) = self
             .0
@@ -54,8 +54,8 @@ impl FolderView {
     }
 }
 
-async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entry>, LibraryError> {
-    let months = async || -> Result<BTreeSet<String>, LibraryError> {
+async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entry>> {
+    let months = async || -> Result<BTreeSet<String>> {
         Ok(browse::months(library, false)
             .await?
             .value
@@ -125,16 +125,14 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
                             .collect())
                     })
                     .await?
-                    .value
             }
             Err(_) => Vec::new(),
         },
         _ => Vec::new(),
     };
-    Ok(library
+    library
         .read(move |view| Ok(files(view.photos(&ids)?)))
-        .await?
-        .value)
+        .await
 }
 
 fn folders(names: impl Iterator<Item = String>) -> BTreeMap<String, Entry> {

@@ -8,7 +8,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
 use std::time::Duration;
 
-use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::founding::check_name;
 use kinfolio_core::rebuilding::Reporter;
 use kinfolio_core::submit::CommitState;
@@ -44,7 +44,7 @@ const ATTEMPTS: usize = 20;
 ///
 /// # Errors
 /// Same as [`Library::open`].
-pub async fn open(root: &Path, reporter: &Reporter) -> Result<Library, LibraryError> {
+pub async fn open(root: &Path, reporter: &Reporter) -> Result<Library> {
     let library = Library::open_reporting(root, Some(NetworkOptions::default()), reporter).await?;
     if status(&library).members.len() > 1
         && let Err(error) = listen(&library).await
@@ -83,7 +83,7 @@ pub struct Device {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn devices(library: &Library) -> Result<Vec<Device>, LibraryError> {
+pub fn devices(library: &Library) -> Result<Vec<Device>> {
     let levels = library.catalog().snapshot()?.levels()?;
     let here = library.device();
     let settings = settings(library);
@@ -129,7 +129,7 @@ pub async fn invite(
     role: Role,
     admission: Admission,
     time: Duration,
-) -> Result<Invitation, LibraryError> {
+) -> Result<Invitation> {
     let household = status(library);
     match household.standing {
         VotingStatus::Removed => {
@@ -151,11 +151,7 @@ pub async fn invite(
 /// # Errors
 /// This device has not created such an invitation since it started, no device is asking with it, or
 /// the check words differ.
-pub fn let_in(
-    library: &Library,
-    invitation: InvitationId,
-    check_words: &str,
-) -> Result<(), LibraryError> {
+pub fn let_in(library: &Library, invitation: InvitationId, check_words: &str) -> Result<()> {
     let done = library.node().let_in(invitation, check_words);
     done.map_err(|error| node_error(library.layout().root(), error))
 }
@@ -166,7 +162,7 @@ pub fn let_in(
 /// # Errors
 /// This device has not created such an invitation since it started, or a device was already
 /// accepted with it.
-pub fn withdraw(library: &Library, invitation: InvitationId) -> Result<(), LibraryError> {
+pub fn withdraw(library: &Library, invitation: InvitationId) -> Result<()> {
     let withdrawn = library.node().withdraw(invitation);
     withdrawn.map_err(|error| node_error(library.layout().root(), error))
 }
@@ -192,7 +188,7 @@ pub fn invitations(library: &Library) -> Vec<InvitationStatus> {
 ///
 /// # Errors
 /// No port is free.
-pub async fn listen(library: &Library) -> Result<(), LibraryError> {
+pub async fn listen(library: &Library) -> Result<()> {
     if library.node().reachable_at().is_some() {
         return Ok(());
     }
@@ -207,11 +203,7 @@ pub async fn listen(library: &Library) -> Result<(), LibraryError> {
 ///
 /// # Errors
 /// There is no such device, the name is not allowed, or the ledger cannot write.
-pub async fn rename(
-    library: &Library,
-    device: DeviceId,
-    name: &str,
-) -> Result<CommitState, LibraryError> {
+pub async fn rename(library: &Library, device: DeviceId, name: &str) -> Result<CommitState> {
     check_name("a device", name)?;
     let wanted = |status: &Status| {
         let member = member(status, device)?;
@@ -234,11 +226,7 @@ pub async fn rename(
 ///
 /// # Errors
 /// There is no such device, it is the last voter, or the ledger cannot write.
-pub async fn set_role(
-    library: &Library,
-    device: DeviceId,
-    role: Role,
-) -> Result<CommitState, LibraryError> {
+pub async fn set_role(library: &Library, device: DeviceId, role: Role) -> Result<CommitState> {
     let wanted = |status: &Status| {
         let member = member(status, device)?;
         if [member.role, role].contains(&Role::Bucket) {
@@ -258,7 +246,7 @@ pub async fn set_role(
 ///
 /// # Errors
 /// There is no such device, it is the last voter, or the ledger cannot write.
-pub async fn remove(library: &Library, device: DeviceId) -> Result<CommitState, LibraryError> {
+pub async fn remove(library: &Library, device: DeviceId) -> Result<CommitState> {
     if !member(&library.node().status(), device)?.reachable {
         kinfolio_backup::take_before_removal(library.backup(), device).await;
     }
@@ -279,8 +267,8 @@ pub async fn remove(library: &Library, device: DeviceId) -> Result<CommitState, 
 /// for a quorum.
 async fn change(
     library: &Library,
-    wanted: impl Fn(&Status) -> Result<Option<Change>, LibraryError>,
-) -> Result<CommitState, LibraryError> {
+    wanted: impl Fn(&Status) -> Result<Option<Change>>,
+) -> Result<CommitState> {
     for _ in 0..ATTEMPTS {
         let Some(change) = wanted(&library.node().status())? else {
             return Ok(CommitState::Committed);
@@ -294,14 +282,14 @@ async fn change(
     Err(HouseholdError::MembersChange.into())
 }
 
-fn member(status: &Status, device: DeviceId) -> Result<&MemberStatus, LibraryError> {
+fn member(status: &Status, device: DeviceId) -> Result<&MemberStatus> {
     let member = status.members.iter().find(|one| one.id == device);
     member.ok_or(HouseholdError::DeviceUnknown { device }.into())
 }
 
 /// Refuses to take a device's vote if the others would lose their quorum. If there is no quorum now
 /// anyway, the change waits like all others.
-fn require_quorum_without(status: &Status, leaving: &MemberStatus) -> Result<(), LibraryError> {
+fn require_quorum_without(status: &Status, leaving: &MemberStatus) -> Result<()> {
     let mut others = status.members.iter().filter(|one| one.id != leaving.id);
     if !others.any(|one| one.role == Role::Voter) {
         let name = leaving.name.clone();

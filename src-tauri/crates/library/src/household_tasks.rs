@@ -2,7 +2,7 @@
 //! long.
 
 use kinfolio_common::now_ms;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_node::{DeviceId, Height};
 
 use crate::Library;
@@ -26,7 +26,7 @@ pub struct Claimed {
 ///
 /// # Errors
 /// The ledger cannot be read.
-pub async fn list(library: &Library) -> Result<Vec<Claimed>, LibraryError> {
+pub async fn list(library: &Library) -> Result<Vec<Claimed>> {
     let held = library.node().tasks().await;
     let held = held.map_err(|error| library.submit_error(error))?;
     let members = library.node().status().members;

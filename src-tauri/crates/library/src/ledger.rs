@@ -6,7 +6,7 @@ use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;
 use kinfolio_core::checkpoint::{self, CheckpointVerification};
 use kinfolio_core::copy_counts::{self, CopyCounts};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features::{self, Features};
 use kinfolio_core::safety::{self, SafetyCounts};
 use kinfolio_core::{changing, rebuilding};
@@ -62,10 +62,10 @@ pub struct Status {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn status(library: &Library) -> Result<Status, LibraryError> {
+pub async fn status(library: &Library) -> Result<Status> {
     copy_counts::wait_for_first(library).await;
     copy_counts::refresh(library).await?;
-    let photos = library.read(|catalog| Ok(catalog.count()?)).await?.value;
+    let photos = library.read(|catalog| Ok(catalog.count()?)).await?;
     Ok(Status {
         node: library.node().status(),
         devices: household::devices(library)?,
@@ -97,7 +97,7 @@ pub async fn blocks<T: Send + 'static>(
     from: u64,
     limit: usize,
     view: impl Fn(&Block) -> T + Send + 'static,
-) -> Result<Vec<T>, LibraryError> {
+) -> Result<Vec<T>> {
     let node = library.node().clone();
     library
         .blocking(move || {
@@ -120,7 +120,7 @@ pub async fn blocks<T: Send + 'static>(
 ///
 /// # Errors
 /// The chain cannot be read.
-pub async fn block(library: &Library, height: u64) -> Result<Option<Block>, LibraryError> {
+pub async fn block(library: &Library, height: u64) -> Result<Option<Block>> {
     let node = library.node().clone();
     library
         .blocking(move || node.block(height).map_err(LibraryError::Node))
@@ -136,7 +136,7 @@ pub const ENTRY_BYTES_MAX: usize = 64 << 10;
 /// # Errors
 /// The entry is empty, too large, or looks like an edit of the library; or the ledger cannot be
 /// written.
-pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt, LibraryError> {
+pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt> {
     if entry.is_empty() || entry.len() > ENTRY_BYTES_MAX {
         return Err(HouseholdError::BadEntry {
             reason: format!(
@@ -162,7 +162,7 @@ pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt, LibraryE
 ///
 /// # Errors
 /// No majority of the voters answers within `timeout`, or the ledger cannot be read.
-pub async fn consistent(library: &Library, timeout: Duration) -> Result<(), LibraryError> {
+pub async fn consistent(library: &Library, timeout: Duration) -> Result<()> {
     let waited = tokio::time::timeout(timeout, async {
         let height = library.node().wait_until_current().await;
         let height = height.map_err(|error| library.submit_error(error))?;
@@ -179,7 +179,7 @@ pub async fn prove_inclusion(
     library: &Library,
     edit: EditName,
     height: Option<u64>,
-) -> Result<Option<InclusionProof>, LibraryError> {
+) -> Result<Option<InclusionProof>> {
     let node = library.node().clone();
     let prove = move || {
         node.prove_inclusion(edit, height)
@@ -197,7 +197,7 @@ pub async fn prove_consistency(
     library: &Library,
     old: u64,
     new: Option<u64>,
-) -> Result<Option<ConsistencyProof>, LibraryError> {
+) -> Result<Option<ConsistencyProof>> {
     let node = library.node().clone();
     let new = new.unwrap_or(node.tip().height);
     let prove = move || node.prove_consistency(old, new).map_err(LibraryError::Node);

@@ -9,7 +9,7 @@ use kinfolio_access::password;
 use kinfolio_catalog::Span;
 use kinfolio_catalog::album::{AlbumSetting, Link, LinkHash};
 use kinfolio_common::{hex_id, now_ms, random};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::CommitState;
 use sha2::{Digest, Sha256};
@@ -72,7 +72,7 @@ fn hash(secret: &str) -> LinkHash {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn list(library: &Library) -> Result<Vec<Listed>, LibraryError> {
+pub fn list(library: &Library) -> Result<Vec<Listed>> {
     let mut links = Vec::new();
     for (name, album) in albums::settings(library)?.iter() {
         let listed = |(hash, link): (&LinkHash, &Link)| Listed {

@@ -10,7 +10,7 @@ use kinfolio_access::secrets::Secrets;
 use kinfolio_backup::restore::ContinuationCheck;
 use kinfolio_backup::{Backup, Link};
 use kinfolio_core::background;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::layout::Layout;
 use kinfolio_core::opening::{Parts, Stores};
@@ -37,7 +37,7 @@ impl Library {
     ///
     /// # Errors
     /// There is no library, another process owns it, or it is damaged.
-    pub async fn open(root: &Path) -> Result<Self, LibraryError> {
+    pub async fn open(root: &Path) -> Result<Self> {
         Self::open_reporting(root, None, &Reporter::default()).await
     }
 
@@ -50,15 +50,10 @@ impl Library {
         root: &Path,
         options: Option<NetworkOptions>,
         reporter: &Reporter,
-    ) -> Result<Self, LibraryError> {
+    ) -> Result<Self> {
         let (layout, reporter, is_node) = (Layout::new(root), reporter.clone(), options.is_some());
         let read = tokio::task::spawn_blocking(move || Opened::read(&layout, options, &reporter));
-        let opened = async {
-            read.await
-                .map_err(|_| LibraryError::Closing)??
-                .start(is_node)
-                .await
-        };
+        let opened = async { read.await??.start(is_node).await };
         opened.await.map_err(|error| match error {
             LibraryError::Catalog(error) if error.is_disk_full() => LibraryError::DiskFull {
                 path: root.to_path_buf(),
@@ -94,7 +89,7 @@ impl Opened {
         layout: &Layout,
         mut options: Option<NetworkOptions>,
         reporter: &Reporter,
-    ) -> Result<Self, LibraryError> {
+    ) -> Result<Self> {
         let stores = Stores::open(layout.clone())?;
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let findings = Arc::new(kinfolio_recognition::State::new(layout));
@@ -128,7 +123,7 @@ impl Opened {
     }
 
     /// `is_node` says whether this process connects to other devices.
-    async fn start(self, is_node: bool) -> Result<Library, LibraryError> {
+    async fn start(self, is_node: bool) -> Result<Library> {
         let events = broadcast::Sender::new(EVENTS_BUFFERED);
         let core = self
             .parts

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
 use kinfolio_catalog::SenderId;
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, LibraryError, Result};
 use parking_lot::Mutex;
 
 use crate::Library;
@@ -129,7 +129,7 @@ pub struct Phone {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn list(library: &Library) -> Result<Vec<Phone>, LibraryError> {
+pub fn list(library: &Library) -> Result<Vec<Phone>> {
     let view = library.shown().view();
     let phones = tokens::list(library.access())?
         .into_iter()
@@ -178,10 +178,7 @@ pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, String
 ///
 /// # Errors
 /// They cannot be stored.
-pub async fn publish_addresses(
-    library: &Library,
-    addresses: &[SocketAddr],
-) -> Result<(), LibraryError> {
+pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> Result<()> {
     let (name, value) = (
         format!("{ADDRESSES}{}", library.device()),
         serde_json::to_string(addresses).ok(),

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use kinfolio_catalog::{
     Adjustments, AdjustmentsError, Change, Crop, FeatureLevel, Photo, PhotoId, Tone, View,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features;
 use kinfolio_core::items::Items;
 use kinfolio_core::selection::{Selection, resolve};
@@ -27,8 +27,8 @@ pub use kinfolio_export::drawing::{Jpeg, jpeg, jpeg_name, whole};
 async fn pictures<T: Send + 'static>(
     library: &Library,
     selection: Selection,
-    keep: impl Fn(&Photo) -> Result<T, LibraryError> + Send + 'static,
-) -> Result<Vec<T>, LibraryError> {
+    keep: impl Fn(&Photo) -> Result<T> + Send + 'static,
+) -> Result<Vec<T>> {
     let of_items = selection.is_of_items();
     let files = resolve(library.searcher(), selection).await?.files;
     let read = move |view: &View| {
@@ -41,7 +41,7 @@ async fn pictures<T: Send + 'static>(
         }
         Ok(kept)
     };
-    Ok(library.read(read).await?.value)
+    library.read(read).await
 }
 
 /// The pictures in a selection, if these adjustments leave pixels of each.
@@ -49,7 +49,7 @@ pub(crate) async fn adjustable(
     library: &Library,
     selection: Selection,
     adjustments: Adjustments,
-) -> Result<Items, LibraryError> {
+) -> Result<Items> {
     let with_pixels = move |photo: &Photo| {
         let size = (photo.metadata.width, photo.metadata.height);
         let (width, height) = adjustments.size(size);
@@ -70,11 +70,7 @@ pub(crate) async fn adjustable(
 ///
 /// # Errors
 /// A photo is unknown, the query is invalid, a device needs an update, or the ledger cannot write.
-pub async fn rotate(
-    library: &Library,
-    selection: Selection,
-    turns: u8,
-) -> Result<Done, LibraryError> {
+pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Result<Done> {
     features::need(library, FeatureLevel::ADJUSTMENTS).await?;
     // Two rotations at the same time would begin from the same values.
     let _alone = library.undoing().lock().await;
@@ -102,11 +98,8 @@ pub async fn rotate(
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn adjustments(library: &Library, id: PhotoId) -> Result<Adjustments, LibraryError> {
-    Ok(library
-        .read(move |view| Ok(view.adjustments(&id)?))
-        .await?
-        .value)
+pub async fn adjustments(library: &Library, id: PhotoId) -> Result<Adjustments> {
+    library.read(move |view| Ok(view.adjustments(&id)?)).await
 }
 
 /// A photo's preview with these adjustments.
@@ -118,7 +111,7 @@ pub async fn preview(
     id: PhotoId,
     size: PreviewSize,
     adjustments: Adjustments,
-) -> Result<Bytes, LibraryError> {
+) -> Result<Bytes> {
     if adjustments.is_none() {
         return reading::preview(library.replication(), id, size).await;
     }
@@ -138,7 +131,7 @@ pub async fn preview(
 ///
 /// # Errors
 /// Those of [`browse::preview`].
-pub async fn improvement(library: &Library, id: PhotoId) -> Result<Tone, LibraryError> {
+pub async fn improvement(library: &Library, id: PhotoId) -> Result<Tone> {
     let stored = reading::preview(library.replication(), id, PreviewSize::Small).await?;
     library
         .blocking(move || preview::improvement(&stored).map_err(|why| undrawn(id, &why)))

@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::items::Items;
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::{Selection, resolve};
@@ -28,7 +28,7 @@ pub async fn purge(
     library: &Library,
     selection: Selection,
     last_copies: Vec<PhotoId>,
-) -> Result<Done, LibraryError> {
+) -> Result<Done> {
     let Items { files, count } = resolve(library.searcher(), selection).await?;
     if files.is_empty() {
         return Ok(Done {
@@ -73,10 +73,7 @@ pub struct Consequences {
 ///
 /// # Errors
 /// A photo is unknown or not in the trash, or the query is invalid.
-pub async fn consequences(
-    library: &Library,
-    selection: Selection,
-) -> Result<Consequences, LibraryError> {
+pub async fn consequences(library: &Library, selection: Selection) -> Result<Consequences> {
     let Items { files, count } = resolve(library.searcher(), selection).await?;
     let here = library.device();
     let mut away = library.node().status().members;
@@ -89,10 +86,7 @@ pub async fn consequences(
 }
 
 /// Those of `photos` with fewer than two known good copies. All of `photos` must be in the trash.
-async fn last_copies_of(
-    library: &Library,
-    mut photos: Vec<PhotoId>,
-) -> Result<Vec<PhotoId>, LibraryError> {
+async fn last_copies_of(library: &Library, mut photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
     let places = Places::of(library);
     let look = move |catalog: &View| {
         for &id in &photos {
@@ -110,5 +104,5 @@ async fn last_copies_of(
         });
         failed.map_or(Ok(photos), Err)
     };
-    Ok(library.read(look).await?.value)
+    library.read(look).await
 }

@@ -6,7 +6,7 @@ use std::pin::pin;
 use std::time::Duration;
 
 use kinfolio_common::files::ignore_missing;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::lock;
 use kinfolio_core::layout::Layout;
 use kinfolio_core::rebuilding::{self, Rebuilding, Reporter};
@@ -33,7 +33,7 @@ pub struct Reindexed {
 ///
 /// # Errors
 /// [`LibraryError::InUse`]; there is no library; or the disk cannot be written.
-pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed, LibraryError> {
+pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed> {
     // A damaged catalogue is rebuilt when it is opened. Then there is nothing to compare with.
     let before = match Library::open_reporting(root, None, reporter).await {
         Ok(library) => {
@@ -48,8 +48,7 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed, Libr
     {
         let _lock = lock(&layout)?;
         for folder in [layout.catalog(), layout.index()] {
-            ignore_missing(fs::remove_dir_all(&folder))
-                .map_err(|source| LibraryError::io("delete", &folder, source))?;
+            ignore_missing(fs::remove_dir_all(&folder)).doing("delete", &folder)?;
         }
     }
     let library = Library::open_reporting(root, None, reporter).await?;
@@ -77,12 +76,12 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed, Libr
 }
 
 /// The hash of the catalogue's state, and the number of photos.
-async fn state(library: &Library) -> Result<([u8; 32], u64), LibraryError> {
+async fn state(library: &Library) -> Result<([u8; 32], u64)> {
     let here = library.clone();
     let hashed = library.blocking(move || {
         let snapshot = here.catalog().snapshot()?;
         Ok(snapshot.state_hash()?)
     });
-    let photos = library.read(|catalog| Ok(catalog.count()?)).await?.value;
+    let photos = library.read(|catalog| Ok(catalog.count()?)).await?;
     Ok((hashed.await?, photos))
 }

@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Change, LibraryEdit, Photo, Precision, WallTime};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::selection::{Selection, resolve};
 use kinfolio_core::submit::{Done, undoable_context, write};
 
@@ -21,11 +21,7 @@ const DAY_MS: i64 = 86_400_000;
 ///
 /// # Errors
 /// A photo is unknown, there are more than [`FILES_MAX`], the query is invalid, or the ledger cannot write.
-pub async fn apply(
-    library: &Library,
-    selection: Selection,
-    by_ms: i64,
-) -> Result<Done, LibraryError> {
+pub async fn apply(library: &Library, selection: Selection, by_ms: i64) -> Result<Done> {
     // Two shifts at the same time would begin from the same times.
     let _alone = library.undoing().lock().await;
     let items = resolve(library.searcher(), selection).await?;
@@ -59,7 +55,7 @@ pub async fn apply(
             .max(u64::from(!payloads.is_empty()));
         Ok((payloads, photos))
     });
-    let (payloads, photos) = edits.await?.value;
+    let (payloads, photos) = edits.await?;
     write(library, payloads, photos).await
 }
 

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::ignore_missing;
 use kinfolio_common::random;
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, IoContext, LibraryError, Result};
 use tokio::io::AsyncWriteExt;
 
 use crate::Library;
@@ -72,12 +72,12 @@ impl StreetsError {
 ///
 /// # Errors
 /// Their folder cannot be read.
-pub async fn list(library: &Library) -> Result<Vec<StreetMap>, LibraryError> {
+pub async fn list(library: &Library) -> Result<Vec<StreetMap>> {
     let folder = library.layout().streets();
     let read = move || {
         let entries = match fs::read_dir(&folder) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-            entries => entries.map_err(|source| LibraryError::io("read", &folder, source))?,
+            entries => entries.doing("read", &folder)?,
         };
         let map = |entry: fs::DirEntry| {
             Some(StreetMap {
@@ -157,7 +157,7 @@ pub async fn copy(library: &Library, name: &str, from: &Path) -> Result<(), Stre
 pub async fn remove(library: &Library, name: &str) -> Result<(), StreetsError> {
     let path = path(library, name)?;
     let removed = ignore_missing(tokio::fs::remove_file(&path).await);
-    Ok(removed.map_err(|source| LibraryError::io("delete", &path, source))?)
+    Ok(removed.doing("delete", &path)?)
 }
 
 /// A vector tile of a map, uncompressed; `None` if the map has none there.

@@ -1,7 +1,7 @@
 //! Suggestions for the beginning of a word: tags, albums, people, places, cameras and fields.
 
 use kinfolio_catalog::LabelKind;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::query;
 use kinfolio_core::settings::settings;
 use kinfolio_search::{Named, Query, folded};
@@ -29,7 +29,7 @@ pub struct Suggestion {
 ///
 /// # Errors
 /// The catalogue or the index cannot be read.
-pub async fn suggest(library: &Library, typed: &str) -> Result<Vec<Suggestion>, LibraryError> {
+pub async fn suggest(library: &Library, typed: &str) -> Result<Vec<Suggestion>> {
     let typed = folded(typed.trim());
     if typed.is_empty() {
         return Ok(Vec::new());

@@ -9,7 +9,7 @@ mod redo;
 use kinfolio_catalog::{Action, ActionKind, LibraryEdit, View};
 use kinfolio_core::changing;
 use kinfolio_core::copy_counts::CopyCounts;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::{CommitState, edit_context, send};
 
@@ -48,7 +48,7 @@ pub struct Undone {
 ///
 /// # Errors
 /// [`EditError::NothingToUndo`], or a ledger that cannot write.
-pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
+pub async fn undo(library: &Library) -> Result<Undone> {
     // Two undos at the same time would refer to the same action.
     let _alone = library.undoing().lock().await;
     let mut redo = library.inner.redo.lock().await;
@@ -63,7 +63,7 @@ pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
             action,
         )))
     });
-    let (idle, edits, action) = last.await?.value.ok_or(EditError::NothingToUndo)?;
+    let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
     let _changing = changing::begin(library, action.photos);
     let undoing = |name| LibraryEdit::Undo(name).encode_on(edit_context());
     if !idle.is_empty() {
@@ -72,7 +72,7 @@ pub async fn undo(library: &Library) -> Result<Undone, LibraryError> {
     let sent = send(library, vec![undoing(action.name)]).await?;
     let came =
         library.read(move |view| Ok((view.undone_by(&sent.first)?, view.to_undo(device)?.1)));
-    let (came, before) = came.await?.value;
+    let (came, before) = came.await?;
     let came = came.unwrap_or_default();
     // Files are read again only once.
     let edits = if action.kind == ActionKind::Reread {
@@ -106,7 +106,7 @@ pub struct Consequences {
 ///
 /// # Errors
 /// [`EditError::NothingToUndo`], or a catalogue that cannot be read.
-pub async fn consequences(library: &Library) -> Result<Consequences, LibraryError> {
+pub async fn consequences(library: &Library) -> Result<Consequences> {
     let device = library.device();
     let places = Places::of(library);
     // Usually the count shows that no original is lost. Then only purged ones must be searched for.
@@ -140,7 +140,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences, LibraryErro
         }
         Ok(Some(foreseen))
     };
-    let foreseen = library.read(look).await?.value;
+    let foreseen = library.read(look).await?;
     foreseen.ok_or(EditError::NothingToUndo.into())
 }
 
@@ -148,10 +148,9 @@ pub async fn consequences(library: &Library) -> Result<Consequences, LibraryErro
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn latest_changed_nothing(library: &Library) -> Result<bool, LibraryError> {
+pub async fn latest_changed_nothing(library: &Library) -> Result<bool> {
     let device = library.device();
-    Ok(library
+    library
         .read(move |view| Ok(!view.to_undo(device)?.0.is_empty()))
-        .await?
-        .value)
+        .await
 }

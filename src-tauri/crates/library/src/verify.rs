@@ -6,7 +6,7 @@ use std::path::Path;
 use std::{fs, io};
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, Placement};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{Block, DeviceId, Payload};
 use kinfolio_photos::original_check::{self, Expected, OriginalFault};
@@ -42,7 +42,7 @@ pub struct Fault {
 ///
 /// # Errors
 /// `root` holds no library. Everything else that is wrong is a fault in the report.
-pub fn verify(root: &Path, deep: bool) -> Result<Report, LibraryError> {
+pub fn verify(root: &Path, deep: bool) -> Result<Report> {
     let mut spoken_of = SpokenOf::by(kinfolio_node::device(root));
     let mut report = ledger(root, |block| spoken_of.collect(block))?;
     let SpokenOf { expected, .. } = &spoken_of;
@@ -89,7 +89,7 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report, LibraryError> {
 ///
 /// # Errors
 /// Same as [`verify`].
-pub fn ledger(root: &Path, visit: impl FnMut(&Block)) -> Result<Report, LibraryError> {
+pub fn ledger(root: &Path, visit: impl FnMut(&Block)) -> Result<Report> {
     let layout = Layout::new(root);
     layout.expect_access()?;
     if !layout.settings().exists() && !layout.ledger().exists() {

@@ -13,7 +13,7 @@ use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
 use kinfolio_catalog::{EmbeddedVideo, Kind, PhotoId};
 use kinfolio_common::files::is_disk_full;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_node::OpenedFile;
 use kinfolio_photos::converted_videos::Draft;
 use kinfolio_photos::ffmpeg::FfmpegError;
@@ -82,9 +82,11 @@ pub(crate) struct Conversions {
 ///
 /// # Errors
 /// There is no such video, its original is on no device that is online, or it cannot be converted.
-pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable, LibraryError> {
-    let found = library.read(move |catalog| Ok(catalog.photo(&id)?)).await?;
-    let photo = found.value.ok_or(LibraryError::PhotoUnknown { id })?;
+pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
+    let photo = library
+        .find_photo(id)
+        .await?
+        .ok_or(LibraryError::PhotoUnknown { id })?;
     if photo.purged {
         return Err(LibraryError::Purged { id });
     }
@@ -114,7 +116,7 @@ pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable, Librar
     }
 }
 
-async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>, LibraryError> {
+async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>> {
     let here = library.clone();
     let open = move || {
         let path = here.converted_videos().path(&id);
@@ -141,7 +143,7 @@ fn convert(
     within: Option<EmbeddedVideo>,
     gently: bool,
     offered: Option<OpenedFile>,
-) -> Result<Conversion, LibraryError> {
+) -> Result<Conversion> {
     let mut running = library.inner.conversions.running.lock();
     if let Some(conversion) = running.get(&id)
         && (gently || !conversion.gently)
@@ -157,8 +159,10 @@ fn convert(
             .for_each(|one| one.stop.cancel());
     }
     let folder = library.layout().root();
-    let draft = library.converted_videos().draft();
-    let draft = draft.map_err(|source| LibraryError::io("write to", folder, source))?;
+    let draft = library
+        .converted_videos()
+        .draft()
+        .doing("write to", folder)?;
     let (state, watched) = watch::channel(State::Written(0));
     let conversion = Conversion {
         draft,

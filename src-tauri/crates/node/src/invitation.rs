@@ -34,12 +34,10 @@ const NAME: u8 = b'n';
 /// Number of check words that both sides show.
 const WORDS: usize = 3;
 
-/// The secret that only the two devices know.
+/// The secret that only the two devices know. `Debug` keeps it out of logs.
 #[derive(Clone, Copy, PartialEq, Eq, derive_more::Debug)]
 #[debug("Secret(…)")]
 pub(crate) struct Secret(pub(crate) [u8; 16]);
-
-/// Keeps it out of logs.
 
 /// What is required before a new device may join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use kinfolio_catalog::{Adjustments, PhotoId, View};
 use kinfolio_common::{now_ms, power};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, Result};
 use kinfolio_photos::{PreviewSize, preview};
 use kinfolio_search::Searchable;
 use kinfolio_vision::{Findings, Job, ModelId, VisionError};
@@ -61,13 +61,12 @@ impl Worker<Recognizer> for Analysing {
         Some(recognizer.state.news.subscribe())
     }
 
-    async fn round(&mut self, recognizer: &Recognizer) -> Result<Next, LibraryError> {
+    async fn round(&mut self, recognizer: &Recognizer) -> Result<Next> {
         let (state, device) = (&recognizer.state, recognizer.device().0);
         let (here, backlog) = (recognizer.clone(), Arc::clone(&self.backlog));
         let (jobs, has_work) = recognizer
             .read(move |view| backlog.lock().follow(&here, view))
-            .await?
-            .value;
+            .await?;
         let models: BTreeMap<_, _> = self.backlog.lock().open.keys().copied().collect();
         let pause = if has_work {
             self.pause(recognizer).await?
@@ -111,7 +110,7 @@ impl Worker<Recognizer> for Analysing {
 }
 
 impl Analysing {
-    async fn pause(&mut self, recognizer: &Recognizer) -> Result<Option<Pause>, LibraryError> {
+    async fn pause(&mut self, recognizer: &Recognizer) -> Result<Option<Pause>> {
         if (recognizer.is_importing)() {
             return Ok(Some(Pause::Import));
         }
@@ -131,11 +130,7 @@ impl Analysing {
     }
 
     /// Frees the memory of the last job's models, unless it goes on.
-    async fn load(
-        &mut self,
-        recognizer: &Recognizer,
-        job: Option<Job>,
-    ) -> Result<(), LibraryError> {
+    async fn load(&mut self, recognizer: &Recognizer, job: Option<Job>) -> Result<()> {
         if std::mem::replace(&mut self.loaded, job).is_none_or(|last| Some(last) == job) {
             return Ok(());
         }
@@ -148,17 +143,11 @@ impl Analysing {
     }
 
     /// Analyses photos for the time of a round. Returns whether there were any.
-    async fn work(
-        &mut self,
-        recognizer: &Recognizer,
-        jobs: &[Job],
-        plan: Plan,
-    ) -> Result<bool, LibraryError> {
+    async fn work(&mut self, recognizer: &Recognizer, jobs: &[Job], plan: Plan) -> Result<bool> {
         let (here, backlog, jobs) = (recognizer.clone(), Arc::clone(&self.backlog), jobs.to_vec());
         let share = recognizer
             .read(move |view| backlog.lock().share(&here, view, &jobs, &plan))
-            .await?
-            .value;
+            .await?;
         let began = Instant::now();
         for &(job, photo) in share.iter().take_while(|_| began.elapsed() < ROUND) {
             self.load(recognizer, Some(job)).await?;
@@ -185,7 +174,7 @@ fn reachable(recognizer: &Recognizer) -> usize {
 }
 
 /// Does one job on one photo. Returns whether that was possible.
-async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bool, LibraryError> {
+async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bool> {
     let jpeg = match recognizer
         .files
         .available_preview(photo, PreviewSize::Large)
@@ -248,11 +237,7 @@ async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bo
 
 impl Backlog {
     /// Takes in the changes of photos, switches and models. Returns the jobs that are on, and whether photos are open.
-    fn follow(
-        &mut self,
-        recognizer: &Recognizer,
-        view: &View,
-    ) -> Result<(Vec<Job>, bool), LibraryError> {
+    fn follow(&mut self, recognizer: &Recognizer, view: &View) -> Result<(Vec<Job>, bool)> {
         let (state, jobs) = (&recognizer.state, jobs(view.recognition()?));
         let models: Vec<_> = jobs
             .iter()
@@ -310,7 +295,7 @@ impl Backlog {
         view: &View,
         jobs: &[Job],
         plan: &Plan,
-    ) -> Result<Vec<(Job, PhotoId)>, LibraryError> {
+    ) -> Result<Vec<(Job, PhotoId)>> {
         let (device, has_quorum) = (recognizer.device().0, recognizer.node().status().quorum);
         let contents = recognizer.state.store.contents()?;
         for &job in jobs {

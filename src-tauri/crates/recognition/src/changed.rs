@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 
 use crate::store::Record;
 
@@ -31,7 +31,7 @@ impl Seen {
     }
 
     /// The photos that may be different in `view`. The first time, and in another history, these are all.
-    pub(crate) fn changed(&self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
+    pub(crate) fn changed(&self, view: &View) -> Result<Vec<PhotoId>> {
         let (mut ids, mut cursor) = (Vec::new(), self.cursor);
         while cursor != view.cursor() {
             let (more, upto) = view.changes(cursor, usize::MAX)?;
@@ -62,7 +62,7 @@ impl Pictures {
     }
 
     /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.
-    pub(crate) fn follow(&mut self, view: &View) -> Result<Vec<PhotoId>, LibraryError> {
+    pub(crate) fn follow(&mut self, view: &View) -> Result<Vec<PhotoId>> {
         if self.seen.revision >= view.revision() {
             return Ok(Vec::new());
         }

@@ -9,7 +9,7 @@ use kinfolio_catalog::{
     View,
 };
 use kinfolio_common::random;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::submit::{Done, undoable_context, write};
 use kinfolio_core::{features, labels};
 use kinfolio_vision::groups::{GroupId, Groups, Member};
@@ -55,11 +55,9 @@ pub async fn decide(
     recognizer: &Recognizer,
     mut decision: Decision,
     faces: Faces,
-) -> Result<(Done, Option<GroupId>), LibraryError> {
+) -> Result<(Done, Option<GroupId>)> {
     if let Decision::Name(name) = &mut decision {
-        let label = LabelKind::People
-            .label(name)
-            .map_err(LibraryError::BadLabel)?;
+        let label = LabelKind::People.label(name)?;
         *name = labels::known(recognizer, LabelKind::People, label).await?;
     }
     features::need(recognizer, FeatureLevel::RECOGNITION).await?;
@@ -75,7 +73,7 @@ pub async fn decide(
         let target = edits.decide(&decision, &faces, &chosen(view, &groups, &faces)?)?;
         Ok((edits.photos(), edits.finish(view)?, target))
     };
-    let (photos, edits, target) = recognizer.read(plan).await?.value;
+    let (photos, edits, target) = recognizer.read(plan).await?;
     let (context, mut done) = (undoable_context(), Done::nothing(recognizer));
     for batch in edits.chunks(EDITS_PER_BATCH) {
         done = write(
@@ -89,11 +87,7 @@ pub async fn decide(
 }
 
 /// The faces of a request, each once.
-fn chosen<'a>(
-    view: &View,
-    groups: &'a Groups,
-    faces: &Faces,
-) -> Result<Vec<&'a Member>, LibraryError> {
+fn chosen<'a>(view: &View, groups: &'a Groups, faces: &Faces) -> Result<Vec<&'a Member>> {
     if faces.groups.is_empty() && faces.single.is_empty() {
         return Err(BadDecision("give at least one group or face").into());
     }
@@ -288,7 +282,7 @@ impl Edits<'_> {
         self.changes.len() as u64
     }
 
-    fn finish(self, view: &View) -> Result<Vec<LibraryEdit>, LibraryError> {
+    fn finish(self, view: &View) -> Result<Vec<LibraryEdit>> {
         let mut edits: Vec<_> = self
             .renames
             .into_iter()

@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_catalog::View;
 use kinfolio_common::random;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::{Cursor, StateFile};
 use kinfolio_core::peers::FileKind;
 use kinfolio_node::{DeviceId, FileRefused, OpenedFile, Role};
@@ -138,11 +138,7 @@ impl Peers {
     }
 
     /// Asks the devices that have news or lack ours. Returns whether all that can be reached have answered.
-    pub(crate) async fn copy(
-        &mut self,
-        recognizer: &Recognizer,
-        jobs: &[Job],
-    ) -> Result<bool, LibraryError> {
+    pub(crate) async fn copy(&mut self, recognizer: &Recognizer, jobs: &[Job]) -> Result<bool> {
         let (state, status) = (&recognizer.state, recognizer.node().status());
         let path = state.store.path("cursors");
         let saved = match self.cursors.clone() {
@@ -204,7 +200,7 @@ impl Peers {
         recognizer: &Recognizer,
         device: DeviceId,
         cursor: &mut Cursor,
-    ) -> Result<Option<Plan>, LibraryError> {
+    ) -> Result<Option<Plan>> {
         loop {
             let Ok(Some(answer)) =
                 tokio::time::timeout(TIMEOUT, self.ask(recognizer, device, *cursor)).await
@@ -223,8 +219,7 @@ impl Peers {
             let here = recognizer.clone();
             let used = recognizer
                 .read(move |view| keep(&here, view, &frames))
-                .await?
-                .value;
+                .await?;
             if used == 0 {
                 // Its file has changed under the same generation, as after a restore of its disk.
                 *cursor = Cursor::default();
@@ -300,7 +295,7 @@ impl Peers {
 }
 
 /// Stores the records of another device, except those of purged photos. Returns how many bytes they had.
-fn keep(recognizer: &Recognizer, view: &View, frames: &[u8]) -> Result<usize, LibraryError> {
+fn keep(recognizer: &Recognizer, view: &View, frames: &[u8]) -> Result<usize> {
     let (records, used) = store::decode(frames);
     let mut kept = Vec::new();
     for record in records {

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{FaceMark, LabelKind, PeopleInPhoto, PhotoId, Verdict, View};
 use kinfolio_core::background::{Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::past::Past;
 use kinfolio_photos::described::{face_regions, kept};
@@ -67,7 +67,7 @@ impl Worker<Recognizer> for Regrouping {
         Some(recognizer.state.store.watch())
     }
 
-    async fn round(&mut self, recognizer: &Recognizer) -> Result<Next, LibraryError> {
+    async fn round(&mut self, recognizer: &Recognizer) -> Result<Next> {
         let (here, began) = (recognizer.clone(), Instant::now());
         let has_findings =
             move || cluster(&here).map(|()| here.state.store.path("findings").exists());
@@ -81,7 +81,7 @@ impl Worker<Recognizer> for Regrouping {
 }
 
 /// The current groups. After a start this waits until the faces are clustered.
-pub(crate) async fn groups(recognizer: &Recognizer) -> Result<Arc<Groups>, LibraryError> {
+pub(crate) async fn groups(recognizer: &Recognizer) -> Result<Arc<Groups>> {
     let here = recognizer.clone();
     let read = move || {
         let grouping = &here.state.grouping;
@@ -99,7 +99,7 @@ pub(crate) async fn groups(recognizer: &Recognizer) -> Result<Arc<Groups>, Libra
 }
 
 /// The current groups, or none if that takes long.
-pub(crate) async fn groups_if_ready(recognizer: &Recognizer) -> Result<Arc<Groups>, LibraryError> {
+pub(crate) async fn groups_if_ready(recognizer: &Recognizer) -> Result<Arc<Groups>> {
     let grouping = &recognizer.state.grouping;
     if grouping.ready.is_cancelled() {
         return groups(recognizer).await;
@@ -115,7 +115,7 @@ pub(crate) async fn groups_if_ready(recognizer: &Recognizer) -> Result<Arc<Group
         .unwrap_or_else(|_| Ok(Arc::default()))
 }
 
-fn cluster(recognizer: &Recognizer) -> Result<(), LibraryError> {
+fn cluster(recognizer: &Recognizer) -> Result<()> {
     let state = &recognizer.state;
     let mut clustering = state.grouping.clustering.lock();
     let contents = state.store.contents()?;
@@ -142,7 +142,7 @@ fn cluster(recognizer: &Recognizer) -> Result<(), LibraryError> {
     let people = new
         .into_iter()
         .map(|record| Ok((record.photo, people(&view, &record.photo)?)));
-    let people: Vec<_> = people.collect::<Result<_, LibraryError>>()?;
+    let people: Vec<_> = people.collect::<Result<_>>()?;
 
     let (seen, mut shown) = (Seen::at(&view), state.grouping.shown.lock());
     shown.people.extend(people);
@@ -187,7 +187,7 @@ impl Clustering {
 }
 
 impl Shown {
-    fn groups(&mut self, view: &View) -> Result<Arc<Groups>, LibraryError> {
+    fn groups(&mut self, view: &View) -> Result<Arc<Groups>> {
         if !self.seen.is_at(view) {
             self.follow(view)?;
         }
@@ -208,7 +208,7 @@ impl Shown {
         Ok(Arc::clone(groups))
     }
 
-    fn follow(&mut self, view: &View) -> Result<(), LibraryError> {
+    fn follow(&mut self, view: &View) -> Result<()> {
         let mut changed = self.seen.changed(view)?;
         // A rename does not change the photos on which the person was rejected.
         let rejects = |people: &PeopleInPhoto| {
@@ -236,7 +236,7 @@ impl Shown {
 }
 
 /// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
-fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>, LibraryError> {
+fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>> {
     if view.turns_of_shown_picture(photo)?.is_none() {
         return Ok(None);
     }

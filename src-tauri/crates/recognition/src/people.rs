@@ -9,7 +9,7 @@ use kinfolio_catalog::{
     Adjustments, Area, Crop, FeatureLevel, LabelKind, Photo, PhotoId, SettingsChange,
     SettingsError, View,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::{CommitState, record_settings};
 use kinfolio_core::{features, labels, photo, settings};
 use kinfolio_photos::{PreviewSize, preview};
@@ -56,7 +56,7 @@ impl Person {
     }
 }
 
-fn named(view: &View, groups: &Groups) -> Result<Vec<Person>, LibraryError> {
+fn named(view: &View, groups: &Groups) -> Result<Vec<Person>> {
     let (birthdays, none) = (view.birthdays()?, Group::default());
     let people = view
         .item_labels(LabelKind::People)?
@@ -80,7 +80,7 @@ fn named(view: &View, groups: &Groups) -> Result<Vec<Person>, LibraryError> {
 ///
 /// # Errors
 /// The catalogue or the findings cannot be read.
-pub async fn list(recognizer: &Recognizer) -> Result<Vec<Person>, LibraryError> {
+pub async fn list(recognizer: &Recognizer) -> Result<Vec<Person>> {
     let groups = grouping::groups(recognizer).await?;
     let read = move |view: &View| {
         let mut people = named(view, &groups)?;
@@ -92,17 +92,14 @@ pub async fn list(recognizer: &Recognizer) -> Result<Vec<Person>, LibraryError> 
         people.sort_by_key(|person| (person.id.name().is_none(), std::cmp::Reverse(person.photos)));
         Ok(people)
     };
-    Ok(recognizer.read(read).await?.value)
+    recognizer.read(read).await
 }
 
 /// A person with all their faces, suggestions first.
 ///
 /// # Errors
 /// [`RecognitionError::GroupUnknown`].
-pub async fn one(
-    recognizer: &Recognizer,
-    id: GroupId,
-) -> Result<(Person, Vec<Member>), LibraryError> {
+pub async fn one(recognizer: &Recognizer, id: GroupId) -> Result<(Person, Vec<Member>)> {
     let groups = grouping::groups(recognizer).await?;
     let read = move |view: &View| {
         let group = groups.all.get(&id);
@@ -115,7 +112,7 @@ pub async fn one(
         let members = group.map(|group| group.members.clone()).unwrap_or_default();
         Ok((person.ok_or(RecognitionError::GroupUnknown)?, members))
     };
-    Ok(recognizer.read(read).await?.value)
+    recognizer.read(read).await
 }
 
 /// What was recognised in one photo.
@@ -137,7 +134,7 @@ pub struct Recognised {
 ///
 /// # Errors
 /// The catalogue or the findings cannot be read.
-pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognised, LibraryError> {
+pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognised> {
     let faces = grouping::groups_if_ready(recognizer)
         .await?
         .in_photo(&photo.id)
@@ -174,18 +171,14 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognis
             is_comparable: seen.is_some_and(|seen| seen.embedding.is_some()),
         })
     };
-    Ok(recognizer.read(read).await?.value)
+    recognizer.read(read).await
 }
 
 /// A square JPEG of a face.
 ///
 /// # Errors
 /// The photo is unknown, or has no preview.
-pub async fn picture(
-    recognizer: &Recognizer,
-    id: PhotoId,
-    area: Area,
-) -> Result<Bytes, LibraryError> {
+pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result<Bytes> {
     let photo = photo::photo(recognizer, id).await?.value.what;
     let turned = Adjustments {
         turns: photo.adjustments.turns,
@@ -232,10 +225,8 @@ pub async fn picture(
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn birthdays(
-    recognizer: &Recognizer,
-) -> Result<BTreeMap<String, Birthday>, LibraryError> {
-    Ok(recognizer.read(|view| Ok(view.birthdays()?)).await?.value)
+pub async fn birthdays(recognizer: &Recognizer) -> Result<BTreeMap<String, Birthday>> {
+    recognizer.read(|view| Ok(view.birthdays()?)).await
 }
 
 /// Sets or removes a person's birthday, given as `YYYY-MM-DD`.
@@ -246,11 +237,8 @@ pub async fn set_birthday(
     recognizer: &Recognizer,
     name: &str,
     day: Option<&str>,
-) -> Result<CommitState, LibraryError> {
-    let day: Option<Birthday> = day
-        .map(str::parse)
-        .transpose()
-        .map_err(LibraryError::BadSetting)?;
+) -> Result<CommitState> {
+    let day: Option<Birthday> = day.map(str::parse).transpose()?;
     let today = Timestamp::now()
         .to_zoned(settings::zone(recognizer, None))
         .date();
@@ -258,12 +246,7 @@ pub async fn set_birthday(
         return Err(LibraryError::BadSetting(SettingsError::Birthday));
     }
     let list = LabelKind::People;
-    let label = labels::known(
-        recognizer,
-        list,
-        list.label(name).map_err(LibraryError::BadLabel)?,
-    )
-    .await?;
+    let label = labels::known(recognizer, list, list.label(name)?).await?;
     if !labels::list(recognizer, list, false)
         .await?
         .value

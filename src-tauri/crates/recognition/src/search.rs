@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::Findings;
 use kinfolio_search::{Asked, Pattern, Query, Searchable};
 use kinfolio_vision::groups::Groups;
@@ -22,7 +22,7 @@ const ALIKE: f32 = 0.4;
 
 #[async_trait]
 impl Findings for Recognizer {
-    async fn add_to(&self, mut query: Query, text: &str) -> Result<Query, LibraryError> {
+    async fn add_to(&self, mut query: Query, text: &str) -> Result<Query> {
         let (mut is_asked, mut needs_groups) = (false, false);
         query.clone().recognise::<LibraryError>(&mut |asked| {
             is_asked = true;
@@ -74,7 +74,7 @@ fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {
         .collect()
 }
 
-fn of_things(state: &State, pattern: &Pattern<'_>) -> Result<Vec<PhotoId>, LibraryError> {
+fn of_things(state: &State, pattern: &Pattern<'_>) -> Result<Vec<PhotoId>> {
     if state.store.contents()?.current(Job::Things).is_none() {
         return Ok(Vec::new());
     }
@@ -101,11 +101,7 @@ fn of_things(state: &State, pattern: &Pattern<'_>) -> Result<Vec<PhotoId>, Libra
     })
 }
 
-fn matching(
-    state: &State,
-    job: Job,
-    is_meant: impl Fn(&Record) -> bool,
-) -> Result<Vec<PhotoId>, LibraryError> {
+fn matching(state: &State, job: Job, is_meant: impl Fn(&Record) -> bool) -> Result<Vec<PhotoId>> {
     let contents = state.store.contents()?;
     let records = contents
         .current(job)
@@ -117,7 +113,7 @@ fn matching(
         .collect())
 }
 
-fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>, LibraryError> {
+fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
     let contents = state.store.contents()?;
     let wanted = contents
         .record(Job::Things, &photo)
@@ -130,7 +126,7 @@ fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>, LibraryError> {
     ))
 }
 
-fn about(state: &State, text: &str) -> Result<Vec<PhotoId>, LibraryError> {
+fn about(state: &State, text: &str) -> Result<Vec<PhotoId>> {
     let (model, wanted, threshold) = state
         .models
         .describe(text)

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinfolio_catalog::View;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_vision::{Job, ModelId, VisionError};
 use parking_lot::Mutex;
 
@@ -61,14 +61,14 @@ pub struct JobStatus {
 ///
 /// # Errors
 /// The catalogue or the findings cannot be read.
-pub async fn status(recognizer: &Recognizer) -> Result<Status, LibraryError> {
+pub async fn status(recognizer: &Recognizer) -> Result<Status> {
     let here = recognizer.clone();
-    let status = recognizer.read(move |view| read(&here, view)).await?.value;
+    let status = recognizer.read(move |view| read(&here, view)).await?;
     recognizer.state.news.send_replace(());
     Ok(status)
 }
 
-fn read(recognizer: &Recognizer, view: &View) -> Result<Status, LibraryError> {
+fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
     let (state, on, devices) = (
         &recognizer.state,
         jobs(view.recognition()?),

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::files;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::{AppendLog, Cursor};
 use kinfolio_search::Searchable;
 use kinfolio_vision::{Findings, Job, ModelId};
@@ -138,7 +138,7 @@ impl Store {
         self.path("findings")
     }
 
-    pub(crate) fn contents(&self) -> Result<MappedMutexGuard<'_, Contents>, LibraryError> {
+    pub(crate) fn contents(&self) -> Result<MappedMutexGuard<'_, Contents>> {
         let mut contents = self.contents.lock();
         if contents.is_none() {
             *contents = Some(self.read()?);
@@ -146,7 +146,7 @@ impl Store {
         Ok(MutexGuard::map(contents, Option::get_or_insert_default))
     }
 
-    fn read(&self) -> Result<Contents, LibraryError> {
+    fn read(&self) -> Result<Contents> {
         let mut contents = Contents::default();
         let take = |bytes: &[u8]| {
             if let Some(record) = decode_one(bytes) {
@@ -160,10 +160,7 @@ impl Store {
         Ok(contents)
     }
 
-    fn with_log<T>(
-        &self,
-        work: impl FnOnce(&mut AppendLog) -> Result<T, LibraryError>,
-    ) -> Result<T, LibraryError> {
+    fn with_log<T>(&self, work: impl FnOnce(&mut AppendLog) -> Result<T>) -> Result<T> {
         drop(self.contents()?);
         self.log
             .lock()
@@ -171,14 +168,13 @@ impl Store {
             .map_or(Err(LibraryError::Closing), work)
     }
 
-    fn remove(&self, name: &str) -> Result<(), LibraryError> {
+    fn remove(&self, name: &str) -> Result<()> {
         let path = self.path(name);
-        files::ignore_missing(fs::remove_file(&path))
-            .map_err(|source| LibraryError::io("remove", &path, source))
+        files::ignore_missing(fs::remove_file(&path)).doing("remove", &path)
     }
 
     /// Stores those of the records that are new, durably.
-    pub(crate) fn add(&self, mut records: Vec<Record>) -> Result<(), LibraryError> {
+    pub(crate) fn add(&self, mut records: Vec<Record>) -> Result<()> {
         let _writing = self.writing.lock();
         let contents = self.contents()?;
         records.retain(|record| contents.wants(record));
@@ -196,7 +192,7 @@ impl Store {
     }
 
     /// Deletes the records of other jobs, now and from now on, and those of the `purged` photos.
-    pub(crate) fn keep_only(&self, jobs: &[Job], purged: &[PhotoId]) -> Result<(), LibraryError> {
+    pub(crate) fn keep_only(&self, jobs: &[Job], purged: &[PhotoId]) -> Result<()> {
         let _writing = self.writing.lock();
         let mut contents = self.contents()?;
         contents.jobs = Some(jobs.to_vec());
@@ -229,11 +225,7 @@ impl Store {
     }
 
     /// See [`AppendLog::after`].
-    pub(crate) fn after(
-        &self,
-        cursor: Cursor,
-        limit: u64,
-    ) -> Result<(Cursor, Vec<u8>, bool), LibraryError> {
+    pub(crate) fn after(&self, cursor: Cursor, limit: u64) -> Result<(Cursor, Vec<u8>, bool)> {
         let _writing = self.writing.lock();
         self.with_log(|log| log.after(cursor, limit))
     }

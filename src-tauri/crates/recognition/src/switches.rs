@@ -2,7 +2,7 @@
 
 use kinfolio_catalog::people::{Recognition, RecognitionChange};
 use kinfolio_catalog::{FeatureLevel, SettingsChange};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::submit::CommitState;
 use kinfolio_core::submit::record_settings;
@@ -35,7 +35,7 @@ pub(crate) fn jobs(on: Recognition) -> Vec<Job> {
 pub async fn switch(
     recognizer: &Recognizer,
     recognition: RecognitionChange,
-) -> Result<CommitState, LibraryError> {
+) -> Result<CommitState> {
     features::need(recognizer, FeatureLevel::RECOGNITION).await?;
     let state = record_settings(
         recognizer,

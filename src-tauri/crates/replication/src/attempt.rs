@@ -1,7 +1,7 @@
 //! One attempt to download the original or the previews of a photo in the background.
 
 use kinfolio_catalog::{DeviceId, PhotoId};
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::peers::within_reach;
 use kinfolio_photos::PreviewSize;
 
@@ -23,7 +23,7 @@ pub(crate) async fn previews(
     replication: &Replication,
     id: PhotoId,
     added_by: DeviceId,
-) -> Result<Came, LibraryError> {
+) -> Result<Came> {
     for size in [PreviewSize::Small, PreviewSize::Large] {
         match preview::fetch(replication, id, size, Some(added_by)).await {
             Ok(_) | Err(LibraryError::NoPreview { .. }) => {}
@@ -38,11 +38,8 @@ pub(crate) async fn previews(
 }
 
 /// Downloads a photo's original, and generates its previews if no device can send them.
-pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<Came, LibraryError> {
-    let found = replication
-        .read(move |catalog| Ok(catalog.photo(&id)?))
-        .await?;
-    let Some(photo) = found.value else {
+pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<Came> {
+    let Some(photo) = replication.find_photo(id).await? else {
         return Ok(Came::Not(None));
     };
     match fetch(replication, &photo).await {

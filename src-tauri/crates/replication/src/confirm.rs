@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt, stream};
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::safety::Places;
 use kinfolio_node::{DeviceId, FetchError, INSPECTED_MAX};
@@ -122,11 +122,7 @@ impl Confirmed {
     }
 
     /// Asks about these originals until the time for one round is over.
-    pub(crate) async fn ask(
-        &mut self,
-        replication: &Replication,
-        ids: Vec<PhotoId>,
-    ) -> Result<(), LibraryError> {
+    pub(crate) async fn ask(&mut self, replication: &Replication, ids: Vec<PhotoId>) -> Result<()> {
         if ids.is_empty() {
             return Ok(());
         }
@@ -161,7 +157,7 @@ impl Confirmed {
         &self,
         replication: &Replication,
         ids: &[PhotoId],
-    ) -> Result<BTreeSet<PhotoId>, LibraryError> {
+    ) -> Result<BTreeSet<PhotoId>> {
         let seen = ids.iter().filter(|id| self.holds(id));
         let seen = seen.filter_map(|id| Some((*id, self.seen.get(id)?.on.clone())));
         let seen: Vec<_> = seen.collect();
@@ -184,7 +180,7 @@ impl Confirmed {
             }
             Ok(standing)
         });
-        Ok(look.await?.value)
+        look.await
     }
 
     fn is_good(&mut self, id: PhotoId, on: Copy) {
@@ -192,11 +188,7 @@ impl Confirmed {
         self.seen.insert(id, Seen { at, on });
     }
 
-    async fn holders(
-        &self,
-        replication: &Replication,
-        ids: Vec<PhotoId>,
-    ) -> Result<Vec<Asked>, LibraryError> {
+    async fn holders(&self, replication: &Replication, ids: Vec<PhotoId>) -> Result<Vec<Asked>> {
         let places = Places::of(replication);
         let address = replication.backup_place().name();
         let look = replication.read(move |catalog| {
@@ -215,7 +207,7 @@ impl Confirmed {
             }
             Ok(asked)
         });
-        Ok(look.await?.value)
+        look.await
     }
 
     async fn ask_device(

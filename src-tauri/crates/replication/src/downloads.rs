@@ -14,7 +14,7 @@ use futures_util::{StreamExt, stream};
 use kinfolio_catalog::{Cursor, DeviceId, Height, Metadata, PhotoId, Placement, photos_added};
 use kinfolio_core::background::{self, Change, Errors, Next, Worker};
 use kinfolio_core::download_progress::DownloadProgress;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::replay::next_blocks;
 use kinfolio_core::settings::placement;
@@ -100,7 +100,7 @@ impl Worker<Replication> for Downloads {
     const ERRORS: Errors<Replication> = Errors::Log("cannot download what other devices added");
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::BackupDisk];
 
-    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+    async fn round(&mut self, replication: &Replication) -> Result<Next> {
         replication.after_first_photos().await;
         if self.what == DownloadKind::Originals && placement(replication) != Placement::All {
             // Files that are dropped in the meantime may belong to blocks below the mark.
@@ -163,11 +163,7 @@ impl Downloads {
 
     /// Checks the blocks up to `height` and downloads the missing files that are available. Returns
     /// whether more blocks can be checked now.
-    async fn go_on(
-        &mut self,
-        replication: &Replication,
-        height: Height,
-    ) -> Result<bool, LibraryError> {
+    async fn go_on(&mut self, replication: &Replication, height: Height) -> Result<bool> {
         let before = self.looked_at;
         self.look(replication, height).await?;
         let has_more_pending = self.look_at_pending(replication).await?;
@@ -193,11 +189,7 @@ impl Downloads {
 
     /// Searches the blocks up to `height` for photos whose files are missing here. Stops at a block
     /// that does not build on the blocks checked before.
-    async fn look(
-        &mut self,
-        replication: &Replication,
-        height: Height,
-    ) -> Result<(), LibraryError> {
+    async fn look(&mut self, replication: &Replication, height: Height) -> Result<()> {
         while self.looked_at < height && self.missing.len() < MISSING_MAX {
             let (here, what, from) = (replication.clone(), self.what, self.looked_at + 1);
             let mut below = self.looked_at_hash;
@@ -241,7 +233,7 @@ impl Downloads {
     }
 
     /// Purged photos are not downloaded.
-    async fn forget_purged(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn forget_purged(&mut self, replication: &Replication) -> Result<()> {
         let ids: Vec<_> = self.missing.keys().copied().collect();
         let purged = replication.read(move |catalog| {
             let mut purged = Vec::new();
@@ -252,7 +244,7 @@ impl Downloads {
             }
             Ok(purged)
         });
-        for id in purged.await?.value {
+        for id in purged.await? {
             self.missing.remove(&id);
         }
         Ok(())
@@ -276,7 +268,7 @@ impl Downloads {
     }
 
     /// Downloads the missing files that are available.
-    async fn fetch(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn fetch(&mut self, replication: &Replication) -> Result<()> {
         let unavailable = self.unavailable(replication).await?;
         // The latest photos first, because people look at those.
         let wanted = self
@@ -367,20 +359,13 @@ fn is_cut_off(replication: &Replication) -> bool {
 
 /// Records that this device holds the originals that the blocks from `from` to `to` added, and
 /// those that it had reported as dropped.
-async fn record_all(
-    replication: &Replication,
-    from: Height,
-    to: Height,
-) -> Result<(), LibraryError> {
+async fn record_all(replication: &Replication, from: Height, to: Height) -> Result<()> {
     let here = replication.device();
     let absent = replication.read(move |catalog| Ok(catalog.absent(here)?));
     let mut back = Vec::new();
-    for id in absent.await?.value {
+    for id in absent.await? {
         // A damaged file may be there as well.
-        let found = replication
-            .read(move |catalog| Ok(catalog.photo(&id)?))
-            .await?;
-        if let Some(photo) = found.value
+        if let Some(photo) = replication.find_photo(id).await?
             && is_whole(replication, &photo).await?
         {
             back.push(id);

@@ -1,9 +1,9 @@
 //! Serves files to other devices: any original or preview that this device holds, and the catalogue
 //! for a new device.
 
+use std::io;
 use std::sync::Arc;
 use std::time::Instant;
-use std::{fmt, io};
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;

@@ -15,7 +15,7 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream, FuturesUnordered};
 use futures_util::{FutureExt, Stream, StreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::peers::{FileKind, PIECE_TIME_MAX, out_of_reach, within_reach};
 use kinfolio_node::{DeviceId, FetchError};
 use parking_lot::Mutex;
@@ -53,7 +53,7 @@ pub(crate) fn sources(replication: &Replication, photo: &Photo) -> Vec<Source> {
 type Pieces = BoxStream<'static, io::Result<Bytes>>;
 
 /// The answer of a source: the pieces, or `None` if it does not hold the original.
-type Answer = Result<Option<Pieces>, LibraryError>;
+type Answer = Result<Option<Pieces>>;
 
 /// An original that is being downloaded.
 pub(crate) struct Incoming {
@@ -107,7 +107,7 @@ impl Incoming {
     }
 
     /// Opens the original at the first remaining source that answers.
-    pub(crate) async fn find(&mut self) -> Result<(), LibraryError> {
+    pub(crate) async fn find(&mut self) -> Result<()> {
         let mut asked = FuturesUnordered::new();
         let mut under_way = Vec::new();
         let mut trouble = None;

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_photos::OriginalError;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
@@ -25,7 +25,7 @@ const PIECES_AHEAD: usize = 16;
 /// # Errors
 /// [`LibraryError::OriginalMissing`] if no reachable device has a good copy; or it cannot be
 /// stored.
-pub(crate) async fn fetch(replication: &Replication, photo: &Photo) -> Result<(), LibraryError> {
+pub(crate) async fn fetch(replication: &Replication, photo: &Photo) -> Result<()> {
     match claim(replication, photo.id, false).await {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
@@ -36,14 +36,14 @@ pub(crate) async fn fetch(replication: &Replication, photo: &Photo) -> Result<()
 ///
 /// # Errors
 /// Same as [`fetch`].
-pub(crate) async fn replace(replication: &Replication, photo: &Photo) -> Result<(), LibraryError> {
+pub(crate) async fn replace(replication: &Replication, photo: &Photo) -> Result<()> {
     match claim(replication, photo.id, true).await {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
     }
 }
 
-async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<(), LibraryError> {
+async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<()> {
     let replication = &claim.replication;
     let mut sources = sources(replication, photo);
     let mut damaged = None;
@@ -105,7 +105,7 @@ fn request_check(replication: &Replication, id: PhotoId, givers: &[Source]) {
 pub(crate) async fn stream(
     replication: &Replication,
     photo: &Photo,
-) -> Result<BoxStream<'static, io::Result<Bytes>>, LibraryError> {
+) -> Result<BoxStream<'static, io::Result<Bytes>>> {
     let Some(claim) = claim(replication, photo.id, false).await else {
         let opened = replication.originals().open_range(&photo.id, None).await;
         let opened = opened.map_err(|error| replication.original_error(error))?;
@@ -180,7 +180,7 @@ async fn store(
     replication: &Replication,
     id: PhotoId,
     pieces: impl Stream<Item = io::Result<Bytes>> + Send,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let stored = replication.originals().put_stream_as(id, pieces).await;
     let stored = stored.map_err(|error| match error {
         OriginalError::Upload { reason } => LibraryError::NotFetched { id, reason },
@@ -191,7 +191,7 @@ async fn store(
         let renew = move || {
             let root = here.layout().root();
             let removed = here.converted_videos().remove(&stored.id);
-            removed.map_err(|error| LibraryError::io("delete the video in", root, error))?;
+            removed.doing("delete the video in", root)?;
             // They may show the damage.
             let removed = here.previews().remove(&stored.id);
             removed.map_err(|error| preview_error(root, error))

@@ -23,7 +23,7 @@ use futures_util::{StreamExt, stream};
 use kinfolio_catalog::{CopyLocations, Cursor, PhotoId, Placement};
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::CommitState;
 use tokio::time::sleep;
@@ -73,7 +73,7 @@ impl Worker<Replication> for KeptOriginals {
     // A backup disk that was just connected may hold originals that can be deleted here.
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::BackupDisk];
 
-    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+    async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let placement = placement(replication);
         if placement == Placement::All {
             return Ok(Next::Done);
@@ -98,11 +98,7 @@ impl Worker<Replication> for KeptOriginals {
 }
 
 impl KeptOriginals {
-    async fn update(
-        &mut self,
-        replication: &Replication,
-        placement: Placement,
-    ) -> Result<(), LibraryError> {
+    async fn update(&mut self, replication: &Replication, placement: Placement) -> Result<()> {
         self.look(replication, placement).await?;
         self.fetch(replication).await?;
         self.hash(replication).await?;
@@ -118,11 +114,7 @@ impl KeptOriginals {
     }
 
     /// Picks up what has changed since the last round.
-    async fn look(
-        &mut self,
-        replication: &Replication,
-        placement: Placement,
-    ) -> Result<(), LibraryError> {
+    async fn look(&mut self, replication: &Replication, placement: Placement) -> Result<()> {
         self.looked_at_all.get_or_insert_with(Instant::now);
         loop {
             let (changed, seen) = changed_since(replication, self.seen).await?;
@@ -154,7 +146,7 @@ impl KeptOriginals {
         }
     }
 
-    async fn fetch(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn fetch(&mut self, replication: &Replication) -> Result<()> {
         let wanted: Vec<_> = self.missing.iter().copied().collect();
         let fetched = wanted
             .into_iter()
@@ -170,12 +162,9 @@ impl KeptOriginals {
     }
 
     /// Hashes the files found here.
-    async fn hash(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn hash(&mut self, replication: &Replication) -> Result<()> {
         for id in std::mem::take(&mut self.found) {
-            let found = replication
-                .read(move |catalog| Ok(catalog.photo(&id)?))
-                .await?;
-            match found.value {
+            match replication.find_photo(id).await? {
                 Some(photo) if is_whole(replication, &photo).await? => {
                     self.unreported.insert(id);
                 }
@@ -188,7 +177,7 @@ impl KeptOriginals {
 
     /// Has other copies of the surplus originals checked. Originals without another known copy
     /// stay, and the ledger records that they are here.
-    async fn confirm(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn confirm(&mut self, replication: &Replication) -> Result<()> {
         self.confirmed.look_around(replication);
         let due = self.surplus.iter().copied();
         let due: Vec<_> = due.filter(|id| self.confirmed.is_due(id)).collect();
@@ -223,7 +212,7 @@ impl KeptOriginals {
     }
 
     /// Records in the ledger what has arrived.
-    async fn tell(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn tell(&mut self, replication: &Replication) -> Result<()> {
         let unreported = self.unreported.iter().copied();
         let held: Vec<_> = unreported.filter(|id| is_here(replication, id)).collect();
         record(replication, &held, &[]).await?;
@@ -233,7 +222,7 @@ impl KeptOriginals {
 
     /// Deletes the originals that nobody relies on any more, and announces the next drops. Returns
     /// whether those are in the ledger.
-    async fn release(&mut self, replication: &Replication) -> Result<bool, LibraryError> {
+    async fn release(&mut self, replication: &Replication) -> Result<bool> {
         // This device's last entries may not be decided yet.
         self.hindered = !self.surplus.is_empty() && replication.node().status().pending > 0;
         if self.surplus.is_empty() || self.hindered {
@@ -274,7 +263,7 @@ impl KeptOriginals {
         Ok(record(replication, &[], &dropped).await? == CommitState::Committed)
     }
 
-    async fn delete(&mut self, replication: &Replication, id: PhotoId) -> Result<(), LibraryError> {
+    async fn delete(&mut self, replication: &Replication, id: PhotoId) -> Result<()> {
         if !replication.claims().take(id) {
             self.hindered = true;
             return Ok(());
@@ -295,11 +284,11 @@ impl KeptOriginals {
 async fn copy_locations(
     replication: &Replication,
     ids: Vec<PhotoId>,
-) -> Result<Vec<(PhotoId, CopyLocations)>, LibraryError> {
+) -> Result<Vec<(PhotoId, CopyLocations)>> {
     let here = replication.device();
     let found =
         replication.read(move |catalog| Ok(catalog.snapshot().copy_locations(&ids, here)?));
-    Ok(found.await?.value)
+    found.await
 }
 
 fn is_here(replication: &Replication, id: &PhotoId) -> bool {

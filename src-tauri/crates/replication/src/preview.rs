@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::error::{LibraryError, Result, preview_error};
 use kinfolio_core::peers::{FileKind, others, read_whole, within_reach};
 use kinfolio_core::photo::is_stored;
 use kinfolio_node::{DeviceId, FetchError};
@@ -33,7 +33,7 @@ pub(crate) async fn fetch(
     id: PhotoId,
     size: PreviewSize,
     added_by: Option<DeviceId>,
-) -> Result<Bytes, LibraryError> {
+) -> Result<Bytes> {
     let made = make(replication, id, size).await;
     let Err(LibraryError::OriginalMissing { .. }) = made else {
         return made;
@@ -54,11 +54,7 @@ pub(crate) async fn fetch(
 }
 
 /// The local preview, or one generated from the local original.
-async fn make(
-    replication: &Replication,
-    id: PhotoId,
-    size: PreviewSize,
-) -> Result<Bytes, LibraryError> {
+async fn make(replication: &Replication, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
     let here = replication.clone();
     let make = move || {
         let failed = |error| preview_error(here.layout().root(), error);
@@ -81,7 +77,7 @@ async fn fetch_from_devices(
     id: PhotoId,
     size: PreviewSize,
     added_by: Option<DeviceId>,
-) -> Result<Fetched, LibraryError> {
+) -> Result<Fetched> {
     let kind = match size {
         PreviewSize::Small => FileKind::Preview256,
         PreviewSize::Large => FileKind::Preview1080,

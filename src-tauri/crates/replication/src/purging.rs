@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{Height, PhotoAdded, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::{LibraryError, preview_error};
+use kinfolio_core::error::{IoContext, Result, preview_error};
 use kinfolio_core::pending;
 use kinfolio_core::purge_conflict::{add_again, is_wanted};
 use kinfolio_photos::original_check;
@@ -33,13 +33,13 @@ impl Worker<Replication> for Purging {
     const ERRORS: Errors<Replication> = Errors::Log("cannot delete purged originals yet");
     const CHANGES: &'static [Change] = &[Change::Catalogue];
 
-    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+    async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let seen = self.seen;
         let look = replication.read(move |catalog| {
             let catalog = catalog.snapshot();
             Ok((catalog.purged_since(seen)?, catalog.height()))
         });
-        let (purged, height) = look.await?.value;
+        let (purged, height) = look.await?;
         self.left.extend(purged);
         self.seen = height;
         if !self.left.is_empty() && !pending::has_heard_all(replication).await? {
@@ -70,7 +70,7 @@ enum PurgeDecision {
 }
 
 /// Deletes the original and the previews of one photo. Returns whether this is complete.
-async fn delete(replication: &Replication, id: PhotoId) -> Result<bool, LibraryError> {
+async fn delete(replication: &Replication, id: PhotoId) -> Result<bool> {
     // Edits that are still unknown here may need the photo.
     if replication.shown().lacks_pending() || !replication.claims().take(id) {
         return Ok(false);
@@ -99,9 +99,7 @@ async fn delete(replication: &Replication, id: PhotoId) -> Result<bool, LibraryE
         let removed = here.previews().remove(&id);
         removed.map_err(|error| preview_error(here.layout().root(), error))?;
         let video = here.converted_videos().remove(&id);
-        video.map_err(|error| {
-            LibraryError::io("delete the video in", here.layout().root(), error)
-        })?;
+        video.doing("delete the video in", here.layout().root())?;
         Ok(PurgeDecision::Settled)
     });
     let settled = match decided.await {

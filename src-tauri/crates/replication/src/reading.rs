@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_photos::PreviewSize;
@@ -24,7 +24,7 @@ pub async fn original(
     replication: &Replication,
     photo: &Photo,
     range: Option<Range<u64>>,
-) -> Result<BoxStream<'static, io::Result<Bytes>>, LibraryError> {
+) -> Result<BoxStream<'static, io::Result<Bytes>>> {
     if photo.purged {
         return Err(LibraryError::Purged { id: photo.id });
     }
@@ -62,11 +62,7 @@ pub async fn original(
 /// # Errors
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
 /// [`LibraryError::OriginalMissing`].
-pub async fn preview(
-    replication: &Replication,
-    id: PhotoId,
-    size: PreviewSize,
-) -> Result<Bytes, LibraryError> {
+pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
     let found = crate::preview::fetch(replication, id, size, None).await;
     let Err(missing) = found else {
         return found;
@@ -78,11 +74,9 @@ pub async fn preview(
     if !is_sought || is_stored(replication, id) {
         return Err(missing);
     }
-    let photo = replication
-        .read(move |catalog| Ok(catalog.photo(&id)?))
-        .await?;
+    let photo = replication.find_photo(id).await?;
     let shows = |photo: &Photo| !photo.purged && !photo.metadata.thumbhash.is_empty();
-    let Some(photo) = photo.value.filter(shows) else {
+    let Some(photo) = photo.filter(shows) else {
         return Err(missing);
     };
     replication.state.recently_used.note(id);
@@ -91,7 +85,7 @@ pub async fn preview(
 }
 
 /// Makes sure that an intact original is on this device.
-pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<(), LibraryError> {
+pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<()> {
     if is_stored(replication, photo.id) {
         return repair::ensure_intact(replication, photo).await;
     }
@@ -101,31 +95,23 @@ pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<
 
 #[async_trait]
 impl PhotoFiles for Replication {
-    async fn original(
-        &self,
-        photo: &Photo,
-        range: Option<Range<u64>>,
-    ) -> Result<ByteStream, LibraryError> {
+    async fn original(&self, photo: &Photo, range: Option<Range<u64>>) -> Result<ByteStream> {
         original(self, photo, range).await
     }
 
-    async fn fetch_original(&self, photo: &Photo) -> Result<(), LibraryError> {
+    async fn fetch_original(&self, photo: &Photo) -> Result<()> {
         fetch_original(self, photo).await
     }
 
-    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool, LibraryError> {
+    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool> {
         repair::repair_if_damaged(self, id).await
     }
 
-    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes, LibraryError> {
+    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
         preview(self, id, size).await
     }
 
-    async fn available_preview(
-        &self,
-        id: PhotoId,
-        size: PreviewSize,
-    ) -> Result<Bytes, LibraryError> {
+    async fn available_preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
         crate::preview::fetch(self, id, size, None).await
     }
 }

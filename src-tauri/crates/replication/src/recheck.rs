@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{LibraryEdit, Photo, PhotoId, Placement};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_core::suspect_copies::DOUBTS_MAX;
@@ -46,7 +46,7 @@ impl Worker<Replication> for Repairing {
     /// Until then, the other devices are usually reachable.
     const DELAY: Duration = Duration::from_secs(2);
 
-    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+    async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let open = match &mut self.open {
             Some(open) => open,
             None => self.open.insert(Named {
@@ -68,25 +68,25 @@ impl Worker<Replication> for Repairing {
 }
 
 /// Originals that this device recently recorded as lost but should hold. They are tried again.
-async fn lost_before(replication: &Replication) -> Result<BTreeSet<PhotoId>, LibraryError> {
+async fn lost_before(replication: &Replication) -> Result<BTreeSet<PhotoId>> {
     if placement(replication) != Placement::All {
         return Ok(BTreeSet::new());
     }
     let here = replication.device();
     let absent = replication.read(move |catalog| Ok(catalog.absent(here)?));
-    Ok(absent.await?.value.into_iter().take(DOUBTS_MAX).collect())
+    Ok(absent.await?.into_iter().take(DOUBTS_MAX).collect())
 }
 
 impl Named {
     /// Checks all reported copies. Those that remain must be tried again.
-    async fn settle(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn settle(&mut self, replication: &Replication) -> Result<()> {
         let here = self.settle_here(replication).await;
         let bucket = self.settle_bucket(replication).await;
         here.and(bucket)
     }
 
     /// Repairs the originals that this device should hold, or records them as lost.
-    async fn settle_here(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn settle_here(&mut self, replication: &Replication) -> Result<()> {
         let (mut lost, mut back) = (Vec::new(), Vec::new());
         for id in self.here.clone() {
             let Some((photo, held)) = look_up(replication, id).await? else {
@@ -136,7 +136,7 @@ impl Named {
     }
 
     /// Records originals as lost in the bucket if two checks agree.
-    async fn settle_bucket(&mut self, replication: &Replication) -> Result<(), LibraryError> {
+    async fn settle_bucket(&mut self, replication: &Replication) -> Result<()> {
         let Some(address) = replication.backup_place().name() else {
             self.bucket.clear();
             return Ok(());
@@ -150,10 +150,7 @@ impl Named {
                 tokio::time::sleep(LOOK_AGAIN).await;
             }
             for id in self.bucket.clone() {
-                let stored = replication
-                    .read(move |view| Ok(view.stored(&id)?))
-                    .await?
-                    .value;
+                let stored = replication.read(move |view| Ok(view.stored(&id)?)).await?;
                 let stored = stored.iter().any(|(name, _)| *name == address);
                 let known = look_up(replication, id).await?.filter(|_| stored);
                 let lacks = match known {
@@ -181,24 +178,18 @@ impl Named {
 }
 
 /// A photo that was not purged, and whether this device is known to hold its original.
-async fn look_up(
-    replication: &Replication,
-    id: PhotoId,
-) -> Result<Option<(Photo, bool)>, LibraryError> {
+async fn look_up(replication: &Replication, id: PhotoId) -> Result<Option<(Photo, bool)>> {
     let here = replication.device();
     let found = replication.read(move |catalog| {
         let photo = catalog.photo(&id)?.filter(|photo| !photo.purged);
         let holders = catalog.holders(&id, &[here])?;
         Ok(photo.map(|photo| (photo, !holders.is_empty())))
     });
-    Ok(found.await?.value)
+    found.await
 }
 
 /// Whether an original is here and its hash is right.
-pub(crate) async fn is_whole(
-    replication: &Replication,
-    photo: &Photo,
-) -> Result<bool, LibraryError> {
+pub(crate) async fn is_whole(replication: &Replication, photo: &Photo) -> Result<bool> {
     let (here, id, size) = (replication.clone(), photo.id, photo.size);
     let inspect = move || Ok(original_check::inspect(here.originals(), id, size).is_none());
     replication.blocking(inspect).await
@@ -209,7 +200,7 @@ async fn record_lost(
     replication: &Replication,
     lost: &[PhotoId],
     bucket: Option<String>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     for part in lost.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
             originals: part.to_vec(),

@@ -2,7 +2,7 @@
 
 use kinfolio_catalog::{CopyLocations, Cursor, LibraryEdit, PhotoId};
 use kinfolio_common::now_ms;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::submit::{CommitState, PHOTOS_PER_PAYLOAD, send};
 
 use crate::Replication;
@@ -15,7 +15,7 @@ pub(crate) async fn record(
     replication: &Replication,
     held: &[PhotoId],
     dropped: &[PhotoId],
-) -> Result<CommitState, LibraryError> {
+) -> Result<CommitState> {
     replication.backup.note_arrived(held.len() as u64);
     let verified_ms = now_ms();
     let edit = |held: &[PhotoId], dropped: &[PhotoId]| LibraryEdit::Kept {
@@ -35,9 +35,7 @@ pub(crate) async fn record(
 }
 
 /// Every photo in the ledger, and where its original is.
-pub(crate) async fn all(
-    replication: &Replication,
-) -> Result<Vec<(PhotoId, CopyLocations)>, LibraryError> {
+pub(crate) async fn all(replication: &Replication) -> Result<Vec<(PhotoId, CopyLocations)>> {
     let mut all = Vec::new();
     let mut seen = Cursor::default();
     loop {
@@ -53,11 +51,11 @@ pub(crate) async fn all(
 pub(crate) async fn changed_since(
     replication: &Replication,
     from: Cursor,
-) -> Result<(Vec<(PhotoId, CopyLocations)>, Cursor), LibraryError> {
+) -> Result<(Vec<(PhotoId, CopyLocations)>, Cursor)> {
     let here = replication.device();
     let look = replication.read(move |catalog| {
         let (ids, upto) = catalog.changes(from, LOOK_MAX)?;
         Ok((catalog.copy_locations(&ids, here)?, upto))
     });
-    Ok(look.await?.value)
+    look.await
 }

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{Kind, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::{Code, LibraryError, preview_error};
+use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_photos::{OriginalError, PreviewError, PreviewSize, Renewed};
 
 use crate::{Replication, preview};
@@ -27,13 +27,13 @@ impl Worker<Replication> for RenewingPreviews {
     const COLLECT: Duration = Duration::from_secs(60);
     const DELAY: Duration = Duration::from_secs(15);
 
-    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+    async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let after = self.done.or_else(|| replication.previews().renewed_to());
         let page = replication.read(move |view| {
             let (ids, done) = view.snapshot().changed_since(after, PAGE)?;
             Ok((ids, done, done == view.height()))
         });
-        let (ids, done, is_all) = page.await?.value;
+        let (ids, done, is_all) = page.await?;
         for id in ids {
             renew(replication, id).await?;
         }
@@ -49,7 +49,7 @@ impl Worker<Replication> for RenewingPreviews {
     }
 }
 
-async fn renew(replication: &Replication, id: PhotoId) -> Result<(), LibraryError> {
+async fn renew(replication: &Replication, id: PhotoId) -> Result<()> {
     let here = replication.clone();
     let began = Instant::now();
     let renewed = replication.blocking(move || {

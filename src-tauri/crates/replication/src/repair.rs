@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
 use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_photos::original_check::{self, OriginalFault};
 
 use crate::Replication;
@@ -28,10 +28,7 @@ pub(crate) fn is_hashed_first(photo: &Photo) -> bool {
 ///
 /// # Errors
 /// It is damaged, and no other copy is available.
-pub(crate) async fn ensure_intact(
-    replication: &Replication,
-    photo: &Photo,
-) -> Result<(), LibraryError> {
+pub(crate) async fn ensure_intact(replication: &Replication, photo: &Photo) -> Result<()> {
     match fault(replication, photo.id, photo.size).await? {
         None => Ok(()),
         Some(fault) => {
@@ -42,11 +39,7 @@ pub(crate) async fn ensure_intact(
 }
 
 /// What is wrong with an original on this device.
-async fn fault(
-    replication: &Replication,
-    id: PhotoId,
-    size: u64,
-) -> Result<Option<String>, LibraryError> {
+async fn fault(replication: &Replication, id: PhotoId, size: u64) -> Result<Option<String>> {
     let here = replication.clone();
     let look = move || {
         let fault = match size <= HASHED_FIRST_BYTES_MAX {
@@ -68,7 +61,7 @@ fn text(fault: &OriginalFault) -> String {
     }
 }
 
-async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result<(), LibraryError> {
+async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result<()> {
     let (id, name) = (photo.id, &photo.name);
     match replace(replication, photo).await {
         Ok(()) => {
@@ -88,23 +81,14 @@ async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result
 }
 
 /// Downloads an original again if it turns out to be damaged. Returns whether that helped.
-pub(crate) async fn repair_if_damaged(
-    replication: &Replication,
-    id: PhotoId,
-) -> Result<bool, LibraryError> {
+pub(crate) async fn repair_if_damaged(replication: &Replication, id: PhotoId) -> Result<bool> {
     let repaired = repair_now(replication, id).await;
     repaired.inspect_err(|_| replication.suspect_copies().here(id))
 }
 
 /// Like `repair_if_damaged`, for an original that is already suspected to be damaged.
-pub(crate) async fn repair_now(
-    replication: &Replication,
-    id: PhotoId,
-) -> Result<bool, LibraryError> {
-    let found = replication
-        .read(move |catalog| Ok(catalog.photo(&id)?))
-        .await?;
-    let Some(photo) = found.value else {
+pub(crate) async fn repair_now(replication: &Replication, id: PhotoId) -> Result<bool> {
+    let Some(photo) = replication.find_photo(id).await? else {
         return Ok(false);
     };
     let here = replication.clone();

@@ -15,7 +15,7 @@ use std::time::Duration;
 use kinfolio_catalog::{Cursor, Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{self, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo;
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::send;
@@ -59,7 +59,7 @@ impl Worker<Replication> for Pass {
     /// So that it does not slow down the start.
     const DELAY: Duration = Duration::from_secs(5);
 
-    async fn round(&mut self, replication: &Replication) -> Result<Next, LibraryError> {
+    async fn round(&mut self, replication: &Replication) -> Result<Next> {
         if self.is_due(now_ms(), settings(replication).scrub_every) {
             go_on(replication, self).await?;
         }
@@ -68,7 +68,7 @@ impl Worker<Replication> for Pass {
 }
 
 /// Starts or continues a pass and runs it to its end.
-async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<(), LibraryError> {
+async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
     let here = replication.clone();
     replication
         .blocking(move || here.backup.request_scrub())
@@ -98,7 +98,7 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<(), Library
     }
     let pending =
         replication.read(|view| Ok(view.pending_changes(Cursor::default(), usize::MAX)?.0));
-    for id in pending.await?.value {
+    for id in pending.await? {
         look_at(replication, pass, id, None).await?;
     }
     if replication.belongs() {
@@ -122,11 +122,11 @@ async fn look_at(
     pass: &mut Pass,
     id: PhotoId,
     height: Option<Height>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let found = replication
-        .read(move |catalog| Ok(catalog.photo(&id)?))
-        .await?;
-    let found = found.value.filter(|photo| photo.block == height);
+        .find_photo(id)
+        .await?
+        .filter(|photo| photo.block == height);
     let Some(photo) = found.filter(|photo| !photo.purged) else {
         return Ok(());
     };
@@ -158,7 +158,7 @@ async fn repair(
     pass: &mut Pass,
     photo: &Photo,
     fault: &str,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let (id, name) = (photo.id, &photo.name);
     match original::replace(replication, photo).await {
         Ok(()) => {
@@ -179,7 +179,7 @@ async fn look_at_preview(
     pass: &mut Pass,
     id: PhotoId,
     size: PreviewSize,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let here = replication.clone();
     let look = move || {
         let there = here.previews().path(&id, size).is_file();
@@ -195,7 +195,7 @@ async fn look_at_preview(
 
 /// Records at the end of a pass which originals are here: all except some, or, on a device that
 /// does not keep all, a list of them.
-async fn record_present(replication: &Replication, pass: &Pass) -> Result<(), LibraryError> {
+async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
     let _held = replication.state.copies_lock.lock().await;
     let partial = settings::placement(replication) != Placement::All;
     let missing: BTreeSet<_> = pass.missing().into_iter().collect();
@@ -227,7 +227,7 @@ async fn record_missing(
     replication: &Replication,
     height: Height,
     missing: &[PhotoId],
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let verified_ms = now_ms();
     for part in missing.chunks(MISSING_PER_EDIT) {
         let edit = LibraryEdit::Verified {
@@ -249,7 +249,7 @@ pub(crate) async fn record(
     from: Height,
     height: Height,
     missing: &[PhotoId],
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     let verified_ms = now_ms();
     let mut parts = missing.chunks(MISSING_PER_EDIT);
     let first = parts.next().unwrap_or_default();

@@ -56,8 +56,6 @@ impl Token {
     }
 }
 
-/// Keeps the secret out of logs.
-
 /// Writes entries into the ledger.
 pub trait Entries: fmt::Debug + Send + Sync + 'static {
     /// Accepts entries in order, without waiting. Each one is answered exactly once through

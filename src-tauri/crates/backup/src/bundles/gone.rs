@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kinfolio_bucket::Bucket;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::pending::{self, Finding};
 use kinfolio_core::shown;
 use kinfolio_node::{DeviceId, EditRange, Holding, Intake, Node};
@@ -41,11 +41,7 @@ pub(super) fn late_changes(
 ///
 /// # Errors
 /// There is no backup, it cannot be read, or the ledger cannot write.
-pub async fn settle_late_changes(
-    backup: &Backup,
-    device: DeviceId,
-    accepts: bool,
-) -> Result<bool, LibraryError> {
+pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: bool) -> Result<bool> {
     let bucket = backup.link().open().await.ok_or(BackupError::NoBucket)??;
     let mut bundles = backup.state.bundles.lock().await;
     bundles.fetch(backup, &bucket).await?;
@@ -98,7 +94,7 @@ async fn take_all_of(
     backup: &Backup,
     bucket: &Bucket,
     is_wanted: impl Fn(&EditRange, Holding) -> bool,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     pending::take(
         backup.node(),
         &InBucket(bucket),
@@ -116,26 +112,13 @@ pub(crate) async fn take_for_restore(
     node: &Node,
     bucket: &Bucket,
     names: &BTreeMap<DeviceId, String>,
-) -> Result<Vec<String>, LibraryError> {
+) -> Result<Vec<String>> {
     let mut listing = list(bucket).await?;
+    let source = &InBucket(bucket);
     let is_new = |_: &EditRange, holding| holding == Holding::Missing;
-    pending::take(
-        node,
-        &InBucket(bucket),
-        &mut listing,
-        Intake::InOrder,
-        is_new,
-    )
-    .await?;
+    pending::take(node, source, &mut listing, Intake::InOrder, is_new).await?;
     let in_order = listing.clone();
-    pending::take(
-        node,
-        &InBucket(bucket),
-        &mut listing,
-        Intake::Everything,
-        is_new,
-    )
-    .await?;
+    pending::take(node, source, &mut listing, Intake::Everything, is_new).await?;
     let holdings = node
         .holding(listing.keys().map(|(range, _)| *range).collect())
         .await;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use kinfolio_bucket::{Address, Bucket, BucketError};
 use kinfolio_common::platform::is_same_file_system;
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 
 use super::Link;
 use crate::error::as_bucket_error;
@@ -23,7 +23,7 @@ pub(super) fn folder_of(url: &str) -> Option<PathBuf> {
 impl Link {
     /// The bucket at the address that is set. If that folder is not here, one with the household's marker takes its
     /// place: the one that this device used last, or the same folder on another connected disk.
-    pub(super) async fn find(&self, url: &str) -> Result<Opened, LibraryError> {
+    pub(super) async fn find(&self, url: &str) -> Result<Opened> {
         let mut error = match self.recognised(url).await {
             Err(error) if self.environment.is_none() => error,
             opened => return opened,
@@ -55,7 +55,7 @@ impl Link {
         Err(error)
     }
 
-    async fn recognised(&self, url: &str) -> Result<Opened, LibraryError> {
+    async fn recognised(&self, url: &str) -> Result<Opened> {
         let (bucket, wrong) = self.unlocked(url).await?;
         match bucket.is_folder() {
             true => Ok((self.household.recognise(bucket).await?, wrong)),

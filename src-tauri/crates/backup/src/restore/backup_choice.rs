@@ -6,7 +6,7 @@ use std::path::Path;
 use kinfolio_bucket::Bucket;
 use kinfolio_catalog::{LibraryEdit, SettingsChange, library_edits};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::send;
 use kinfolio_node::{Node, Positions};
 
@@ -14,7 +14,7 @@ use crate::Backup;
 use crate::local::LocalFile;
 
 /// Saves this bucket as the backup of the library in `root`, if a pending edit has chosen a backup.
-pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket) -> Result<(), LibraryError> {
+pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket) -> Result<()> {
     let chooses = |edit| matches!(edit, LibraryEdit::Settings(change) if change.bucket.is_some());
     for stored in node
         .waiting(Positions::new())
@@ -40,7 +40,7 @@ impl Worker<Backup> for RecordingBackupChoice {
     const ERRORS: Errors<Backup> = Errors::Log("cannot make the restored backup the household's");
     const CHANGES: &'static [Change] = &[Change::Household];
 
-    async fn round(&mut self, backup: &Backup) -> Result<Next, LibraryError> {
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let _alone = backup.state.choosing.lock().await;
         if let Some((address, is_encrypted)) = backup.link().local().get().restored_from
             && backup.may_record()
@@ -52,10 +52,7 @@ impl Worker<Backup> for RecordingBackupChoice {
             };
             send(
                 backup,
-                vec![
-                    LibraryEdit::Settings(change.checked().map_err(LibraryError::BadSetting)?)
-                        .encode(),
-                ],
+                vec![LibraryEdit::Settings(change.checked()?).encode()],
             )
             .await?;
             backup

@@ -8,7 +8,7 @@ use futures_util::TryStreamExt;
 use kinfolio_bucket::Bucket;
 use kinfolio_catalog::{Catalog, CheckpointError};
 use kinfolio_core::checkpoint::receive;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{HouseholdId, RestoredBlocks};
 use kinfolio_search::Index;
@@ -39,7 +39,7 @@ pub(super) async fn make(
     bucket: &Bucket,
     taken: &RestoredBlocks,
     mut come: watch::Receiver<Come>,
-) -> Result<Made, LibraryError> {
+) -> Result<Made> {
     let begun = come.wait_for(Option::is_some).await;
     let household = begun.ok().and_then(|begun| *begun);
     if let Some((household, _)) = household
@@ -95,7 +95,7 @@ async fn fetch(
     bucket: &Bucket,
     household: HouseholdId,
     number: u64,
-) -> Result<CheckpointManifest, LibraryError> {
+) -> Result<CheckpointManifest> {
     let damaged = |why| LibraryError::Checkpoint(CheckpointError::Damaged(why));
     let manifest = read_manifest(bucket, number).await?;
     let manifest = manifest.ok_or(damaged("its manifest cannot be read"))?;
@@ -124,7 +124,7 @@ async fn on_top(
     manifest: &CheckpointManifest,
     taken: &RestoredBlocks,
     mut come: watch::Receiver<Come>,
-) -> Result<Catalog, LibraryError> {
+) -> Result<Catalog> {
     let catalog = Catalog::open(&layout.catalog())?;
     let index = index(layout, &catalog);
     let followed = async {
@@ -153,7 +153,7 @@ async fn on_top(
 }
 
 /// Builds the search index for the catalogue's current state.
-fn index(layout: &Layout, catalog: &Catalog) -> JoinHandle<Result<(), LibraryError>> {
+fn index(layout: &Layout, catalog: &Catalog) -> JoinHandle<Result<()>> {
     let (folder, catalog) = (layout.index(), catalog.clone());
     spawn_blocking(move || {
         Index::open(&folder)?.follow(&catalog.view()?)?;
@@ -166,12 +166,11 @@ async fn follow(
     catalog: &Catalog,
     taken: &RestoredBlocks,
     mut come: watch::Receiver<Come>,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     loop {
         let is_over = come.changed().await.is_err();
         let (catalog, taken) = (catalog.clone(), taken.clone());
-        let applied = spawn_blocking(move || apply(&catalog, &taken)).await;
-        applied.map_err(|_| LibraryError::Closing)??;
+        spawn_blocking(move || apply(&catalog, &taken)).await??;
         if is_over {
             return Ok(());
         }
@@ -179,7 +178,7 @@ async fn follow(
 }
 
 /// Applies all blocks that have arrived.
-fn apply(catalog: &Catalog, taken: &RestoredBlocks) -> Result<(), LibraryError> {
+fn apply(catalog: &Catalog, taken: &RestoredBlocks) -> Result<()> {
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
         let blocks = taken.blocks(next, BLOCKS_PER_STEP);
@@ -192,11 +191,11 @@ fn apply(catalog: &Catalog, taken: &RestoredBlocks) -> Result<(), LibraryError> 
 }
 
 /// Deletes everything that was created from a checkpoint.
-fn clear(layout: &Layout) -> Result<(), LibraryError> {
+fn clear(layout: &Layout) -> Result<()> {
     for folder in [layout.catalog(), layout.index()] {
         fs::remove_dir_all(&folder)
             .and_then(|()| fs::create_dir(&folder))
-            .map_err(|source| LibraryError::io("remove", &folder, source))?;
+            .doing("remove", &folder)?;
     }
     Ok(())
 }

@@ -12,7 +12,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use kinfolio_bucket::Bucket;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{Answer, Height, NewEpoch, PermissionError, RestorePermission};
 
@@ -56,7 +56,7 @@ impl ContinuationCheck {
         }
     }
 
-    async fn open(&self) -> Result<(Noted, Bucket), LibraryError> {
+    async fn open(&self) -> Result<(Noted, Bucket)> {
         let layout = Layout::new(&self.root);
         let Some(noted) = Noted::read(&layout)? else {
             let gone = io::ErrorKind::NotFound.into();
@@ -84,7 +84,7 @@ async fn written_since(
     noted: &Noted,
     bucket: &Bucket,
     new_epoch: &NewEpoch,
-) -> Result<Option<Height>, LibraryError> {
+) -> Result<Option<Height>> {
     let line = Part {
         line: new_epoch.before,
         from: 0,
@@ -105,7 +105,7 @@ async fn first_other(
     noted: &Noted,
     bucket: &Bucket,
     new_epoch: &NewEpoch,
-) -> Result<Option<Entry>, LibraryError> {
+) -> Result<Option<Entry>> {
     let mut number = noted.told;
     let device = new_epoch.member.id.to_string();
     let own = Entry {

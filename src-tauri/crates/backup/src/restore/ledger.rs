@@ -5,7 +5,7 @@ use std::path::Path;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_bucket::Bucket;
-use kinfolio_core::error::{LibraryError, node_error};
+use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_node::{Excerpt, Height, HouseholdId, NodeError, Restoring, Voted};
 use tokio::sync::watch;
 
@@ -33,7 +33,7 @@ pub(super) async fn restore(
     mut restoring: Restoring,
     come: watch::Sender<Come>,
     progress: &(dyn Fn(u64) + Sync),
-) -> Result<(Restoring, Vec<String>), LibraryError> {
+) -> Result<(Restoring, Vec<String>)> {
     let mut left = Vec::new();
     for part in parts {
         let went_on;
@@ -65,7 +65,7 @@ async fn take_voted(
     root: &Path,
     bucket: &Bucket,
     restoring: &mut Restoring,
-) -> Result<Option<String>, LibraryError> {
+) -> Result<Option<String>> {
     let Some(vote) = restoring.last_vote() else {
         return Ok(None);
     };
@@ -92,7 +92,7 @@ async fn stretch(
     mut restoring: Restoring,
     come: &watch::Sender<Come>,
     progress: &(dyn Fn(u64) + Sync),
-) -> Result<(Restoring, bool), LibraryError> {
+) -> Result<(Restoring, bool)> {
     let mut behind = 0;
     let mut went_on = false;
     let segments = stream::iter(0..).map(|number| async move {
@@ -126,8 +126,7 @@ async fn stretch(
             let taken = take(&mut restoring, &excerpt, to);
             (restoring, taken)
         })
-        .await
-        .map_err(|_| LibraryError::Closing)?;
+        .await?;
         restoring = moved;
         let blocks = restoring.next();
         taken.map_err(|error| match error {
@@ -158,7 +157,7 @@ fn take(restoring: &mut Restoring, excerpt: &Excerpt, to: Option<Height>) -> Res
 }
 
 /// Checks that no segment follows a missing one.
-async fn is_the_end(bucket: &Bucket, part: &Part, number: u64) -> Result<(), LibraryError> {
+async fn is_the_end(bucket: &Bucket, part: &Part, number: u64) -> Result<()> {
     for behind in 0..LOOK_BEHIND {
         let later = number.saturating_add(1 << behind);
         if has_segment(bucket, part, later).await? {

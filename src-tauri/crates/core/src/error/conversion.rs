@@ -1,13 +1,26 @@
 //! Converts errors from the crates below to library errors: a full disk with the library's folder,
 //! and a photo with its name.
 
+use std::io;
 use std::path::Path;
 
 use kinfolio_node::NodeError;
 use kinfolio_photos::OriginalError;
 use kinfolio_photos::preview_store::PreviewError;
 
-use super::LibraryError;
+use super::{LibraryError, Result};
+
+/// Says in an I/O error what was done to which file.
+pub trait IoContext<T> {
+    /// See [`LibraryError::io`].
+    fn doing(self, verb: &'static str, path: &Path) -> Result<T>;
+}
+
+impl<T> IoContext<T> for io::Result<T> {
+    fn doing(self, verb: &'static str, path: &Path) -> Result<T> {
+        self.map_err(|cause| LibraryError::io(verb, path, cause))
+    }
+}
 
 /// An error of the ledger of the library in `root`.
 pub fn node_error(root: &Path, error: NodeError) -> LibraryError {

@@ -11,7 +11,7 @@ use kinfolio_common::{platform, random};
 use serde::{Deserialize, Serialize};
 
 use super::{create_parent, read_if_present, write_durably};
-use crate::error::LibraryError;
+use crate::error::{IoContext, Result};
 
 const HEAD_BYTES: usize = 8;
 
@@ -39,8 +39,8 @@ impl AppendLog {
     pub fn open(
         path: PathBuf,
         take: impl FnMut(&[u8]),
-        on_loss: impl FnOnce() -> Result<(), LibraryError>,
-    ) -> Result<Self, LibraryError> {
+        on_loss: impl FnOnce() -> Result<()>,
+    ) -> Result<Self> {
         let bytes = read_if_present(&path)?.unwrap_or_default();
         let mut log = Self {
             path,
@@ -67,10 +67,7 @@ impl AppendLog {
     ///
     /// # Errors
     /// They cannot be written. The next records take their place.
-    pub fn append(
-        &mut self,
-        records: impl IntoIterator<Item: AsRef<[u8]>>,
-    ) -> Result<(), LibraryError> {
+    pub fn append(&mut self, records: impl IntoIterator<Item: AsRef<[u8]>>) -> Result<()> {
         if self.end.offset == 0 {
             return self.replace(records);
         }
@@ -82,7 +79,7 @@ impl AppendLog {
             platform::write_all_at(&file, &bytes, self.end.offset)?;
             file.sync_data()
         };
-        append().map_err(|source| LibraryError::io("write", &self.path, source))?;
+        append().doing("write", &self.path)?;
         self.end.offset += bytes.len() as u64;
         Ok(())
     }
@@ -91,14 +88,10 @@ impl AppendLog {
     ///
     /// # Errors
     /// They cannot be written.
-    pub fn replace(
-        &mut self,
-        records: impl IntoIterator<Item: AsRef<[u8]>>,
-    ) -> Result<(), LibraryError> {
+    pub fn replace(&mut self, records: impl IntoIterator<Item: AsRef<[u8]>>) -> Result<()> {
         let generation: [u8; HEAD_BYTES] = random();
         let bytes = framed(generation.into(), records);
-        create_parent(&self.path)
-            .map_err(|source| LibraryError::io("write", &self.path, source))?;
+        create_parent(&self.path).doing("write", &self.path)?;
         write_durably(&self.path, &bytes)?;
         self.end = Cursor {
             generation,
@@ -112,11 +105,7 @@ impl AppendLog {
     ///
     /// # Errors
     /// The file cannot be read.
-    pub fn after(
-        &self,
-        cursor: Cursor,
-        limit: u64,
-    ) -> Result<(Cursor, Vec<u8>, bool), LibraryError> {
+    pub fn after(&self, cursor: Cursor, limit: u64) -> Result<(Cursor, Vec<u8>, bool)> {
         let end = self.end;
         let is_known = cursor.generation == end.generation && cursor.offset <= end.offset;
         let offset = if is_known { cursor.offset } else { 0 };
@@ -125,7 +114,7 @@ impl AppendLog {
         if !bytes.is_empty() {
             let read = File::open(&self.path)
                 .and_then(|file| platform::read_exact_at(&file, &mut bytes, offset));
-            read.map_err(|source| LibraryError::io("read", &self.path, source))?;
+            read.doing("read", &self.path)?;
         }
         Ok((Cursor { offset, ..end }, bytes, end.offset - offset > limit))
     }

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::read_if_present;
-use crate::error::LibraryError;
+use crate::error::{IoContext, LibraryError, Result};
 
 /// The file of a value. Only its owner can read it. Those who write it take turns by their own lock.
 pub struct StateFile<T> {
@@ -53,7 +53,7 @@ impl<T> StateFile<T> {
     ///
     /// # Errors
     /// The file cannot be read or is damaged. It is left as it is.
-    pub fn read(&self) -> Result<Option<T>, LibraryError> {
+    pub fn read(&self) -> Result<Option<T>> {
         let decode = |bytes: Vec<u8>| {
             (self.decode)(&bytes).ok_or_else(|| LibraryError::DamagedFile {
                 path: self.path.clone(),
@@ -66,7 +66,7 @@ impl<T> StateFile<T> {
     ///
     /// # Errors
     /// The file cannot be read.
-    pub fn read_if_intact(&self) -> Result<Option<T>, LibraryError> {
+    pub fn read_if_intact(&self) -> Result<Option<T>> {
         match self.read() {
             Err(LibraryError::DamagedFile { path }) => {
                 tracing::warn!(path = %path.display(), "the file is damaged, so its content is not used");
@@ -80,7 +80,7 @@ impl<T> StateFile<T> {
     ///
     /// # Errors
     /// It cannot be written. The old value stays.
-    pub fn write(&self, value: &T) -> Result<(), LibraryError> {
+    pub fn write(&self, value: &T) -> Result<()> {
         self.write_with(value, files::replace_durably)
     }
 
@@ -100,7 +100,7 @@ impl<T> StateFile<T> {
         &self,
         value: &T,
         replace: fn(&std::path::Path, &[u8]) -> io::Result<()>,
-    ) -> Result<(), LibraryError> {
+    ) -> Result<()> {
         let write = || {
             super::create_parent(&self.path)?;
             replace(
@@ -108,6 +108,6 @@ impl<T> StateFile<T> {
                 &(self.encode)(value).ok_or(io::ErrorKind::InvalidData)?,
             )
         };
-        write().map_err(|source| LibraryError::io("write", &self.path, source))
+        write().doing("write", &self.path)
     }
 }

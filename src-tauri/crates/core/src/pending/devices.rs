@@ -13,7 +13,7 @@ use kinfolio_node::{
 
 use super::{Finding, Source, encode, outdated_voter, take};
 use crate::background::{Change, Errors, Next, Worker};
-use crate::error::LibraryError;
+use crate::error::{LibraryError, Result};
 use crate::peers::{FileKind, read_whole, within_reach};
 use crate::{Core, shown};
 
@@ -115,14 +115,14 @@ impl Source for Device<'_> {
     type Name = ();
 
     /// If the bundle has grown since it was listed, it is refused, and taken in the next round.
-    async fn read(&self, range: EditRange, (): &()) -> Result<Option<Bytes>, LibraryError> {
+    async fn read(&self, range: EditRange, (): &()) -> Result<Option<Bytes>> {
         Ok(self.fetch(file_of(range), range.start).await)
     }
 }
 
 /// Whether this device shows every edit that the devices in reach have now. When two PCs meet, the edits of one may be
 /// decided before those of the other have arrived, so nothing is deleted until then.
-pub async fn has_heard_all(core: &Core) -> Result<bool, LibraryError> {
+pub async fn has_heard_all(core: &Core) -> Result<bool> {
     let node = core.node();
     let hearing = async {
         for device in within_reach(core, None) {
@@ -160,7 +160,7 @@ impl Worker for FromDevices {
     /// A majority usually forms within this time after the first device appears.
     const COLLECT: Duration = Duration::from_secs(1);
 
-    async fn round(&mut self, core: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, core: &Core) -> Result<Next> {
         let (node, devices) = (core.node(), within_reach(core, None));
         if node.status().quorum || devices.is_empty() || !core.may_record() {
             return Ok(Next::Change);

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures_util::Stream;
 use kinfolio_catalog::ImportId;
 use kinfolio_common::random;
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, Result};
 use kinfolio_photos::Cancel;
 use tokio::sync::watch;
 
@@ -89,7 +89,7 @@ impl Download {
         &self,
         about: Upload,
         bytes: impl Stream<Item = io::Result<Bytes>> + Send,
-    ) -> Result<(), LibraryError> {
+    ) -> Result<()> {
         let (name, import) = (about.name.clone(), Some(self.job.borrow().id));
         match upload::store(&self.ingest, Upload { import, ..about }, bytes).await {
             Ok(stored) => self.change(|job| {

@@ -6,7 +6,7 @@ use std::{fs, io};
 
 use kinfolio_catalog::ImportId;
 use kinfolio_common::files::ignore_missing;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::StateFile;
 use serde::{Deserialize, Serialize};
 
@@ -44,7 +44,7 @@ struct Written {
 }
 
 /// Writes `plan` to disk durably.
-pub(super) fn write(folder: &Path, plan: &Plan) -> Result<(), LibraryError> {
+pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
     let paths = plan
         .paths
         .iter()
@@ -69,7 +69,7 @@ pub(super) fn remove(folder: &Path, id: ImportId) {
 }
 
 /// All plans in `folder`. A file that cannot be read is left there and logged.
-pub(super) fn read_all(folder: &Path) -> Result<Vec<Plan>, LibraryError> {
+pub(super) fn read_all(folder: &Path) -> Result<Vec<Plan>> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -77,9 +77,7 @@ pub(super) fn read_all(folder: &Path) -> Result<Vec<Plan>, LibraryError> {
     };
     let mut plans = Vec::new();
     for entry in entries {
-        let path = entry
-            .map_err(|source| LibraryError::io("read", folder, source))?
-            .path();
+        let path = entry.doing("read", folder)?.path();
         if path
             .extension()
             .is_some_and(|extension| extension == "json")

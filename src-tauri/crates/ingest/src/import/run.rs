@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
 use kinfolio_messages::Message;
 use kinfolio_photos::{Cancel, ImportError, Outcome, Summary};
@@ -128,7 +128,7 @@ struct Import<'a> {
 
 impl Import<'_> {
     /// Prepares files on worker threads and records them as they arrive.
-    async fn work(&mut self) -> Result<Summary, LibraryError> {
+    async fn work(&mut self) -> Result<Summary> {
         let (sink, mut outcomes) = mpsc::channel(OUTCOMES_WAITING);
         let pipeline = self.admission.pipeline(None);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
@@ -155,7 +155,7 @@ impl Import<'_> {
     }
 
     /// Receives outcomes until there are no more, and writes batches when they are due.
-    async fn record(&mut self, outcomes: &mut mpsc::Receiver<Outcome>) -> Result<(), LibraryError> {
+    async fn record(&mut self, outcomes: &mut mpsc::Receiver<Outcome>) -> Result<()> {
         let closing = self.ingest.closing();
         loop {
             let deadline = self
@@ -182,7 +182,7 @@ impl Import<'_> {
         }
     }
 
-    async fn take(&mut self, outcome: Outcome) -> Result<(), LibraryError> {
+    async fn take(&mut self, outcome: Outcome) -> Result<()> {
         match outcome {
             Outcome::Ready(prepared) => {
                 let path = prepared.path.display().to_string();
@@ -223,7 +223,7 @@ impl Import<'_> {
         Ok(())
     }
 
-    async fn admit(&mut self, id: PhotoId, path: String, file: File) -> Result<(), LibraryError> {
+    async fn admit(&mut self, id: PhotoId, path: String, file: File) -> Result<()> {
         let is_first = self.resumed && self.met.insert(id);
         match self.admission.admit(file).await? {
             Verdict::New(warnings) => self.warn(&path, &warnings),
@@ -277,13 +277,13 @@ impl Import<'_> {
     }
 
     /// Whether this import added the photo before its process ended.
-    async fn is_mine(&self, id: PhotoId) -> Result<bool, LibraryError> {
+    async fn is_mine(&self, id: PhotoId) -> Result<bool> {
         let mine = self.plan.id;
         let by = self
             .ingest
             .read(move |catalog| Ok(catalog.added_by_import(&id)?))
             .await?;
-        Ok(by.value == Some(mine))
+        Ok(by == Some(mine))
     }
 
     fn change(&self, change: impl FnOnce(&mut Job)) {
@@ -304,7 +304,7 @@ impl Import<'_> {
         self.ingest.tell(event);
     }
 
-    async fn end(&mut self, ended: Result<Summary, LibraryError>) {
+    async fn end(&mut self, ended: Result<Summary>) {
         journal::remove(&self.ingest.layout().imports(), self.plan.id);
         let found = tokio::time::timeout(INDEX_PATIENCE, self.ingest.wait_until_indexed()).await;
         if found.is_err() {

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{ActionId, LibraryEdit, PhotoId};
 use kinfolio_common::files::ignore_missing;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::files::{AppendLog, Cursor};
 
 pub(super) struct Journal {
@@ -18,7 +18,7 @@ pub(super) struct Journal {
 
 impl Journal {
     /// Opens the journal of an earlier process, if there is one.
-    pub(super) fn open(path: &Path) -> Result<Self, LibraryError> {
+    pub(super) fn open(path: &Path) -> Result<Self> {
         let mut photos = HashSet::new();
         let take = |record: &[u8]| {
             if let Ok(LibraryEdit::Reread { photos: read, .. }) = LibraryEdit::decode(record) {
@@ -42,14 +42,14 @@ impl Journal {
     }
 
     /// Adds the result for a photo.
-    pub(super) fn add(&mut self, id: PhotoId, edit: &LibraryEdit) -> Result<(), LibraryError> {
+    pub(super) fn add(&mut self, id: PhotoId, edit: &LibraryEdit) -> Result<()> {
         self.log.append([edit.encode()])?;
         self.photos.insert(id);
         Ok(())
     }
 
     /// All results, and the action that they belong to. That stays the same after a restart.
-    pub(super) fn read(&self) -> Result<(Vec<LibraryEdit>, ActionId), LibraryError> {
+    pub(super) fn read(&self) -> Result<(Vec<LibraryEdit>, ActionId)> {
         let (start, frames, _) = self.log.after(Cursor::default(), u64::MAX)?;
         let records = AppendLog::records(&frames).0.into_iter();
         Ok((
@@ -61,9 +61,8 @@ impl Journal {
     }
 
     /// Deletes the journal. The next results belong to another action.
-    pub(super) fn clear(&mut self) -> Result<(), LibraryError> {
-        ignore_missing(fs::remove_file(&self.path))
-            .map_err(|source| LibraryError::io("remove", &self.path, source))?;
+    pub(super) fn clear(&mut self) -> Result<()> {
+        ignore_missing(fs::remove_file(&self.path)).doing("remove", &self.path)?;
         *self = Self::open(&self.path)?;
         Ok(())
     }

@@ -16,7 +16,7 @@ use jiff::tz::TimeZone;
 use kinfolio_catalog::{ImportId, SenderId};
 use kinfolio_common::{files, random};
 use kinfolio_core::background::{Errors, Next, Worker};
-use kinfolio_core::error::{Code, LibraryError};
+use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -126,7 +126,7 @@ pub async fn create(
     about: Upload,
     length: u64,
     note: Option<String>,
-) -> Result<UploadId, LibraryError> {
+) -> Result<UploadId> {
     check_name(&about.name)?;
     let max = ingest.settings().limits.upload_bytes_max;
     if length > max {
@@ -263,12 +263,12 @@ impl Turn {
             .ok_or(ResumeError::Unknown(self.id))
     }
 
-    async fn save(&self, progress: &Progress) -> Result<(), LibraryError> {
+    async fn save(&self, progress: &Progress) -> Result<()> {
         let (file, progress) = (StateFile::json(self.path("json")), progress.clone());
         self.ingest.blocking(move || file.write(&progress)).await
     }
 
-    async fn delete(&self) -> Result<(), LibraryError> {
+    async fn delete(&self) -> Result<()> {
         for extension in ["part", "json"] {
             let deleted = files::ignore_missing(fs::remove_file(self.path(extension)).await);
             deleted.map_err(|error| self.failed(error))?;
@@ -318,12 +318,7 @@ impl Turn {
         Ok(ended?)
     }
 
-    async fn sync(
-        &self,
-        file: &mut File,
-        progress: &mut Progress,
-        written: u64,
-    ) -> Result<(), LibraryError> {
+    async fn sync(&self, file: &mut File, progress: &mut Progress, written: u64) -> Result<()> {
         file.flush().await.map_err(|error| self.failed(error))?;
         file.sync_data().await.map_err(|error| self.failed(error))?;
         progress.offset = written;
@@ -367,7 +362,7 @@ pub(crate) struct Expiring;
 impl Worker<Ingest> for Expiring {
     const ERRORS: Errors<Ingest> = Errors::Log("expired uploads are not deleted yet");
 
-    async fn round(&mut self, ingest: &Ingest) -> Result<Next, LibraryError> {
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         let folder = ingest.layout().uploads();
         let expired = ingest.blocking(move || {
             let mut changed: HashMap<UploadId, SystemTime> = HashMap::new();

@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 use kinfolio_core::changing;
-use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::submit::{Done, send};
 
 use crate::Library;
@@ -65,7 +65,7 @@ pub(crate) async fn write(
     parts: Vec<Vec<Bytes>>,
     files: u64,
     photos: u64,
-) -> Result<Done, LibraryError> {
+) -> Result<Done> {
     let count = parts.len();
 
     let _changing = changing::begin(library, files);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
 use kinfolio_node::{DeviceId, Recovered, SubmitError};
 use tokio::time::timeout;
@@ -24,7 +24,7 @@ const LATER_LOOK: Duration = Duration::from_millis(2500);
 ///
 /// # Errors
 /// Another household is named, a majority is reachable, or the ledger cannot write.
-pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered, LibraryError> {
+pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered> {
     let household = status(library).household;
     if named.is_some_and(|named| named.trim() != household) {
         return Err(HouseholdError::OtherHousehold { household }.into());
@@ -55,7 +55,7 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
 ///
 /// # Errors
 /// As [`remove`].
-pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState, LibraryError> {
+pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState> {
     let before = status(library);
     if !member(&before, device)?.reachable && !before.quorum {
         // A slow backup gets more time here than the recovery gives it.
@@ -77,7 +77,7 @@ pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitSt
 ///
 /// # Errors
 /// There is no such device, or the ledger cannot be opened.
-pub async fn follow(library: &Library, device: DeviceId) -> Result<(), LibraryError> {
+pub async fn follow(library: &Library, device: DeviceId) -> Result<()> {
     member(&status(library), device)?;
     let followed = library.node().follow(device).await;
     followed.map_err(|error| library.submit_error(error))

@@ -5,7 +5,7 @@ use kinfolio_backup::choice::{self, check_kind};
 use kinfolio_catalog::{
     DeviceId, EditId, FeatureLevel, SettingConflict, SettingsChange, SettingsError,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features;
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::CommitState;
@@ -23,7 +23,7 @@ pub type DeviceNames = Vec<(DeviceId, String)>;
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames), LibraryError> {
+pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames)> {
     let snapshot = library.catalog().snapshot()?;
     let conflicts = snapshot.setting_conflicts()?;
     let devices = match conflicts.is_empty() {
@@ -37,14 +37,14 @@ pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames
 ///
 /// # Errors
 /// [`HouseholdError::ConflictUnknown`], or the same as [`change_settings`].
-pub async fn choose(library: &Library, edit: EditId) -> Result<CommitState, LibraryError> {
+pub async fn choose(library: &Library, edit: EditId) -> Result<CommitState> {
     let (conflicts, _) = conflicts(library)?;
     let change = conflicts.iter().find_map(|one| one.choose(&edit));
     change_settings(library, change.ok_or(HouseholdError::ConflictUnknown)?).await
 }
 
 /// Checks that a time zone exists, and that all devices know this setting.
-async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<(), LibraryError> {
+async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<()> {
     if let Some(name) = zone
         && TimeZone::get(name).is_err()
     {
@@ -65,14 +65,11 @@ async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<(), Li
 ///
 /// # Errors
 /// A value is not valid, a device does not belong to the household, or the ledger cannot write.
-pub async fn change_settings(
-    library: &Library,
-    mut change: SettingsChange,
-) -> Result<CommitState, LibraryError> {
+pub async fn change_settings(library: &Library, mut change: SettingsChange) -> Result<CommitState> {
     if let Some(Some(bucket)) = &mut change.bucket {
         *bucket = choice::normal_address(bucket)?;
     }
-    let change = change.checked().map_err(LibraryError::BadSetting)?;
+    let change = change.checked()?;
     if let Some(zone) = &change.time_zone {
         check_time_zone(library, zone.as_deref()).await?;
     }

@@ -1,7 +1,7 @@
 //! Turns the bucket's vote on and off. The bucket joins and leaves like any other member.
 
 use kinfolio_backup::prepare_to_vote;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::submit::CommitState;
 use kinfolio_node::{Change, InvitationId, MemberStatus, Role, Status};
 
@@ -15,7 +15,7 @@ use crate::error::HouseholdError;
 /// # Errors
 /// No bucket is set, it cannot vote or fails; the reachable devices would have no majority without
 /// it; or the ledger cannot write.
-pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitState, LibraryError> {
+pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitState> {
     match (votes, library.node().bucket_voter()) {
         (true, Some(_)) | (false, None) => Ok(CommitState::Committed),
         (false, Some(bucket)) => remove(library, bucket).await,
@@ -36,10 +36,7 @@ pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitSt
 
 /// Refuses to remove the vote of a member if the remaining reachable members are not a majority.
 /// Otherwise no change would be possible until the others are back.
-pub(super) fn require_majority(
-    status: &Status,
-    leaving: &MemberStatus,
-) -> Result<(), LibraryError> {
+pub(super) fn require_majority(status: &Status, leaving: &MemberStatus) -> Result<()> {
     let members = status.members.iter();
     let voters = members.filter(|one| one.role.votes() && one.id != leaving.id);
     let (here, away): (Vec<_>, Vec<_>) = voters.partition(|one| one.reachable);

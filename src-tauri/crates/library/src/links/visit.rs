@@ -8,7 +8,7 @@ use futures_util::{Stream, StreamExt, stream};
 use hmac::{Hmac, Mac};
 use kinfolio_access::password;
 use kinfolio_catalog::{Change, ImportId, Kind, LabelKind, LabelRename, Photo, PhotoId, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::photo;
 use kinfolio_core::query::Found;
 use kinfolio_core::submit::{edit_context, payloads, send};
@@ -240,7 +240,7 @@ impl Visit {
     }
 
     /// How many bytes guests can still add.
-    async fn room(&self, library: &Library) -> Result<u64, LibraryError> {
+    async fn room(&self, library: &Library) -> Result<u64> {
         let album = LabelRename {
             list: LabelKind::Albums,
             from: self.listed.album.clone(),
@@ -254,13 +254,12 @@ impl Visit {
                     used += view.photo(&id)?.map_or(0, |photo| photo.size);
                 }
             }
-            let free = fs4::available_space(&root)
-                .map_err(|source| LibraryError::io("measure", &root, source))?;
+            let free = fs4::available_space(&root).doing("measure", &root)?;
             Ok(LINK_BYTES_MAX
                 .saturating_sub(used)
                 .min(free.saturating_sub(FREE_BYTES_MIN)))
         };
-        Ok(library.read(read).await?.value)
+        library.read(read).await
     }
 }
 

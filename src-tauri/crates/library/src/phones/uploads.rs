@@ -3,7 +3,7 @@
 use kinfolio_catalog::{
     Change, LabelKind, LibraryEdit, Photo, PhotoId, SenderId, Sha1, TakenSource, UploadNote, View,
 };
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::{edit_context, payloads, send};
 use kinfolio_core::{changes, copy_counts, labels};
@@ -14,7 +14,7 @@ use crate::Library;
 pub type Hashed = (Photo, Sha1);
 
 /// Lost photos are left out. A phone must send them again, and must not take them for backed up.
-fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>, LibraryError> {
+fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>> {
     let mut found = Vec::new();
     for id in ids {
         if !places.is_lost(view, id)? {
@@ -28,26 +28,22 @@ fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>, 
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>, LibraryError> {
+pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>> {
     let places = Places::of(library);
-    Ok(library
+    library
         .read(move |view| {
             ids.iter()
                 .map(|id| Ok(view.contains(id)? && !places.is_lost(view, id)?))
                 .collect()
         })
-        .await?
-        .value)
+        .await
 }
 
 /// For each beginning of a SHA-1, the photos that have it, including deleted ones.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn with_sha1(
-    library: &Library,
-    beginnings: Vec<Vec<u8>>,
-) -> Result<Vec<Vec<Hashed>>, LibraryError> {
+pub async fn with_sha1(library: &Library, beginnings: Vec<Vec<u8>>) -> Result<Vec<Vec<Hashed>>> {
     let places = Places::of(library);
     let read = move |view: &View| {
         beginnings
@@ -55,30 +51,25 @@ pub async fn with_sha1(
             .map(|bytes| hashed(view, &places, &view.with_sha1(bytes)?))
             .collect()
     };
-    Ok(library.read(read).await?.value)
+    library.read(read).await
 }
 
 /// The SHA-1 of an original, once it is recorded.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn sha1(library: &Library, id: PhotoId) -> Result<Option<Sha1>, LibraryError> {
-    Ok(library.read(move |view| Ok(view.sha1(&id)?)).await?.value)
+pub async fn sha1(library: &Library, id: PhotoId) -> Result<Option<Sha1>> {
+    library.read(move |view| Ok(view.sha1(&id)?)).await
 }
 
 /// Whether a sender has uploaded a photo.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn is_from(
-    library: &Library,
-    sender: SenderId,
-    id: PhotoId,
-) -> Result<bool, LibraryError> {
-    Ok(library
+pub async fn is_from(library: &Library, sender: SenderId, id: PhotoId) -> Result<bool> {
+    library
         .read(move |view| Ok(view.is_from(sender, &id)?))
-        .await?
-        .value)
+        .await
 }
 
 /// Up to `limit` of a sender's uploads by id, after skipping `from`, and the number of all of them.
@@ -90,14 +81,14 @@ pub async fn list(
     sender: SenderId,
     from: usize,
     limit: usize,
-) -> Result<(Vec<Hashed>, usize), LibraryError> {
+) -> Result<(Vec<Hashed>, usize)> {
     let places = Places::of(library);
     let read = move |view: &View| {
         let all = view.uploads(sender)?;
         let page: Vec<_> = all.iter().copied().skip(from).take(limit).collect();
         Ok((hashed(view, &places, &page)?, all.len()))
     };
-    Ok(library.read(read).await?.value)
+    library.read(read).await
 }
 
 /// A page of the changes to a sender's uploads.
@@ -117,11 +108,7 @@ pub struct Changes {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn changes(
-    library: &Library,
-    sender: SenderId,
-    since: u64,
-) -> Result<Changes, LibraryError> {
+pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<Changes> {
     const PAGE: usize = 1000;
     copy_counts::refresh(library).await?;
     let has_losses = library
@@ -157,22 +144,17 @@ pub async fn changes(
             more: page.more,
         })
     };
-    Ok(library.read(read).await?.value)
+    library.read(read).await
 }
 
 /// The height up to which a session of a sender's app has confirmed changes.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn synced(
-    library: &Library,
-    sender: SenderId,
-    session: u64,
-) -> Result<u64, LibraryError> {
+pub async fn synced(library: &Library, sender: SenderId, session: u64) -> Result<u64> {
     Ok(library
         .read(move |view| Ok(view.synced(sender, session)?))
         .await?
-        .value
         .unwrap_or(0))
 }
 
@@ -185,7 +167,7 @@ pub async fn set_synced(
     sender: SenderId,
     session: u64,
     height: u64,
-) -> Result<(), LibraryError> {
+) -> Result<()> {
     if synced(library, sender, session).await? != height {
         send(
             library,
@@ -200,12 +182,8 @@ pub async fn set_synced(
 ///
 /// # Errors
 /// A value is out of range, or the ledger cannot write.
-pub async fn describe(
-    library: &Library,
-    ids: &[PhotoId],
-    change: Change,
-) -> Result<(), LibraryError> {
-    let change = change.checked().map_err(LibraryError::BadChange)?;
+pub async fn describe(library: &Library, ids: &[PhotoId], change: Change) -> Result<()> {
+    let change = change.checked()?;
     if !ids.is_empty() {
         send(library, payloads(ids, &change, edit_context()).collect()).await?;
     }
@@ -225,17 +203,8 @@ pub fn has_estimated_date(photo: &Photo) -> bool {
 ///
 /// # Errors
 /// The name is not valid, or the ledger cannot write.
-pub async fn make_label(
-    library: &Library,
-    list: LabelKind,
-    name: &str,
-) -> Result<String, LibraryError> {
-    let label = labels::known(
-        library,
-        list,
-        list.label(name).map_err(LibraryError::BadLabel)?,
-    )
-    .await?;
+pub async fn make_label(library: &Library, list: LabelKind, name: &str) -> Result<String> {
+    let label = labels::known(library, list, list.label(name)?).await?;
     if !labels::list(library, list, false)
         .await?
         .value

@@ -40,7 +40,7 @@ async fn photos(library: &Library) -> Vec<PhotoId> {
         let rows: Result<Vec<_>, _> = rows.collect();
         Ok(rows?.into_iter().flatten().map(|row| row.id).collect())
     });
-    all.await.unwrap().value
+    all.await.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]

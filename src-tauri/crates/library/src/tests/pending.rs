@@ -57,14 +57,14 @@ async fn pending_edits_are_shown_again_after_a_restart() {
     let alone = Alone::found();
     let library = Library::open(&alone.root).await.unwrap();
     let (one, two) = tokio::join!(add(&library, "one"), add(&library, "two"));
-    let all = library.read(|view| Ok(view.count()?)).await.unwrap();
+    let all = library.read_at(|view| Ok(view.count()?)).await.unwrap();
     assert_eq!((all.value, all.height), (2, 0));
     library.close().await;
     drop(library);
     let library = Library::open(&alone.root).await.unwrap();
     for id in [one, two] {
-        let photo = library.read(move |view| Ok(view.photo(&id)?));
-        let photo = photo.await.unwrap().value.unwrap();
+        let photo = library.find_photo(id);
+        let photo = photo.await.unwrap().unwrap();
         assert!(photo.pending && photo.block.is_none());
     }
     // Searches also show it as soon as they work.

@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 use kinfolio_catalog::{Action, ActionName, EditContext, EditId, LibraryEdit, View};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::submit::{payloads, undoable_context};
 
 use super::Undone;
@@ -55,11 +55,7 @@ impl RedoStack {
 
 impl Entry {
     /// The edits for the photos that nobody else has changed since, with the numbers of those and of the others.
-    fn repeated(
-        self,
-        view: &View,
-        context: EditContext,
-    ) -> Result<(Vec<Bytes>, u64, u64), LibraryError> {
+    fn repeated(self, view: &View, context: EditContext) -> Result<(Vec<Bytes>, u64, u64)> {
         let (mut edits, mut redone, mut skipped) = (Vec::new(), 0, 0);
         for mut edit in self.edits {
             let (LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. }) =
@@ -93,7 +89,7 @@ impl Entry {
 ///
 /// # Errors
 /// The ledger cannot write.
-pub async fn redo(library: &Library) -> Result<Option<Undone>, LibraryError> {
+pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let _alone = library.undoing().lock().await;
     let mut stack = library.inner.redo.lock().await;
     let Some(entry) = stack.0.last().cloned() else {
@@ -104,7 +100,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>, LibraryError> {
         true => entry.repeated(view, undoable_context()).map(Some),
         false => Ok(None),
     });
-    let Some((edits, undone, skipped)) = repeated.await?.value else {
+    let Some((edits, undone, skipped)) = repeated.await? else {
         stack.0.clear();
         return Ok(None);
     };
@@ -112,8 +108,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>, LibraryError> {
     stack.0.pop();
     let now = library
         .read(move |view| Ok(view.to_undo(device)?.1))
-        .await?
-        .value;
+        .await?;
     if let Some(next) = stack.0.last_mut() {
         next.before = now;
     }

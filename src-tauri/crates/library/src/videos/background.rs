@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::query::{self, Wanted};
 use kinfolio_photos::{ffmpeg, playback};
@@ -44,7 +44,7 @@ impl Worker<Library> for Converting {
     const COLLECT: Duration = Duration::from_secs(30);
     const DELAY: Duration = Duration::from_secs(60);
 
-    async fn round(&mut self, library: &Library) -> Result<Next, LibraryError> {
+    async fn round(&mut self, library: &Library) -> Result<Next> {
         if self.queue.is_empty() {
             self.find_new(library).await?;
         }
@@ -52,7 +52,7 @@ impl Worker<Library> for Converting {
             return Ok(Next::Change);
         };
         // Somebody may have opened or deleted it while it waited.
-        let photo = library.read(move |view| Ok(view.photo(&id)?)).await?.value;
+        let photo = library.find_photo(id).await?;
         if !matches!(&photo, Some(photo) if is_wanted(library, photo).await?) {
             self.queue.pop_front();
             return Ok(Next::Now);
@@ -74,7 +74,7 @@ impl Worker<Library> for Converting {
 
 impl Converting {
     /// Adds the videos that were not looked at yet to the queue.
-    async fn find_new(&mut self, library: &Library) -> Result<(), LibraryError> {
+    async fn find_new(&mut self, library: &Library) -> Result<()> {
         let mut cursor = None;
         loop {
             let wanted = Wanted {
@@ -100,7 +100,7 @@ impl Converting {
 }
 
 /// Whether this device has to convert a video.
-async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool, LibraryError> {
+async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
     let (id, mime) = (photo.id, photo.metadata.mime.clone());
     if photo.added_by != library.device() || photo.purged || !is_stored(library, id) {
         return Ok(false);
@@ -114,7 +114,7 @@ async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool, LibraryErro
 }
 
 /// Whether there is space for another video without deleting one.
-async fn has_room(library: &Library) -> Result<bool, LibraryError> {
+async fn has_room(library: &Library) -> Result<bool> {
     let here = library.clone();
     let measure = move || {
         let root = here.layout().root();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::PhotoId;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::peers::within_reach;
 use kinfolio_node::Height;
 
@@ -16,10 +16,7 @@ const LOOK_MAX: usize = 1024;
 
 impl Downloads {
     /// Searches the next pending photos for missing files. Returns whether there may be more.
-    pub(super) async fn look_at_pending(
-        &mut self,
-        replication: &Replication,
-    ) -> Result<bool, LibraryError> {
+    pub(super) async fn look_at_pending(&mut self, replication: &Replication) -> Result<bool> {
         let before = self.missing.len();
         // Each round tries all missing files, so the next one waits until their number has doubled.
         while self.missing.len() < MISSING_MAX && self.missing.len() <= 2 * before {
@@ -42,7 +39,7 @@ impl Downloads {
                     upto,
                 ))
             });
-            let (photos, upto) = look.await?.value;
+            let (photos, upto) = look.await?;
             for photo in photos {
                 if !self.what.is_here(replication, &photo.id, &photo.metadata) {
                     let missing = Missing {
@@ -68,10 +65,7 @@ impl Downloads {
 
     /// The missing pending photos that are not worth a request. Their records reach a cloud days before the last
     /// original does, and it charges for each attempt.
-    pub(super) async fn unavailable(
-        &self,
-        replication: &Replication,
-    ) -> Result<BTreeSet<PhotoId>, LibraryError> {
+    pub(super) async fn unavailable(&self, replication: &Replication) -> Result<BTreeSet<PhotoId>> {
         let pending = self
             .missing
             .iter()
@@ -93,14 +87,11 @@ impl Downloads {
             }
             Ok(unavailable)
         });
-        Ok(look.await?.value)
+        look.await
     }
 
     /// Records that this device holds the originals of pending photos that have arrived.
-    pub(super) async fn record_pending(
-        &mut self,
-        replication: &Replication,
-    ) -> Result<(), LibraryError> {
+    pub(super) async fn record_pending(&mut self, replication: &Replication) -> Result<()> {
         if !self.pending_here.is_empty() && replication.may_record() {
             let _held = replication.state.copies_lock.lock().await;
             self.pending_here

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kinfolio_catalog::{Height, PhotoId, Span};
 use kinfolio_common::now_ms;
-use kinfolio_core::error::LibraryError;
+use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use serde::{Deserialize, Serialize};
 
@@ -59,7 +59,7 @@ impl Pass {
     }
 
     /// Saves and publishes the progress.
-    pub(super) fn keep(&self, replication: &Replication) -> Result<(), LibraryError> {
+    pub(super) fn keep(&self, replication: &Replication) -> Result<()> {
         let saved = StateFile::json(replication.layout().scrub()).write(self);
         replication.state.scrub.send_replace(self.status());
         saved
