@@ -3,7 +3,7 @@
  * because every further file is one more round trip; the other pages come while nothing else is to do, or when entered.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import type { Plugin } from 'vite';
@@ -80,6 +80,12 @@ function worldMaps(): Plugin {
   };
 }
 
+/** The test files that replace a module. A shared worker would keep the replacement for later files. */
+const mocking = readdirSync(new URL('src', import.meta.url), { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.test.ts'))
+  .map((path) => `src/${path.replaceAll('\\', '/')}`)
+  .filter((path) => /\bvi\.(mock|doMock)\(/.test(readFileSync(new URL(path, import.meta.url), 'utf8')));
+
 export default defineConfig({
   plugins: [svelte(), svelteTesting(), sharedMark(), worldMaps()],
   server: {
@@ -111,7 +117,15 @@ export default defineConfig({
     maxWorkers: '100%',
     // Ten times what the slowest test takes on an idle machine: busy ones are slow, not wrong.
     testTimeout: 60_000,
-    include: ['src/**/*.test.ts'],
-    setupFiles: ['src/test-setup.ts'],
+    pool: 'threads',
+    setupFiles: ['src/testing/isolation.ts', 'src/test-setup.ts'],
+    sequence: { setupFiles: 'list' },
+    projects: [
+      {
+        extends: true,
+        test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: mocking, isolate: false },
+      },
+      { extends: true, test: { name: 'isolated', include: mocking } },
+    ],
   },
 });

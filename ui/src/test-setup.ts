@@ -1,6 +1,5 @@
 /** Stubs for jsdom: a fixed window of 1200 × 800, and no scrolling into view. */
 import { configure } from '@testing-library/svelte';
-import { beforeEach, vi } from 'vitest';
 import { loadTexts } from './i18n/i18n';
 import { delays } from './timeline/on-this-day.svelte';
 import { pace } from './timeline/render-budget';
@@ -34,8 +33,8 @@ class SeenIntersectionObserver {
   disconnect(): void {}
 }
 
-vi.stubGlobal('ResizeObserver', FixedResizeObserver);
-vi.stubGlobal('IntersectionObserver', SeenIntersectionObserver);
+Object.assign(globalThis, { ResizeObserver: FixedResizeObserver });
+Object.assign(globalThis, { IntersectionObserver: SeenIntersectionObserver });
 Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1200 });
 Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 800 });
 HTMLElement.prototype.scrollIntoView = () => undefined;
@@ -44,9 +43,10 @@ HTMLElement.prototype.scrollIntoView = () => undefined;
 HTMLCanvasElement.prototype.getContext = () => null;
 
 // jsdom has no media queries. Only `prefers-reduced-motion` matches.
-vi.stubGlobal('matchMedia', (media: string) =>
-  Object.assign(new EventTarget(), { media, matches: media.includes('prefers-reduced-motion') }),
-);
+Object.assign(globalThis, {
+  matchMedia: (media: string) =>
+    Object.assign(new EventTarget(), { media, matches: media.includes('prefers-reduced-motion') }),
+});
 
 // jsdom has no PointerEvent: a mouse event with a `pointerId` replaces it.
 class NumberedMouseEvent extends MouseEvent {
@@ -60,7 +60,7 @@ class NumberedMouseEvent extends MouseEvent {
   }
 }
 
-vi.stubGlobal('PointerEvent', NumberedMouseEvent);
+Object.assign(globalThis, { PointerEvent: NumberedMouseEvent });
 
 // jsdom does not implement `showModal` and `close`.
 HTMLDialogElement.prototype.showModal = function () {
@@ -90,9 +90,6 @@ Blob.prototype.arrayBuffer = function () {
 Blob.prototype.text = async function () {
   return new TextDecoder().decode(await this.arrayBuffer());
 };
-
-// Each test starts on the first page.
-beforeEach(() => history.replaceState(null, '', '/'));
 
 // Thumbnails are never loaded here, so nothing may wait for the first one.
 sawThumbnail();
