@@ -3,13 +3,18 @@ import axe from 'axe-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from './app.svelte';
 import { BackendError } from './backend/backend';
-import { MemoryBackend, type MemoryOptions } from './backend/memory';
+import type { NativeDrop } from './backend/types';
 import { Root } from './test-app';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from './testing/backend';
+import { anAlbum, aPage, aPhoto, badQuery, FINISHED_IMPORT, photoId, somePhotos } from './testing/fixtures';
+import { expectSent, onNext } from './testing/requests';
 
 let app: App | undefined;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 60, ...options });
+async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, ...options });
+  backend.results['canon'] = backend.photos.slice(0, 3);
+  onNext(backend.native.startHousehold, () => (backend.hasLibrary = true));
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -34,35 +39,30 @@ async function faults(): Promise<string[]> {
 
 describe('a library that takes long', () => {
   it('shows how far opening is', async () => {
-    const backend = new MemoryBackend({ photos: 60 });
-    Object.assign(backend.desktop ?? {}, { opening: () => Promise.resolve(0.4) });
+    const backend = scriptedBackend();
+    backend.native.opening.mockResolvedValue(0.4);
     app = new App(backend);
     render(Root, { app });
-    expect(await screen.findByTestId('opening-progress', {}, { timeout: 10_000 })).toHaveProperty(
-      'value',
-      0.4,
-    );
+    expect(await screen.findByTestId('opening-progress')).toHaveProperty('value', 0.4);
     await app.check();
     await waitFor(() => expect(screen.queryByTestId('opening-progress')).toBeNull());
   });
 
   it('shows how far a large change is, until it ends', async () => {
     const backend = await open();
-    const idle = await backend.ledger();
-    let ledger: typeof idle = { ...idle, changing: { done: 400_000, of: 1_000_000 } };
-    Object.assign(backend, { ledger: () => Promise.resolve(ledger) });
+    backend.status.changing = { done: 400_000, of: 1_000_000 };
     backend.emit({ type: 'changing' });
     const progress = await screen.findByTestId('change-progress');
     expect(progress.textContent).toContain('Changing photos: 40 %');
     expect(await faults()).toEqual([]);
-    ledger = idle;
-    await waitFor(() => expect(screen.queryByTestId('change-progress')).toBeNull(), { timeout: 10_000 });
+    delete backend.status.changing;
+    await waitFor(() => expect(screen.queryByTestId('change-progress')).toBeNull());
   });
 
   it('shows how far the search is', async () => {
     const backend = await open();
-    const ledger = { ...(await backend.ledger()), indexing: { done: 300, of: 1200 } };
-    Object.assign(backend, { ledger: () => Promise.resolve(ledger), search: () => new Promise(() => {}) });
+    backend.status.indexing = { done: 300, of: 1200 };
+    backend.search.mockReturnValue(new Promise(() => {}));
     await app?.check();
     app?.search.type('beach');
     const summary = await screen.findByTestId('search-summary');
@@ -73,12 +73,13 @@ describe('a library that takes long', () => {
 
 describe('the first start', () => {
   it('asks for two names and opens an empty library', async () => {
-    await open({ library: false });
+    const backend = await open({ library: false });
     const household = screen.getByLabelText('Household name');
     expect(screen.getByLabelText('Device name')).toHaveProperty('value', 'Study PC');
     expect(await faults()).toEqual([]);
     await fireEvent.input(household, { target: { value: 'The Millers' } });
     await fireEvent.click(screen.getByRole('button', { name: 'Create' }));
+    await expectSent(backend.native.startHousehold, 'The Millers', 'Study PC');
     expect(await screen.findByText('Drop your photos here')).toBeTruthy();
     expect(await faults()).toEqual([]);
   });
@@ -88,11 +89,16 @@ describe('dropping files', () => {
   it('shows where they will land, then a receipt that adds up, then the photos', async () => {
     const backend = await open({ library: false });
     await app?.startHousehold('The Millers', 'Study PC');
-    backend.drop({ type: 'enter', paths: ['/home/anna/Pictures', '/home/anna/more'] });
+    const drop = (event: NativeDrop) => backend.native.onNativeDrop.mock.lastCall?.[0](event);
+    drop({ type: 'enter', paths: ['/home/anna/Pictures', '/home/anna/more'] });
     const overlay = await screen.findByTestId('drop-overlay');
     expect(overlay.textContent).toMatch(/Drop to import 2 items.*The Millers.*Study PC/s);
-    backend.drop({ type: 'drop', paths: ['/home/anna/Pictures'] });
-    const receipt = await screen.findByTestId('import-receipt', {}, { timeout: 30_000 });
+    drop({ type: 'drop', paths: ['/home/anna/Pictures'] });
+    await expectSent(backend.native.startImport, ['/home/anna/Pictures']);
+    backend.photos = somePhotos(32);
+    backend.setImport(FINISHED_IMPORT);
+    backend.emitChange();
+    const receipt = await screen.findByTestId('import-receipt');
     expect(receipt.textContent.trim()).toBe('32 photos added');
     await waitFor(() => expect(screen.getByTestId('photo-count').dataset['count']).toBe('32'));
     expect(screen.getAllByTestId('photo-tile').length).toBeGreaterThan(5);
@@ -100,12 +106,12 @@ describe('dropping files', () => {
     const [rejected] = screen.getAllByTestId('rejected-item');
     expect(screen.getAllByTestId('rejected-item')).toHaveLength(3);
     await fireEvent.click(screen.getAllByTestId('show-file')[0] as HTMLElement);
-    expect(backend.shell.files).toEqual([rejected?.title]);
-    backend.shell.fault = 'there is no file manager';
+    await expectSent(backend.shell.showFile, rejected?.title);
+    backend.shell.showFile.mockRejectedValue(new BackendError('desktop', 'there is no file manager'));
     await fireEvent.click(screen.getAllByTestId('show-file')[0] as HTMLElement);
-    expect((await screen.findByTestId('notices')).textContent).toContain('there is no file manager');
+    await screen.findByText(/there is no file manager/);
     expect(await faults()).toEqual([]);
-  }, 60_000);
+  });
 });
 
 describe('the library', () => {
@@ -119,7 +125,10 @@ describe('the library', () => {
   });
 
   it('has names that begin with what stands on a tile, also where there is no picture', async () => {
-    await open();
+    const backend = await open();
+    const letter = aPhoto(12, { kind: 'file', name: 'Letter 7.pdf', mime: 'application/pdf', thumbhash: '' });
+    backend.photos.push(letter);
+    backend.results['pdf'] = [letter];
     await fireEvent.input(screen.getByTestId('search-input'), { target: { value: 'pdf' } });
     const [tile] = await screen.findAllByText(/\.pdf$/);
     expect(tile?.closest('button')?.getAttribute('aria-label')).toMatch(/^PDF Letter \d+\.pdf, /);
@@ -135,7 +144,7 @@ describe('the library', () => {
   it('has names that say what is on record of a photo', async () => {
     const backend = await open();
     const [tile] = await screen.findAllByTestId('photo-tile');
-    await backend.edit(tile?.dataset['photoId'] ?? '', { favorite: true, rating: 4 });
+    backend.setPhotos([photoId(0)], { favorite: true, rating: 4 });
     await waitFor(() => expect(tile?.getAttribute('aria-label')).toMatch(/^\w+, .*, a favourite, 4 stars$/));
   });
 
@@ -161,7 +170,8 @@ describe('the library', () => {
   });
 
   it('is searched, and found again when the box is cleared', async () => {
-    await open();
+    const backend = await open();
+    backend.results['canon people:anna'] = badQuery(6);
     await fireEvent.keyDown(document.body, { key: '/' });
     const box = screen.getByTestId('search-input');
     expect(document.activeElement).toBe(box);
@@ -225,7 +235,9 @@ describe('Back', () => {
 
   it('leads from an album’s photo to the album, however many photos were looked at', async () => {
     const backend = await open();
-    const album = (await backend.labels('albums'))[0]?.name ?? '';
+    const album = 'Summer';
+    backend.albums.list.mockResolvedValue([anAlbum(album)]);
+    backend.albums.photos.mockImplementation(async (_name, options) => aPage(somePhotos(3), options));
     app?.show({ name: 'albums' });
     app?.show({ name: 'album', label: album });
     await screen.findByTestId('label-page');
@@ -302,14 +314,9 @@ describe('the address', () => {
 
 describe('a reload', () => {
   it('opens the photo again that was open, between its neighbours', async () => {
-    const backend = await open({ photos: 600 });
-    const { months } = await backend.timeline();
-    const { rows } = await backend.month(months.at(-1)?.month ?? '', 0, 10);
-    const [id = '', beside] = rows.map((row) => row.id);
-    app?.stop();
-    cleanup();
+    const [id, beside] = [photoId(180), photoId(181)];
     history.replaceState(null, '', `#/photos?photo=${id}`);
-    await open({ photos: 600 });
+    await open({ photos: 200 });
     expect((await screen.findByTestId('viewer')).dataset['photoId']).toBe(id);
     await waitFor(() => expect(app?.viewer.next?.id).toBe(beside));
     await fireEvent.keyDown(screen.getByTestId('viewer'), { key: 'Escape' });
@@ -359,7 +366,7 @@ describe('trouble', () => {
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     expect(screen.getAllByTestId('photo-tile').length).toBeGreaterThan(5);
     backend.unreachable = false;
-    await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull(), { timeout: 4000 });
+    await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull());
   });
 
   it('of a backend that starts again leaves what is selected and typed, and shows what changed meanwhile', async () => {
@@ -374,10 +381,10 @@ describe('trouble', () => {
     await app?.timeline.load();
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     // Events from this time are lost.
-    backend.library.change([gone], { trash: true });
+    backend.setPhotos([gone], { trashed: true });
     backend.unreachable = false;
     await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull());
-    await waitFor(() => expect(screen.getByTestId('photo-count').dataset['count']).toBe('59'));
+    await waitFor(() => expect(screen.getByTestId('photo-count').dataset['count']).toBe('11'));
     expect(document.querySelector(`[data-photo-id="${gone}"]`)).toBeNull();
     expect(screen.getByTestId('bulk-count').dataset['count']).toBe('1');
     expect(screen.getByTestId('ask-input')).toHaveProperty('value', 'half a wo');
@@ -385,7 +392,7 @@ describe('trouble', () => {
 
   it('of a photo that vanished is said in the viewer', async () => {
     const backend = await open();
-    backend.photo = () => Promise.reject(new BackendError('not_found', 'No such photo.', { status: 404 }));
+    backend.photo.mockRejectedValue(new BackendError('not_found', 'No such photo.', { status: 404 }));
     const [tile] = await screen.findAllByTestId('photo-tile');
     await fireEvent.click(tile as HTMLElement);
     expect((await screen.findByTestId('viewer-gone')).textContent).toContain('no longer in the library');
@@ -393,14 +400,14 @@ describe('trouble', () => {
 
   it('of a session that ended leads to the sign-in, and back', async () => {
     const backend = await open({ desktop: false });
-    const ledger = backend.ledger.bind(backend);
-    backend.ledger = () => Promise.reject(new BackendError('unauthorized', 'Sign in.', { status: 401 }));
+    backend.ledger.mockRejectedValue(new BackendError('unauthorized', 'Sign in.', { status: 401 }));
     await app?.check();
     const token = await screen.findByLabelText('Password or access code');
     expect(await faults()).toEqual([]);
-    backend.ledger = ledger;
+    onNext(backend.access.signIn, () => backend.ledger.mockReset());
     await fireEvent.input(token, { target: { value: 'secret' } });
     await fireEvent.click(screen.getByRole('button', { name: 'Sign in' }));
+    await expectSent(backend.access.signIn, { token: 'secret', password: 'secret' });
     expect(await screen.findByTestId('timeline')).toBeTruthy();
   });
 });

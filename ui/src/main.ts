@@ -14,20 +14,6 @@ import Unloaded from './Unloaded.svelte';
 performance.mark(SCRIPT);
 
 async function chooseBackend(): Promise<Backend> {
-  const params = new URLSearchParams(location.search);
-  if (import.meta.env.DEV && params.get('backend') === 'memory') {
-    const { MemoryBackend } = await import('./backend/memory');
-    const backend = new MemoryBackend({
-      photos: Number(params.get('photos') ?? 1204),
-      library: params.get('library') !== 'none',
-      latency: Number(params.get('latency') ?? 15),
-      devices: Number(params.get('devices') ?? 1),
-      bursts: params.get('bursts') !== 'none',
-    });
-    // For trying the UI without a household.
-    Object.assign(window, { backend });
-    return backend;
-  }
   if (!('__TAURI_INTERNALS__' in window)) return new WebBackend();
   const { DesktopBackend } = await import('./backend/desktop');
   return new DesktopBackend();

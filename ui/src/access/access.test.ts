@@ -1,13 +1,14 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { expectSent, onNext } from '../testing/requests';
 import { signInByAddress } from './sign-in-code';
 
 let app: App | undefined;
 
-async function openSettings(backend: MemoryBackend): Promise<void> {
+async function openSettings(backend: ScriptedBackend): Promise<void> {
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -27,8 +28,17 @@ afterEach(() => {
 
 describe('the settings about access', () => {
   it('show a new token once, and say that only this PC accepts it', async () => {
-    const backend = new MemoryBackend({ photos: 0 });
-    backend.access.state = 'pending';
+    const backend = scriptedBackend({ photos: 0 });
+    const token = {
+      name: 'Frame',
+      scope: 'read',
+      created_at: '2026-01-01T00:00:00Z',
+      expired: false,
+      state: 'pending',
+    } as const;
+    backend.access.createToken.mockResolvedValue({ ...token, token: 'kf_2e' });
+    onNext(backend.access.createToken, () => backend.access.tokens.mockResolvedValue([token]));
+    onNext(backend.access.revokeToken, () => backend.access.tokens.mockResolvedValue([]));
     await openSettings(backend);
     await click('new-token');
     await type('token-name', 'Frame');
@@ -36,28 +46,37 @@ describe('the settings about access', () => {
     expect((await screen.findByTestId<HTMLTextAreaElement>('secret-text')).value).toMatch(/^kf_/);
     expect(screen.getByTestId('secret-dialog').textContent).toContain('Only this PC accepts');
     await click('secret-done');
-    expect(await backend.access.tokens()).toMatchObject([{ name: 'Frame', scope: 'read' }]);
+    await expectSent(backend.access.createToken, expect.objectContaining({ name: 'Frame', scope: 'read' }));
     await click('revoke-token');
     await click('revoke-go');
+    await expectSent(backend.access.revokeToken, 'Frame');
     await waitFor(() => expect(screen.queryByTestId('revoke-token')).toBeNull());
   });
 
   it('take a password only if it was typed twice', async () => {
-    const backend = new MemoryBackend({ photos: 0 });
+    const backend = scriptedBackend({ photos: 0 });
     await openSettings(backend);
     await click('set-password');
     await type('password-new', 'long enough');
     await type('password-repeated', 'long enougH');
     expect(screen.getByTestId<HTMLButtonElement>('password-go').disabled).toBe(true);
     await type('password-repeated', 'long enough');
+    backend.access.session.mockResolvedValue({ scope: 'admin', signed_in: true, has_password: true });
     await click('password-go');
     await screen.findByTestId('remove-password');
-    expect(backend.access.password).toBe('long enough');
+    await expectSent(backend.access.setPassword, 'long enough');
   });
 
   it('offer others than admins only to sign in and out', async () => {
-    const backend = new MemoryBackend({ photos: 0, desktop: false });
-    backend.access.scope = 'edit';
+    const backend = scriptedBackend({ photos: 0, desktop: false });
+    backend.access.session.mockResolvedValue({ scope: 'edit', signed_in: true, has_password: false });
+    const expires_at = new Date(Date.now() + 300_000).toISOString();
+    backend.access.signInCode.mockResolvedValue({
+      code: 'c0de',
+      expires_at,
+      url: '/#sign-in=c0de',
+      qr: '<svg/>',
+    });
     await openSettings(backend);
     expect(screen.queryByTestId('set-password') ?? screen.queryByTestId('settings-tokens')).toBeNull();
     await click('sign-in-code');
@@ -66,8 +85,9 @@ describe('the settings about access', () => {
 });
 
 it('a sign-in code is taken out of the address', async () => {
-  const backend = new MemoryBackend({ photos: 0, desktop: false });
+  const backend = scriptedBackend({ photos: 0, desktop: false });
   history.replaceState(null, '', '/#sign-in=c0de');
   expect(await signInByAddress(backend)).toBeNull();
-  expect([backend.access.credentials, location.hash]).toEqual([{ code: 'c0de' }, '']);
+  await expectSent(backend.access.signIn, { code: 'c0de' });
+  expect(location.hash).toBe('');
 });

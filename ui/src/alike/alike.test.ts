@@ -1,15 +1,36 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
 import { texts } from '../i18n/i18n';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { DISK_FULL, photoId } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 
 let app: App | undefined;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 130, ...options });
+/** Scripts groups of three photos, without the first `from` groups. The second photo of each is smaller. */
+function setGroups(backend: ScriptedBackend, from = 0): void {
+  const cards = backend.photos.map((photo, at) => ({
+    ...photo,
+    ...(at % 3 === 1 && { width: 2000, height: 1500 }),
+    motion: undefined,
+    files: [],
+  }));
+  const all = Array.from({ length: cards.length / 3 }, (_, at) => ({
+    photos: cards.slice(at * 3, at * 3 + 3),
+  })).slice(from);
+  backend.alike.mockImplementation(async (skip, limit) => ({
+    total: all.length,
+    groups: all.slice(skip, skip + limit),
+  }));
+  backend.emitChange();
+}
+
+async function open(groupCount = 3): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: groupCount * 3 });
+  setGroups(backend);
   app = new App(backend);
   app.show({ name: 'alike' });
   render(Root, { app });
@@ -18,16 +39,9 @@ async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
 }
 
 afterEach(() => {
-  localStorage.clear();
   app?.stop();
   cleanup();
 });
-
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 const groups = () => screen.queryAllByTestId('alike-group');
 
@@ -43,7 +57,7 @@ const plans = (group: ReturnType<typeof within>): [string, string | undefined][]
 
 describe('photos that look alike', () => {
   it('are there or not, and it says so', async () => {
-    await open({ photos: 5 });
+    await open(0);
     expect((await screen.findByTestId('alike-empty')).textContent).toContain('No look-alikes');
     expect(await faults()).toEqual([]);
   });
@@ -66,19 +80,18 @@ describe('photos that look alike', () => {
     const backend = await open();
     const group = await first();
     const before = groups().length;
-    const [[kept = ''] = [], [merged = ''] = [], [left = ''] = []] = plans(group).toReversed();
+    const [[kept = ''] = [], [merged = ''] = []] = plans(group).toReversed();
     await fireEvent.click(group.getAllByTestId('alike-choose')[2] as HTMLElement);
     await fireEvent.click(group.getAllByTestId('alike-leave')[0] as HTMLElement);
     expect(plans(group).map(([, plan]) => plan)).toEqual(['leave', 'trash', 'keep']);
-    const keepBest = vi.spyOn(backend, 'keepBest');
+    onNext(backend.keepBest, () => setGroups(backend, 1));
+    onNext(backend.undo, () => setGroups(backend));
     await fireEvent.click(group.getByTestId('alike-keep'));
-    await waitFor(() => expect(keepBest).toHaveBeenCalledWith(kept, [merged]));
+    await expectSent(backend.keepBest, kept, [merged]);
     await waitFor(() => expect(groups()).toHaveLength(before - 1));
-    expect((await backend.photo(merged)).trashed).toBe(true);
-    expect((await backend.photo(left)).trashed).toBe(false);
     await fireEvent.click(await screen.findByTestId('notice-action'));
-    await waitFor(async () => expect((await backend.photo(merged)).trashed).toBe(false));
-    await waitFor(() => expect(groups()).toHaveLength(before), { timeout: 5000 });
+    await expectSent(backend.undo);
+    await waitFor(() => expect(groups()).toHaveLength(before));
   });
 
   it('cannot become one where every other is left out', async () => {
@@ -107,7 +120,7 @@ describe('photos that look alike', () => {
 
   it('come back with Ctrl+Z as long as the notice offers it, and edits are taken back after that', async () => {
     const backend = await open();
-    const undo = vi.spyOn(backend, 'undo');
+    const undo = backend.undo.mockClear();
     const group = await first();
     const before = groups().length;
     const ctrlZ = () => fireEvent.keyDown(document.body, { key: 'z', ctrlKey: true });
@@ -117,8 +130,7 @@ describe('photos that look alike', () => {
     await waitFor(() => expect(groups()).toHaveLength(before));
     expect(undo).not.toHaveBeenCalled();
     await fireEvent.click((await first()).getByTestId('alike-hide'));
-    const { photos } = await backend.search('', { limit: 1 });
-    await app?.backend.edit(photos[0]?.id ?? '', { rating: 3 });
+    await app?.backend.edit(photoId(0), { rating: 3 });
     await ctrlZ();
     await waitFor(() => expect(undo).toHaveBeenCalledOnce());
     expect(groups()).toHaveLength(before - 1);
@@ -127,22 +139,19 @@ describe('photos that look alike', () => {
   it('say why they did not become one', async () => {
     const backend = await open();
     const group = await first();
-    backend.editFault = 'The disk is full.';
+    backend.keepBest.mockRejectedValue(DISK_FULL);
     await fireEvent.click(group.getByTestId('alike-keep'));
     expect((await group.findByTestId('alike-fault')).textContent).toContain('The disk is full.');
   });
 
   it('come page by page, all of them', async () => {
-    const backend = await open({ photos: 900 });
-    const { total } = await backend.alike(0, 1);
-    expect(total).toBeGreaterThan(24);
-    const asked = vi.spyOn(backend, 'alike');
-    await waitFor(() => expect(groups()).toHaveLength(total), { timeout: 20_000 });
-    expect(Math.max(...asked.mock.calls.map(([, limit]) => limit))).toBeLessThanOrEqual(12);
+    const backend = await open(26);
+    await waitFor(() => expect(groups()).toHaveLength(26));
+    expect(Math.max(...backend.alike.mock.calls.map(([, limit]) => limit))).toBeLessThanOrEqual(12);
   });
 
   it('are read again when the library answers again', async () => {
-    const backend = await open({ photos: 130 });
+    const backend = await open();
     await first();
     app?.show({ name: 'photos' });
     await screen.findByTestId('timeline');
@@ -150,7 +159,7 @@ describe('photos that look alike', () => {
     app?.show({ name: 'alike' });
     expect(await screen.findByTestId('alike-trouble')).toBeTruthy();
     backend.unreachable = false;
-    await waitFor(() => expect(groups().length).toBeGreaterThan(0), { timeout: 8000 });
+    await waitFor(() => expect(groups().length).toBeGreaterThan(0));
   });
 });
 

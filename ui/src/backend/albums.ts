@@ -24,6 +24,3 @@ export const links = {
   create: (body: NewLinkBody) => data(api.POST('/api/v1/links', { body })),
   revoke: (id: string) => state(api.DELETE('/api/v1/links/{id}', at({ id }))),
 };
-
-export type AlbumCalls = typeof albums;
-export type LinkCalls = typeof links;

@@ -18,5 +18,3 @@ export const arrivals = {
   importFromImmich: (address: string, key: string) =>
     data(api.POST('/api/v1/imports', { body: { paths: [], immich: { address, key } } })),
 };
-
-export type Arrivals = typeof arrivals;

@@ -1,4 +1,4 @@
-/** The interface between the UI and the library. `main.ts` chooses the implementation: desktop, web or memory. */
+/** The interface between the UI and the library. `main.ts` chooses the implementation: desktop or web. */
 import type { DesktopClient } from './desktop';
 import type { HttpClient } from './http';
 import type { BackendEvent } from './types';

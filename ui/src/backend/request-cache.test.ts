@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { RequestCache } from './request-cache.svelte';
 
 describe('answers that are asked for one by one', () => {
@@ -10,17 +10,17 @@ describe('answers that are asked for one by one', () => {
         throw error;
       },
     );
-    const turn = () => new Promise((done) => setTimeout(done));
+    vi.useFakeTimers();
     for (const change of [() => asked.touch('a'), () => asked.touchWhere(() => false)]) {
       asked.want('a');
       change();
       way.pop()?.('before');
-      await turn();
+      await vi.runAllTimersAsync();
       expect(asked.at('a')).toEqual({ value: 'before', stale: true });
     }
     asked.want('a');
     way.pop()?.('after');
-    await turn();
+    await vi.runAllTimersAsync();
     expect(asked.at('a')).toEqual({ value: 'after', stale: false });
   });
 });

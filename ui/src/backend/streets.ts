@@ -25,5 +25,3 @@ export const streets = {
     return (await api.GET('/api/v1/streets/{name}/{zoom}/{x}/{y}', options)).data ?? null;
   },
 };
-
-export type StreetCalls = typeof streets;

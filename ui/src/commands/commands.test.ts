@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend } from '../testing/backend';
 
 let app: App;
 
@@ -12,7 +12,7 @@ afterEach(() => {
 });
 
 async function pressed(keys: [key: string, at: number][]): Promise<void> {
-  app = new App(new MemoryBackend({ photos: 10 }));
+  app = new App(scriptedBackend({ photos: 10 }));
   render(Root, { app });
   await app.check();
   for (const [key, at] of keys) {

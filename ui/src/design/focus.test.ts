@@ -1,13 +1,15 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { photoId, somePhotos } from '../testing/fixtures';
+import { onNext } from '../testing/requests';
 
 let app: App | undefined;
 
-async function open(photos: number): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos });
+async function open(photos: number): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos });
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -27,7 +29,9 @@ describe('the keyboard', () => {
   const idOf = (index: number) => tile(index).dataset['photoId'] ?? '';
 
   it('is on the photo that took the place of one in the trash, and on the last where that was at the end', async () => {
-    await open(5);
+    const backend = await open(5);
+    for (const number of [1, 4])
+      onNext(backend.editMany, () => backend.setPhotos([photoId(number)], { trashed: true }));
     await fireEvent.keyDown(document.body, { key: 'ArrowRight' });
     await waitFor(() => expect(onPhoto()).toBe(idOf(1)));
     const [first, next, last] = [idOf(0), idOf(2), idOf(4)];
@@ -48,7 +52,10 @@ describe('the keyboard', () => {
 
   it('stays on the page of the trash when its photos come back, one or all', async () => {
     const backend = await open(12);
-    await backend.editMany({ ids: [0, 1, 2].map(idOf) }, { trash: true });
+    const trashed = somePhotos(3);
+    backend.setResults('is:trashed', trashed);
+    for (const left of [trashed.slice(1), []])
+      onNext(backend.editMany, () => backend.setResults('is:trashed', left));
     app?.show({ name: 'trash' });
     await screen.findByTestId('trash-photos');
     await waitFor(() => expect(screen.getAllByTestId('photo-tile')).toHaveLength(3));

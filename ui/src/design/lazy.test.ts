@@ -1,22 +1,22 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { lazyPages } from '../lazy-pages';
 import { PAGES } from '../navigation/pages';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { preloadWhenIdle, LazyComponent } from './lazy-component';
 import { outdated } from './version';
 
 const SCRIPT = '/assets/index-now.js';
 
 let app: App;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 /** The response for the page. Null simulates no response. */
 let page: string | null;
 
 async function open() {
-  backend = new MemoryBackend({ photos: 60 });
+  backend = scriptedBackend();
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -51,7 +51,6 @@ afterEach(() => {
   cleanup();
   restore?.();
   document.head.replaceChildren();
-  vi.restoreAllMocks();
 });
 
 describe('a page that could not be loaded', () => {

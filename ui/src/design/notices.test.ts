@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend } from '../testing/backend';
 
 let app: App;
 
@@ -13,7 +13,7 @@ afterEach(() => {
 
 describe('notices', () => {
   it('lie in the topmost dialog while one is open, and take no focus', async () => {
-    app = new App(new MemoryBackend({ photos: 30 }));
+    app = new App(scriptedBackend());
     render(Root, { app });
     await app.check();
     await screen.findAllByTestId('photo-tile');

@@ -1,18 +1,21 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { BackendError, type Desktop } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
+import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import type { PhotoSelection } from '../backend/types';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { aPhoto, ORIGINAL_UNREACHABLE, photoId, RUNNING_EXPORT } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 import { exportCommand } from './command';
 import { DOWNLOADS_MAX } from './export.svelte';
 
 let app: App | undefined;
 
-async function asked(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, ...options });
+async function asked(options: BackendOptions = {}): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, ...options });
+  backend.results[''] = backend.photos;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -26,23 +29,27 @@ async function asked(options: MemoryOptions = {}): Promise<MemoryBackend> {
 afterEach(() => {
   app?.stop();
   cleanup();
-  vi.restoreAllMocks();
 });
-
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 const state = () => screen.getByTestId('export-state').dataset['state'];
 
 describe('exporting on the desktop', () => {
   it('writes what is selected, and says of which photo there was nothing to write', async () => {
     const backend = await asked();
-    const { photos } = await backend.search('', { limit: 1 });
-    backend.unreachableOriginals = new Set(photos.map(({ id }) => id));
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('ask-go'));
+    await expectSent(backend.native.startExport, { query: '' }, '/home/anna/Pictures');
+    const failed = [{ id: photoId(0), name: 'a.jpg', reason: 'No device has it. Turn on one that does.' }];
+    const job = {
+      ...RUNNING_EXPORT,
+      state: 'done' as const,
+      processed: 12,
+      exported: 11,
+      failed_count: 1,
+      failed,
+    };
+    backend.exportJob.mockResolvedValue(job);
+    backend.emit({ type: 'export', ...job });
     await waitFor(() => expect(state()).toBe('done'));
     expect(screen.getByTestId('export-state').textContent).toContain('11 files exported');
     expect(screen.getAllByTestId('export-failed')).toHaveLength(1);
@@ -58,11 +65,11 @@ describe('exporting on the desktop', () => {
 
   it('asks where details go, and saves a list', async () => {
     const backend = await asked();
-    const start = vi.spyOn(backend.desktop as Desktop, 'startExport');
+    const start = backend.native.startExport;
     expect(screen.queryByTestId('export-adobe-names')).toBeNull();
     await fireEvent.click(screen.getByTestId('export-list'));
     await screen.findByText(/The list is saved/);
-    expect(backend.savedTo).toBe('/home/anna/photos.csv');
+    await expectSent(backend.native.savePhotoList, { query: '' }, false, '/home/anna/photos.csv');
     await fireEvent.click(screen.getByTestId('export-sidecars'));
     await fireEvent.click(screen.getByTestId('export-adobe-names'));
     await fireEvent.click(screen.getByTestId('export-embed'));
@@ -78,9 +85,10 @@ describe('exporting on the desktop', () => {
   });
 
   it('stops when somebody says so', async () => {
-    await asked();
+    const backend = await asked();
     await fireEvent.click(screen.getByTestId('ask-go'));
     await fireEvent.click(await screen.findByTestId('export-cancel'));
+    await expectSent(backend.cancelExport, RUNNING_EXPORT.id);
     await waitFor(() => expect(state()).toBe('cancelled'));
   });
 });
@@ -90,20 +98,19 @@ describe('exporting in a browser', () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     await asked({ desktop: false, photos: 2 });
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(clicked).toHaveBeenCalledTimes(2), { timeout: 5000 });
+    await waitFor(() => expect(clicked).toHaveBeenCalledTimes(2));
     await waitFor(() => expect(screen.queryByTestId('ask-export')).toBeNull());
   });
 
   it('says which originals could not be had, and why, and downloads the others', async () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false, photos: 3 });
-    const [lost] = (await backend.search('', { limit: 1 })).photos;
-    backend.unreachableOriginals = new Set([lost?.id ?? '']);
+    backend.original.mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(state()).toBe('done'), { timeout: 5000 });
+    await waitFor(() => expect(state()).toBe('done'));
     expect(clicked).toHaveBeenCalledTimes(2);
     expect(screen.getByTestId('export-state').textContent).toContain('2 downloads started');
-    const { name } = await backend.photo(lost?.id ?? '');
+    const { name } = aPhoto(0);
     expect(screen.getByTestId('export-failed').textContent).toMatch(new RegExp(`${name}.+online`));
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('export-close'));
@@ -113,8 +120,7 @@ describe('exporting in a browser', () => {
   it('says so, too, when the dialog is gone by then', async () => {
     vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false, photos: 2 });
-    const { photos } = await backend.search('', { limit: 2 });
-    backend.unreachableOriginals = new Set(photos.slice(1).map(({ id }) => id));
+    backend.original.mockResolvedValueOnce(new Blob()).mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() => expect(state()).toBe('running'));
     await fireEvent.click(screen.getByRole('button', { name: 'Continue in the background' }));
@@ -127,7 +133,7 @@ describe('exporting in a browser', () => {
   it('ends with the first one that nobody answers for', async () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false, photos: 3 });
-    backend.original = () => Promise.reject(new BackendError('unreachable', 'Nothing answers.'));
+    backend.original.mockRejectedValue(new BackendError('unreachable', 'Nothing answers.'));
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() => expect(state()).toBe('failed'));
     expect(clicked).not.toHaveBeenCalled();

@@ -1,15 +1,17 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { RUNNING_IMPORT, UNDO_PREVIEW, UNDONE } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 let app: App;
 let ids: string[];
 
 beforeEach(async () => {
-  backend = new MemoryBackend({ photos: 40 });
+  backend = scriptedBackend();
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -25,11 +27,11 @@ async function tag(count: number, name: string) {
   app.actions.ask('tag', { which: { ids: ids.slice(0, count) }, count, row: null });
   await app.actions.answer({ add_tags: [name] });
   app.actions.dismiss();
+  backend.undo.mockResolvedValue({ ...UNDONE, undone: count, change: { add_tags: [name] } });
 }
 
 const undos = () =>
   screen.queryAllByTestId('notice-action').filter(({ textContent }) => !textContent.includes('Redo'));
-const tags = async () => (await backend.photo(ids[0] ?? '')).tags;
 
 describe('the undo of a notice', () => {
   it('takes back what the notice tells of', async () => {
@@ -37,7 +39,7 @@ describe('the undo of a notice', () => {
     await waitFor(() => expect(undos()).toHaveLength(1));
     await fireEvent.click(undos()[0] as HTMLElement);
     expect(await screen.findByText('Undone: tag change on 2 photos.')).toBeTruthy();
-    expect(await tags()).not.toContain('sea');
+    expect(backend.undo).toHaveBeenCalledOnce();
   });
 
   it('is no longer offered once another action followed, wherever that was done', async () => {
@@ -48,7 +50,7 @@ describe('the undo of a notice', () => {
     expect(undos()).toHaveLength(1);
     await fireEvent.click(undos()[0] as HTMLElement);
     expect(await screen.findByText('Undone: tag change on 3 photos.')).toBeTruthy();
-    expect(await tags()).toContain('sea');
+    expect(backend.undo).toHaveBeenCalledOnce();
     expect(undos()).toEqual([]);
     await tag(2, 'sand');
     await waitFor(() => expect(undos()).toHaveLength(1));
@@ -77,6 +79,7 @@ describe('the undo of a notice', () => {
     await tag(2, 'sea');
     await waitFor(() => expect(undos()).toHaveLength(1));
     await app.imports.startPaths(['/home/anna/Pictures']);
+    backend.setImport({ ...RUNNING_IMPORT, processed: 1, added: 1 });
     await waitFor(() => expect(undos()).toEqual([]));
     expect(app.imports.running).toBe(true);
     await tag(3, 'beach');
@@ -88,32 +91,28 @@ describe('the undo of a notice', () => {
 describe('an undo of what came with an update', () => {
   it('says so first, and does it only when told', async () => {
     await tag(2, 'sea');
-    const undoing = backend.undoing.bind(backend);
-    backend.undoing = async () => ({ ...(await undoing()), reread: true });
+    backend.undoing.mockResolvedValue({ ...UNDO_PREVIEW, photos: 2, reread: true });
     await app.undo();
     const notices = screen.getByTestId('notices');
     await waitFor(() => expect(notices.textContent).toMatch(/came with an update.* 2 photos/));
-    expect(await tags()).toContain('sea');
+    expect(backend.undo).not.toHaveBeenCalled();
     await fireEvent.click(undos().at(-1) as HTMLElement);
-    await waitFor(async () => expect(await tags()).not.toContain('sea'));
+    await expectSent(backend.undo);
   });
 });
 
 describe('an undo that brings back photos whose originals are gone', () => {
   it('says so first, and does it only when told', async () => {
-    const gone = ids.slice(0, 1);
-    await backend.editMany({ ids: ids.slice(0, 3) }, { trash: true });
-    await backend.purge({ ids: gone }, gone);
-    const inTrash = async () => (await backend.search('is:trashed', { limit: 9 })).total;
-    const { name } = await backend.photo(gone[0] ?? '');
+    const name = 'DSC_1000.JPG';
+    backend.undoing.mockResolvedValue({ ...UNDO_PREVIEW, photos: 3, gone: 1, gone_names: [name] });
     await app.undo();
     const notices = screen.getByTestId('notices');
     await waitFor(() =>
       expect(notices.textContent).toMatch(/Not undone yet: no device has the original of 1 photo/),
     );
     expect(notices.textContent).toContain(name);
-    expect(await inTrash()).toBe(2);
+    expect(backend.undo).not.toHaveBeenCalled();
     await fireEvent.click(undos()[0] as HTMLElement);
-    await waitFor(async () => expect(await inTrash()).toBe(0));
+    await expectSent(backend.undo);
   });
 });

@@ -1,10 +1,12 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend } from '../backend/memory';
-import type { Conflict, Undone } from '../backend/types';
+import type { Change, Conflict, HistoryItem, Undone } from '../backend/types';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { COMMITTED, deviceId, UNDONE } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 import { changeLine, undoneLine } from './change-texts';
 
 describe('what an undo came to', () => {
@@ -49,11 +51,11 @@ describe('what an undo came to', () => {
 });
 
 describe('in the viewer', () => {
-  let backend: MemoryBackend;
+  let backend: ScriptedBackend;
   let app: App;
 
   beforeEach(async () => {
-    backend = new MemoryBackend({ photos: 40 });
+    backend = scriptedBackend();
     app = new App(backend);
     render(Root, { app });
     await app.check();
@@ -66,12 +68,52 @@ describe('in the viewer', () => {
   const openId = () => screen.getByTestId('viewer').dataset['photoId'] ?? '';
   const ctrlZ = (target: Element = document.body) => fireEvent.keyDown(target, { key: 'z', ctrlKey: true });
 
+  function setConflict(field: string, mine: string, theirs: string): void {
+    const written = (value: string, number: number, device_name: string) =>
+      ({
+        field,
+        value,
+        device: deviceId(number),
+        device_name,
+        edit: value,
+        height: 9,
+      }) as unknown as Conflict['kept'];
+    const conflict = {
+      field,
+      kept: written(mine, 0, 'Study PC'),
+      replaced: [written(theirs, 1, 'Kitchen PC')],
+    };
+    backend.setPhotos([openId()], { conflicts: [conflict] });
+  }
+
+  /** Scripts a history of the import followed by these changes. */
+  function setHistory(changes: Change[]): void {
+    const added: HistoryItem = {
+      ...COMMITTED,
+      what: 'added',
+      edit: 'import',
+      device: deviceId(0),
+      device_name: 'Study PC',
+      at: '2024-06-02T10:00:00Z',
+      unseen: [],
+    };
+    const edits = changes.map((change, at): HistoryItem => ({
+      ...added,
+      what: 'changed',
+      edit: String(at),
+      change,
+    }));
+    backend.history.mockResolvedValue([added, ...edits]);
+    backend.setPhotos([openId()], { block: 1 + changes.length });
+  }
+
   it('Ctrl+Z takes back the last edit, then the one before, and says what it was', async () => {
-    await backend.edit(openId(), { add_tags: ['sea'] });
-    await backend.edit(openId(), { caption: 'At the sea' });
+    backend.undo
+      .mockResolvedValueOnce({ ...UNDONE, change: { caption: 'At the sea' } })
+      .mockResolvedValueOnce({ ...UNDONE, change: { add_tags: ['sea'] } })
+      .mockRejectedValue(new BackendError('nothing_to_undo', 'none', { status: 409 }));
     await ctrlZ(screen.getByTestId('viewer'));
     expect(await screen.findByText('Undone: caption change on 1 photo.')).toBeTruthy();
-    expect((await backend.photo(openId())).caption).toBe('');
     await ctrlZ();
     expect(await screen.findByText('Undone: tag change on 1 photo.')).toBeTruthy();
     await ctrlZ();
@@ -79,49 +121,41 @@ describe('in the viewer', () => {
   });
 
   it('Ctrl+Z in a field is the field’s own', async () => {
-    await backend.edit(openId(), { caption: 'kept' });
     await ctrlZ(screen.getByTestId('caption-input'));
     await ctrlZ(screen.getByTestId('tag-input'));
-    expect((await backend.photo(openId())).caption).toBe('kept');
+    expect(backend.undoing).not.toHaveBeenCalled();
+    expect(backend.undo).not.toHaveBeenCalled();
   });
 
   it('an undo that fails says why', async () => {
-    backend.undo = () => Promise.reject(new BackendError('disk_full', 'The disk is full.'));
+    backend.undo.mockRejectedValue(new BackendError('disk_full', 'The disk is full.'));
     await ctrlZ();
     expect(await screen.findByText('Nothing was undone: The disk is full.')).toBeTruthy();
   });
 
   it('a conflict shows both values, and either can be chosen', async () => {
     const id = openId();
-    await backend.edit(id, { caption: 'Mine' });
-    backend.disagree(id, 'Yours');
+    setConflict('caption', 'Mine', 'Yours');
+    onNext(backend.edit, () => backend.setPhotos([id], { caption: 'Yours', conflicts: [] }));
     await screen.findByTestId('conflict');
     const values = screen.getAllByTestId('conflict-value').map((value) => value.textContent);
     expect(values[0]).toMatch(/“Mine”.*Study PC.*Shown now/s);
     expect(values[1]).toMatch(/“Yours”.*Kitchen PC/s);
     await fireEvent.click(screen.getByRole('button', { name: 'Use “Yours” from Kitchen PC' }));
     await waitFor(() => expect(screen.queryByTestId('conflict')).toBeNull());
-    expect((await backend.photo(id)).caption).toBe('Yours');
+    await expectSent(backend.edit, id, { caption: 'Yours' });
   });
 
   it('a conflict about a field of the household’s own is settled as its change wants it', async () => {
     const id = openId();
-    await backend.defineField({ name: 'Box', type: 'text' });
-    const whole = await backend.photo(id);
-    const written = (value: string, edit: string) => {
-      const device = { device: edit.repeat(32), device_name: edit === '0' ? 'Study PC' : 'Kitchen PC' };
-      return { ...device, field: 'fields.Box', value, edit, height: 9 } as unknown as Conflict['kept'];
-    };
-    const conflict = { field: 'fields.Box', kept: written('Attic', '0'), replaced: [written('Cellar', '1')] };
-    vi.spyOn(backend, 'photo').mockResolvedValueOnce({ ...whole, conflicts: [conflict] });
-    await app.viewer.record?.load();
+    setConflict('fields.Box', 'Attic', 'Cellar');
     expect((await screen.findByTestId('conflict')).textContent).toContain('Two values for Box');
     await fireEvent.click(screen.getByRole('button', { name: 'Use “Cellar” from Kitchen PC' }));
-    await waitFor(async () => expect((await backend.photo(id)).fields['Box']).toBe('Cellar'));
+    await expectSent(backend.edit, id, { fields: { Box: 'Cellar' } });
   });
 
   it('a long history begins with the last twenty edits, and shows all when asked', async () => {
-    for (let edit = 0; edit < 30; edit += 1) await backend.edit(openId(), { rating: edit % 6 });
+    setHistory(Array.from({ length: 30 }, (_, edit) => ({ rating: edit % 6 })));
     const history = screen.getByTestId('history') as HTMLDetailsElement;
     history.open = true;
     await fireEvent(history, new Event('toggle'));
@@ -132,7 +166,7 @@ describe('in the viewer', () => {
   });
 
   it('the history says who did what, newest first, once it is opened', async () => {
-    await backend.edit(openId(), { rating: 4 });
+    setHistory([{ rating: 4 }]);
     const history = screen.getByTestId('history') as HTMLDetailsElement;
     expect(screen.queryAllByTestId('history-item')).toEqual([]);
     history.open = true;
@@ -142,7 +176,7 @@ describe('in the viewer', () => {
     expect(items[0]).toMatch(/rating: 4 stars.*Study PC\u2069, /s);
     expect(items[1]).toMatch(/Added to the library/);
     // New changes appear while the history is open.
-    await backend.edit(openId(), { add_tags: ['sea'] });
+    setHistory([{ rating: 4 }, { add_tags: ['sea'] }]);
     await waitFor(() => expect(screen.getAllByTestId('history-item')).toHaveLength(3));
   });
 });

@@ -1,30 +1,31 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { somePhotos } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 
 let app: App | undefined;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 
-async function open(before: (backend: MemoryBackend) => Promise<void> = () => Promise.resolve()) {
-  backend = new MemoryBackend({ photos: 12 });
+async function open(before: (backend: ScriptedBackend) => void = () => undefined) {
+  backend = scriptedBackend({ photos: 12 });
   app = new App(backend);
-  await before(backend);
+  before(backend);
   render(Root, { app });
   await app.check();
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household');
 }
 
-/** Creates conflicts on this many photos. */
-async function disagree(count: number): Promise<void> {
-  const { photos } = await backend.search('', { limit: count });
-  for (const { id } of photos) backend.disagree(id, 'Yours');
+/** Reports conflicts on this many photos, with an event for each. */
+function disagree(count: number): void {
+  backend.results['has:conflict'] = somePhotos(count);
+  for (const { id } of somePhotos(count)) backend.emitChange([id]);
 }
 
 afterEach(() => {
-  vi.restoreAllMocks();
   app?.stop();
   cleanup();
 });
@@ -46,7 +47,7 @@ describe('edits in conflict', () => {
     expect((await screen.findByTestId('conflicts-badge')).textContent).toBe('2');
     const name = 'Household 2 photos changed on two devices';
     expect(screen.getByRole('link', { name })).toBe(screen.getByTestId('page-household'));
-    await disagree(3);
+    disagree(3);
     await waitFor(() => expect(screen.getByTestId('conflicts-badge').textContent).toBe('3'));
   });
 
@@ -59,9 +60,9 @@ describe('edits in conflict', () => {
 
   it('that come while the page is open are counted soon, once for many', async () => {
     await open();
-    const searched = vi.spyOn(backend, 'search');
-    await disagree(3);
-    const line = await screen.findByTestId('household-conflicts', {}, { timeout: 3000 });
+    const searched = backend.search.mockClear();
+    disagree(3);
+    const line = await screen.findByTestId('household-conflicts');
     expect(line.dataset['count']).toBe('3');
     expect(searched.mock.calls.filter(([query]) => query === 'has:conflict')).toHaveLength(1);
   });
@@ -72,8 +73,8 @@ describe('settings that two devices changed', () => {
     await open((backend) => {
       const by = (device_name: string, value: string) => ({ value, device: 'aa', device_name, edit: value });
       const [kept, mine] = [by('Kitchen laptop', 'favorite:yes'), by('Desk', 'rating:5')];
-      backend.others.disagree({ setting: 'search', name: 'Best', kept, replaced: [mine] });
-      return Promise.resolve();
+      backend.settings.conflicts = [{ setting: 'search', name: 'Best', kept, replaced: [mine] }];
+      onNext(backend.decideSetting, () => (backend.settings.conflicts = []));
     });
     const told = await screen.findByTestId('setting-conflict');
     expect(told.textContent).toContain('Two devices saved the search');
@@ -83,6 +84,7 @@ describe('settings that two devices changed', () => {
       'rating:5',
     ]);
     await fireEvent.click(within(told).getByRole('button', { name: /rating:5.* from .*Desk/ }));
+    await expectSent(backend.decideSetting, 'rating:5');
     await waitFor(() => expect(screen.queryByTestId('setting-conflict')).toBeNull());
   });
 });

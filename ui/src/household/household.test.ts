@@ -1,22 +1,25 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
+import type { InvitationEntry } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { aMember, aNewcomer, anInvitation, CHAIN, CHECK_WORDS, deviceId, JOINED } from '../testing/fixtures';
+import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App | undefined;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, ...options });
+async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, ...options });
   app = new App(backend);
   render(Root, { app });
   await app.check();
   return backend;
 }
 
-async function openHousehold(options: MemoryOptions = {}): Promise<MemoryBackend> {
+async function openHousehold(options: BackendOptions = {}): Promise<ScriptedBackend> {
   const backend = await open(options);
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household');
@@ -24,17 +27,9 @@ async function openHousehold(options: MemoryOptions = {}): Promise<MemoryBackend
 }
 
 afterEach(() => {
-  localStorage.clear();
   app?.stop();
   cleanup();
-  vi.useRealTimers();
 });
-
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 function card(number: number): HTMLElement {
   const found = screen
@@ -49,8 +44,8 @@ async function choose(number: number, item: string): Promise<void> {
   await fireEvent.click(await screen.findByTestId(item));
 }
 
-function turnOff(backend: MemoryBackend): void {
-  backend.others.set(1, { reachable: false });
+function turnOff(backend: ScriptedBackend): void {
+  backend.setDevice(1, { reachable: false });
 }
 
 describe('the first names', () => {
@@ -79,28 +74,48 @@ describe('joining', () => {
     await fireEvent.click(screen.getByRole('button', { name: 'Join' }));
   }
 
+  /** Starts joining, which waits for the inviting device. `answer` ends the wait, with an error code or without. */
+  async function openWaiting() {
+    const backend = await open({ library: false, devices: 2 });
+    let refusal: string | undefined;
+    backend.native.wordsToCompare.mockResolvedValue(CHECK_WORDS);
+    backend.native.joinHousehold.mockImplementation(async () => {
+      if (refusal) throw new BackendError(refusal, 'It was not let in.', { status: 409 });
+      backend.hasLibrary = true;
+      return JOINED;
+    });
+    const release = holdNext(backend.native.joinHousehold);
+    await join(INVITATION);
+    await expectSent(backend.native.joinHousehold, INVITATION.replaceAll('\n', ''), 'Study PC');
+    const answer = (code?: string) => {
+      refusal = code;
+      release();
+    };
+    return { backend, answer };
+  }
+
   /** Joins without confirmation, like an invitation from the command line. */
   async function openInvited(): Promise<void> {
-    const backend = await open({ library: false });
-    backend.others.confirm = false;
+    const backend = await open({ library: false, devices: 2 });
+    backend.native.joinHousehold.mockResolvedValue({ ...JOINED, compared: false });
+    onNext(backend.native.joinHousehold, () => (backend.hasLibrary = true));
     await join(INVITATION);
   }
 
   it('waits until somebody has compared the check words', async () => {
-    const backend = await open({ library: false });
-    await join(INVITATION);
-    const waiting = await screen.findByTestId('join-waiting', {}, { timeout: 3000 });
+    const { answer } = await openWaiting();
+    const waiting = await screen.findByTestId('join-waiting');
     expect(within(waiting).getByTestId('check-words').dataset['words']).toBe('october-spell-oxygen');
     expect(await faults()).toEqual([]);
-    backend.others.answerJoining('in');
+    answer();
     expect((await screen.findByTestId('ledger-line')).textContent).toContain('Both devices are up to date');
     expect(screen.queryByTestId('joined')).toBeNull();
   });
 
   it('can be cancelled meanwhile, and begun again', async () => {
-    await open({ library: false });
-    await join(INVITATION);
-    await fireEvent.click(await screen.findByTestId('join-stop', {}, { timeout: 3000 }));
+    const { backend, answer } = await openWaiting();
+    onNext(backend.native.stopJoining, () => answer('joining_stopped'));
+    await fireEvent.click(await screen.findByTestId('join-stop'));
     const field = await screen.findByLabelText<HTMLTextAreaElement>('Invitation');
     await waitFor(() => expect(document.activeElement).toBe(field));
     expect(field.value).toBe(INVITATION);
@@ -109,10 +124,9 @@ describe('joining', () => {
   });
 
   it('says that it was rejected', async () => {
-    const backend = await open({ library: false });
-    await join(INVITATION);
-    await screen.findByTestId('join-waiting', {}, { timeout: 3000 });
-    backend.others.answerJoining('declined');
+    const { answer } = await openWaiting();
+    await screen.findByTestId('join-waiting');
+    answer('joining_declined');
     expect((await screen.findByTestId('join-fault')).textContent).toContain('words differed');
   });
 
@@ -146,7 +160,7 @@ describe('joining', () => {
   for (const [code, words] of CASES) {
     it(`says beside the field what ${code} means`, async () => {
       const backend = await open({ library: false });
-      backend.others.fault = new BackendError(code, 'no room', { status: 409 });
+      backend.native.joinHousehold.mockRejectedValue(new BackendError(code, 'no room', { status: 409 }));
       await join(INVITATION);
       const field = screen.getByLabelText(
         ['bad_name', 'name_taken'].includes(code) ? 'Device name' : 'Invitation',
@@ -158,8 +172,9 @@ describe('joining', () => {
   }
 
   it('asks nobody about what is no invitation', async () => {
-    await open({ library: false });
+    const backend = await open({ library: false });
     await join('https://example.org');
+    expect(backend.native.joinHousehold).not.toHaveBeenCalled();
     expect(screen.getByTestId('join-fault').textContent).toContain('starts with kinfolio1');
   });
 });
@@ -170,7 +185,7 @@ describe('the ledger line', () => {
     const line = await screen.findByTestId('ledger-line');
     expect(line.textContent).toMatch(/All 3 devices are up to date/);
     turnOff(backend);
-    await waitFor(() => expect(line.textContent).toContain('All changes saved'), { timeout: 3000 });
+    await waitFor(() => expect(line.textContent).toContain('All changes saved'));
   });
 });
 
@@ -213,19 +228,20 @@ describe('the household', () => {
     const field = screen.getByTestId('device-name-input');
     await fireEvent.input(field, { target: { value: 'Nonsense' } });
     await fireEvent.keyDown(field, { key: 'Escape' });
-    expect(backend.others.at(1).name).toBe('Kitchen laptop');
+    expect(backend.changeDevice).not.toHaveBeenCalled();
+    onNext(backend.changeDevice, () => backend.setDevice(1, { name: 'Garden laptop' }));
     expect(screen.getByTestId('household')).toBeTruthy();
     await choose(1, 'device-rename');
     const again = await screen.findByTestId('device-name-input');
     await fireEvent.input(again, { target: { value: '  Garden laptop ' } });
     await fireEvent.keyDown(again, { key: 'Enter' });
     await waitFor(() => expect(within(card(1)).getByTestId('device-name').textContent).toContain('Garden'));
-    expect(backend.others.at(1).name).toBe('Garden laptop');
+    await expectSent(backend.changeDevice, deviceId(1), { name: 'Garden laptop' });
   });
 
   it('says that a name is too long, and sends it once it was shortened', async () => {
     const backend = await openHousehold({ devices: 2 });
-    const changed = vi.spyOn(backend, 'changeDevice');
+    const changed = backend.changeDevice.mockClear();
     await fireEvent.click(within(card(1)).getByTestId('device-name'));
     const field = screen.getByTestId<HTMLInputElement>('device-name-input');
     expect(field.maxLength).toBeGreaterThanOrEqual(300);
@@ -237,28 +253,30 @@ describe('the household', () => {
     await fireEvent.input(field, { target: { value: '🙂'.repeat(100) } });
     expect(screen.queryByTestId('name-long')).toBeNull();
     await fireEvent.keyDown(field, { key: 'Enter' });
-    await waitFor(() => expect(backend.others.at(1).name).toBe('🙂'.repeat(100)));
+    await expectSent(backend.changeDevice, deviceId(1), { name: '🙂'.repeat(100) });
   });
 
   it('lets a device observe, but not the last voter', async () => {
     const backend = await openHousehold({ devices: 2 });
+    onNext(backend.changeDevice, () => backend.setDevice(1, { role: 'observer' }));
     await choose(1, 'device-observe');
     await waitFor(() => expect(card(1).dataset['role']).toBe('observer'));
     await choose(0, 'device-observe');
-    expect(backend.others.at(0).role).toBe('voter');
+    expect(backend.changeDevice).toHaveBeenCalledExactlyOnceWith(deviceId(1), { role: 'observer' });
   });
 
   it('says that a change waits for other devices', async () => {
     const backend = await openHousehold({ devices: 2 });
     turnOff(backend);
+    backend.changeDevice.mockResolvedValue('pending');
     await choose(1, 'device-observe');
     expect((await within(card(1)).findByRole('status')).textContent).toContain('takes effect once');
   });
 
   it('says what removing means before it does', async () => {
     const backend = await openHousehold({ devices: 3 });
-    backend.others.set(1, { reachable: false, behind: 5, sole_originals: 37 });
-    await waitFor(() => expect(card(1).dataset['presence']).toBe('away'), { timeout: 3000 });
+    backend.setDevice(1, { reachable: false, height: CHAIN.height - 5, sole_originals: 37 });
+    await waitFor(() => expect(card(1).dataset['presence']).toBe('away'));
     await choose(1, 'device-remove');
     const dialog = await screen.findByTestId('remove-device');
     expect(screen.getByTestId('remove-sole').textContent).toMatch(
@@ -266,7 +284,9 @@ describe('the household', () => {
     );
     expect(dialog.textContent).toMatch(/not up to date.*have to invite it.*only on that device/s);
     expect(await faults()).toEqual([]);
+    onNext(backend.removeDevice, () => backend.setStatus({ members: [aMember(0), aMember(2)] }));
     await fireEvent.click(screen.getByTestId('remove-device-go'));
+    await expectSent(backend.removeDevice, deviceId(1));
     await waitFor(() => expect(screen.getAllByTestId('device-card')).toHaveLength(2));
     await waitFor(() => expect(screen.queryByTestId('remove-device')).toBeNull());
   });
@@ -274,14 +294,14 @@ describe('the household', () => {
   it('says why a device was not removed', async () => {
     const backend = await openHousehold({ devices: 3 });
     await choose(1, 'device-remove');
-    backend.others.fault = new BackendError('members_change', 'busy', { status: 409 });
+    backend.removeDevice.mockRejectedValue(new BackendError('members_change', 'busy', { status: 409 }));
     await fireEvent.click(await screen.findByTestId('remove-device-go'));
     await waitFor(() => expect(screen.getByTestId('remove-device').textContent).toContain('Try again'));
   });
 
   it('offers nothing to a device that was removed', async () => {
     const backend = await open({ devices: 2 });
-    backend.others.standing = 'removed';
+    backend.status.standing = 'removed';
     await app?.check();
     await fireEvent.click(screen.getByTestId('ledger-line'));
     expect((await screen.findByTestId('household-state')).textContent).toContain('was removed');
@@ -292,14 +312,27 @@ describe('the household', () => {
 
 /** A button that has stopped moving. */
 async function enabled(testid: string): Promise<HTMLElement> {
-  const button = await screen.findByTestId<HTMLButtonElement>(testid, {}, { timeout: 3000 });
-  await waitFor(() => expect(button.disabled).toBe(false), { timeout: 3000 });
+  const button = await screen.findByTestId<HTMLButtonElement>(testid);
+  await waitFor(() => expect(button.disabled).toBe(false));
   return button;
 }
 
 describe('an invitation', () => {
-  async function invite(): Promise<MemoryBackend> {
+  function report(backend: ScriptedBackend, invitation: InvitationEntry): void {
+    backend.invitations.mockResolvedValue([invitation]);
+    backend.setStatus({});
+  }
+
+  function reportJoined(backend: ScriptedBackend, confirm: boolean): void {
+    backend.invitations.mockResolvedValue([aNewcomer('joined', { confirm })]);
+    backend.setDevice(1, { name: 'Garden laptop' });
+  }
+
+  async function invite(): Promise<ScriptedBackend> {
     const backend = await openHousehold({ devices: 1 });
+    onNext(backend.invite, () => backend.invitations.mockResolvedValue([anInvitation()]));
+    onNext(backend.letIn, () => reportJoined(backend, true));
+    onNext(backend.withdraw, () => backend.invitations.mockResolvedValue([]));
     await fireEvent.click(screen.getByTestId('add-first-device'));
     await fireEvent.click(await screen.findByTestId('invite'));
     await screen.findByTestId('invitation-open');
@@ -317,27 +350,26 @@ describe('an invitation', () => {
 
   it('shows who joins, with the check words', async () => {
     const backend = await invite();
-    backend.others.arrive('Garden laptop', 'asking');
+    report(backend, aNewcomer('asking'));
     const asking = await screen.findByTestId('invitation-asking');
     expect(asking.textContent).toMatch(/Garden laptop.* wants to join/);
     expect(within(asking).getByTestId('check-words').dataset['words']).toBe('october-spell-oxygen');
     expect(await faults()).toEqual([]);
-    expect(app?.ledger?.members).toHaveLength(1);
+    expect(backend.letIn).not.toHaveBeenCalled();
     await fireEvent.click(await enabled('invite-same'));
+    await expectSent(backend.letIn, anInvitation().id, CHECK_WORDS);
     const joined = await screen.findByTestId('invitation-joined');
     expect(joined.textContent).toMatch(/Garden laptop.* has joined/);
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('invite-done'));
     expect(screen.queryByTestId('add-device-dialog')).toBeNull();
-    await waitFor(() => expect(screen.getAllByTestId('device-card')).toHaveLength(2), { timeout: 3000 });
+    await waitFor(() => expect(screen.getAllByTestId('device-card')).toHaveLength(2));
   });
 
   it('of the command line keeps the check words at hand until they were compared', async () => {
     const backend = await openHousehold({ devices: 1 });
-    backend.others.confirm = false;
-    backend.others.invite({ minutes: 10, observer: false });
-    backend.others.arrive('Garden laptop');
-    const words = within(await screen.findByTestId('newcomer', {}, { timeout: 3000 }));
+    reportJoined(backend, false);
+    const words = within(await screen.findByTestId('newcomer'));
     expect(words.getByTestId('check-words').dataset['words']).toBe('october-spell-oxygen');
     expect(await faults()).toEqual([]);
     await fireEvent.click(words.getByTestId('newcomer-same'));
@@ -352,39 +384,39 @@ describe('an invitation', () => {
 
   it('of the command line leads to the removal of a newcomer whose words differ', async () => {
     const backend = await openHousehold({ devices: 1 });
-    backend.others.confirm = false;
-    backend.others.invite({ minutes: 10, observer: false });
-    backend.others.arrive('Garden laptop');
-    await fireEvent.click(await screen.findByTestId('newcomer-differ', {}, { timeout: 3000 }));
+    reportJoined(backend, false);
+    await fireEvent.click(await screen.findByTestId('newcomer-differ'));
     expect((await screen.findByTestId('remove-device')).textContent).toContain('Garden laptop');
   });
 
   it('turns away a newcomer whose words differ', async () => {
     const backend = await invite();
-    backend.others.arrive('Garden laptop', 'asking');
+    report(backend, aNewcomer('asking'));
     await fireEvent.click(await enabled('invite-differ'));
     await waitFor(() => expect(screen.queryByTestId('add-device-dialog')).toBeNull());
     expect(screen.getByTestId('notices').textContent).toMatch(/Garden laptop.* was rejected/);
-    expect(await backend.invitations()).toEqual([]);
+    await expectSent(backend.withdraw, anInvitation().id);
   });
 
   it('says that a newcomer has gone again, and can be used by another', async () => {
     const backend = await invite();
-    backend.others.arrive('Garden laptop', 'asking');
+    report(backend, aNewcomer('asking'));
     await screen.findByTestId('invitation-asking');
-    backend.others.goAway();
-    await screen.findByTestId('invitation-open', {}, { timeout: 3000 });
+    report(backend, anInvitation());
+    await screen.findByTestId('invitation-open');
     const dialog = screen.getByTestId('add-device-dialog');
     expect(dialog.textContent).toMatch(/Garden laptop.* stopped waiting/);
-    backend.others.arrive('Attic tablet', 'asking');
+    report(backend, aNewcomer('asking', { name: 'Attic tablet' }));
     expect((await screen.findByTestId('invitation-asking')).textContent).toContain('Attic tablet');
   });
 
   it('says why a newcomer was not let in', async () => {
     const backend = await invite();
-    backend.others.arrive('Garden laptop', 'asking');
+    report(backend, aNewcomer('asking'));
     const same = await enabled('invite-same');
-    backend.others.fault = new BackendError('nobody_asks', 'nobody waits any more', { status: 409 });
+    backend.letIn
+      .mockReset()
+      .mockRejectedValue(new BackendError('nobody_asks', 'nobody waits any more', { status: 409 }));
     await fireEvent.click(same);
     await waitFor(() =>
       expect(screen.getByTestId('add-device-dialog').textContent).toContain('nobody waits any more'),
@@ -395,35 +427,35 @@ describe('an invitation', () => {
     const backend = await invite();
     await fireEvent.click(screen.getByRole('button', { name: 'Close' }));
     await fireEvent.click(screen.getByTestId('page-albums'));
-    backend.others.arrive('Garden laptop', 'asking');
-    const notice = await screen.findByText(/Garden laptop.* wants to join/, {}, { timeout: 3000 });
+    report(backend, aNewcomer('asking'));
+    const notice = await screen.findByText(/Garden laptop.* wants to join/);
     expect(notice).toBeTruthy();
     // The question stays until it is answered, however many other notices there are.
     for (const number of [1, 2, 3, 4]) app?.notify(`Something else ${number}`);
     expect(screen.getByTestId('notices').textContent).toContain('wants to join');
     await waitFor(() => expect(screen.getByTestId('notices').textContent).not.toContain('else 1'));
     await fireEvent.click(screen.getByTestId('notice-action'));
-    expect(await screen.findByTestId('newcomer-in', {}, { timeout: 3000 })).toBeTruthy();
+    expect(await screen.findByTestId('newcomer-in')).toBeTruthy();
     await waitFor(() => expect(screen.getByTestId('notices').textContent).not.toContain('wants to join'));
   });
 
   it('asks on the page, too, when its dialog was closed too early', async () => {
     const backend = await invite();
     await fireEvent.click(screen.getByRole('button', { name: 'Close' }));
-    backend.others.arrive('Garden laptop', 'asking');
-    const asking = within(await screen.findByTestId('newcomer', {}, { timeout: 3000 }));
+    report(backend, aNewcomer('asking'));
+    const asking = within(await screen.findByTestId('newcomer'));
     expect(asking.getByTestId<HTMLButtonElement>('newcomer-in').disabled).toBe(true);
     expect(await faults()).toEqual([]);
     await fireEvent.click(await enabled('newcomer-in'));
     await waitFor(() => expect(screen.queryByTestId('newcomer')).toBeNull());
-    await waitFor(() => expect(screen.getAllByTestId('device-card')).toHaveLength(2), { timeout: 3000 });
+    await waitFor(() => expect(screen.getAllByTestId('device-card')).toHaveLength(2));
   });
 
   it('that has expired says so and offers a new one', async () => {
     await invite();
     const later = Date.now() + 11 * 60_000;
     vi.spyOn(Date, 'now').mockReturnValue(later);
-    await screen.findByTestId('invitation-expired', {}, { timeout: 5000 });
+    await screen.findByTestId('invitation-expired');
     vi.restoreAllMocks();
     await fireEvent.click(screen.getByTestId('invite-again'));
     expect(await screen.findByTestId('invite')).toBeTruthy();
@@ -439,21 +471,22 @@ describe('an invitation', () => {
 
   it('that is open shows after the page was loaded again, and can be withdrawn', async () => {
     const backend = await open({ devices: 2 });
-    backend.others.invite({ minutes: 60, observer: true });
+    backend.invitations.mockResolvedValue([anInvitation({ role: 'observer' })]);
+    onNext(backend.withdraw, () => backend.invitations.mockResolvedValue([]));
     await fireEvent.click(await screen.findByTestId('ledger-line'));
-    const invitation = await screen.findByTestId('open-invitation', {}, { timeout: 5000 });
+    const invitation = await screen.findByTestId('open-invitation');
     expect(invitation.textContent).toMatch(/invitation for a device that changes don’t wait for/);
     expect(invitation.textContent).toMatch(/left/);
     expect(within(invitation).queryByRole('button', { name: 'Show' })).toBeNull();
     expect(await faults()).toEqual([]);
     await fireEvent.click(within(invitation).getByTestId('withdraw'));
     await waitFor(() => expect(screen.queryByTestId('open-invitation')).toBeNull());
-    expect(await backend.invitations()).toEqual([]);
+    await expectSent(backend.withdraw, anInvitation().id);
   });
 
   it('that could not be made says why', async () => {
     const backend = await openHousehold({ devices: 1 });
-    backend.others.fault = new BackendError('too_many_invitations', 'full', { status: 409 });
+    backend.invite.mockRejectedValue(new BackendError('too_many_invitations', 'full', { status: 409 }));
     await fireEvent.click(screen.getByTestId('add-device'));
     await fireEvent.click(await screen.findByTestId('invite'));
     await waitFor(() =>

@@ -3,15 +3,17 @@ import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { expectSent, onNext } from '../testing/requests';
 
 let app: App | undefined;
 
-async function open(reachable: boolean): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, devices: 3 });
+async function open(reachable: boolean): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, devices: 3 });
   const last_seen = new Date().toISOString();
-  for (const number of [1, 2]) backend.others.set(number, { reachable, pending: 2, last_seen });
+  for (const number of [1, 2]) backend.setDevice(number, { reachable, pending: 2, last_seen });
+  backend.status.quorum = reachable;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -21,12 +23,12 @@ async function open(reachable: boolean): Promise<MemoryBackend> {
 }
 
 /** Turns the other devices off for long enough, and opens the recovery page. */
-async function openRecover(): Promise<MemoryBackend> {
+async function openRecover(): Promise<ScriptedBackend> {
   const backend = await open(false);
   expect(screen.queryByTestId('recover-open')).toBeNull();
   const later = Date.now() + 60_000;
   vi.spyOn(Date, 'now').mockReturnValue(later);
-  await fireEvent.click(await screen.findByTestId('recover-open', {}, { timeout: 5000 }));
+  await fireEvent.click(await screen.findByTestId('recover-open'));
   await screen.findByTestId('recover');
   return backend;
 }
@@ -36,7 +38,6 @@ async function type(name: string): Promise<void> {
 }
 
 afterEach(() => {
-  vi.restoreAllMocks();
   app?.stop();
   cleanup();
 });
@@ -56,21 +57,23 @@ describe('a lost majority', () => {
     await type('The Mullers');
     expect(go.disabled).toBe(true);
     await type('The Millers');
+    onNext(backend.recover, () => backend.setStatus({ quorum: true }));
     await fireEvent.click(go);
     await waitFor(() => expect(screen.queryByTestId('recover')).toBeNull());
     expect(screen.getByTestId('notices').textContent).toContain('continues without the lost devices');
-    expect(backend.others.at(1).role).toBe('observer');
+    await expectSent(backend.recover, 'The Millers');
     await waitFor(() => expect(screen.queryByTestId('recover-open')).toBeNull());
   });
 
   it('that is none any more says so and changes nothing', async () => {
     const backend = await openRecover();
-    backend.others.fault = new BackendError('quorum', 'enough devices are within reach', { status: 409 });
+    backend.recover.mockRejectedValue(
+      new BackendError('quorum', 'enough devices are within reach', { status: 409 }),
+    );
     await type('The Millers');
     await fireEvent.click(screen.getByTestId('recover-go'));
     const fault = await screen.findByTestId('recover-fault');
     expect(fault.textContent).toContain('Nothing was changed: enough devices are within reach');
-    expect(backend.others.at(1).role).toBe('voter');
   });
 
   it('is not spoken of while a majority is there', async () => {

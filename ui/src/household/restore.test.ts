@@ -1,17 +1,28 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend } from '../backend/memory';
+import type { Restored } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { expectSent, holdNext, onNext } from '../testing/requests';
 
 const KEY = 'kinfolio-key1qqqqwrs4 rs3j5vfc8ary64zmvf\n5hqam7skxf8x4p4zhmd0wye0fdj7regk8';
 
+const RESTORED: Restored = {
+  household: 'The Millers',
+  device: 'Study PC',
+  as_of_ms: Date.UTC(2026, 2, 12),
+  others: ['it was left at block 12, where “Laptop” went on alone'],
+  left_out: ['a file with changes from Laptop is damaged'],
+  not_restored: ['password', 'watched_folders'],
+};
+
 let app: App | undefined;
 
-async function openRestore(): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, library: false });
+async function openRestore(): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, library: false });
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -25,11 +36,6 @@ async function restore(key = KEY): Promise<void> {
   await fireEvent.click(screen.getByRole('button', { name: 'Restore everything' }));
 }
 
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
-
 afterEach(() => {
   app?.stop();
   cleanup();
@@ -40,12 +46,18 @@ describe('bringing everything back', () => {
     const backend = await openRestore();
     expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
     expect(await faults()).toEqual([]);
-    backend.others.restoringSteps = 1000;
+    const finish = holdNext(backend.native.restoreHousehold.mockResolvedValue(RESTORED));
     await restore();
+    await expectSent(
+      backend.native.restoreHousehold,
+      expect.objectContaining({ bucket: 's3://home', device: 'Study PC' }),
+    );
+    backend.native.restoring.mockResolvedValue({ running: true, blocks: 204 });
     const progress = await screen.findByTestId('restore-progress');
     await waitFor(() => expect(progress.textContent).toContain('204 blocks'));
     expect(await faults()).toEqual([]);
-    backend.others.restoringSteps = 0;
+    backend.hasLibrary = true;
+    finish();
     const restored = await screen.findByTestId('restored');
     expect(restored.textContent).toContain('The Millers\u2069 is back');
     expect(screen.getByTestId('restored-as-of').textContent).toContain('2026');
@@ -59,7 +71,10 @@ describe('bringing everything back', () => {
 
   it('can be stopped, and keeps what was typed', async () => {
     const backend = await openRestore();
-    backend.others.restoringSteps = 1000;
+    backend.native.restoreHousehold.mockRejectedValue(
+      new BackendError('restoring_stopped', 'It was stopped.'),
+    );
+    onNext(backend.native.stopRestoring, holdNext(backend.native.restoreHousehold));
     await restore();
     await fireEvent.click(await screen.findByTestId('restore-stop'));
     expect((await screen.findByTestId('restore-fault')).textContent).toContain('start again');
@@ -68,11 +83,11 @@ describe('bringing everything back', () => {
 
   it('that a page before this one began goes on being shown, to its end', async () => {
     const backend = await openRestore();
-    backend.others.restoringSteps = 3;
+    backend.native.restoring.mockResolvedValue({ running: true, blocks: 3 });
     await fireEvent.click(screen.getByTestId('door-start'));
     await fireEvent.click(screen.getByTestId('door-restore'));
     await screen.findByTestId('restore-progress');
-    backend.others.restoringSteps = null;
+    backend.native.restoring.mockResolvedValue({ running: false, blocks: null });
     await waitFor(() => expect(screen.queryByTestId('restore-progress')).toBeNull());
   });
 
@@ -91,7 +106,7 @@ describe('bringing everything back', () => {
   for (const [code, label, words] of CASES) {
     it(`says beside the field what ${code} means`, async () => {
       const backend = await openRestore();
-      backend.others.fault = new BackendError(code, 'it broke', { status: 503 });
+      backend.native.restoreHousehold.mockRejectedValue(new BackendError(code, 'it broke', { status: 503 }));
       await restore();
       const fault = await screen.findByTestId('restore-fault');
       expect(fault.textContent).toMatch(words);
@@ -100,8 +115,9 @@ describe('bringing everything back', () => {
   }
 
   it('asks nobody about what is no key', async () => {
-    await openRestore();
+    const backend = await openRestore();
     await restore('kinfolio1 an invitation');
+    expect(backend.native.restoreHousehold).not.toHaveBeenCalled();
     expect((await screen.findByTestId('restore-fault')).textContent).toContain('starts with kinfolio-key1');
   });
 

@@ -1,12 +1,13 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend } from '../backend/memory';
 import type { BucketState } from '../backend/types';
 import { texts } from '../i18n/i18n';
 import { householdProblems } from '../shell/household-problems';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { deviceId, FINISHED_IMPORT } from '../testing/fixtures';
 
 let app: App;
 
@@ -20,12 +21,11 @@ const text = (testid: string) => screen.getByTestId(testid).textContent;
 const click = async (testid: string) => fireEvent.click(await screen.findByTestId(testid));
 
 /** The household page of two PCs, of which the other is off. */
-async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, devices: 2 });
-  if (bucket) await backend.changeHouseholdSettings({ bucket: 'file:///usb' });
-  Object.assign(backend.others.bucket, bucket);
-  backend.others.safety = safety;
-  backend.others.set(1, { reachable: false });
+async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, devices: 2 });
+  if (bucket) backend.setBucket('file:///usb', bucket);
+  backend.setStatus({ safety, only_here: safety.one_copy, quorum: false });
+  backend.setDevice(1, { reachable: false });
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -46,14 +46,15 @@ describe('photos that are not safe', () => {
   it('become safe in the status line without an event', async () => {
     const backend = await open(counts(7));
     await click('page-photos');
-    backend.others.safety = counts(0);
+    backend.status.safety = counts(0);
     await waitFor(() => expect(text('ledger-line')).toContain('All photos are safe'));
   });
 
   it('are not called safe in a receipt by counts from before the import', async () => {
     const backend = await open();
-    const ledger = vi.spyOn(backend, 'ledger').mockRejectedValue(new BackendError('internal', 'busy'));
+    const ledger = backend.ledger.mockRejectedValue(new BackendError('internal', 'busy'));
     await app.imports.startPaths(['/photos']);
+    backend.setImport(FINISHED_IMPORT);
     const { dataset } = await screen.findByTestId('import-safety');
     expect(dataset['verdict']).toBe('checking');
     ledger.mockRestore();
@@ -61,7 +62,7 @@ describe('photos that are not safe', () => {
       [3, 'unsafe'],
       [0, 'safe'],
     ] as const) {
-      backend.others.safety = counts(once);
+      backend.status.safety = counts(once);
       await app.status.refresh();
       await waitFor(() => expect(dataset['verdict']).toBe(verdict));
     }
@@ -93,18 +94,20 @@ describe('a removed device', () => {
 
   it.each([true, false])('is called gone only after that question (off: %s)', async (isOff) => {
     const backend = await open();
-    const remove = vi.spyOn(backend, 'removeDevice');
-    backend.others.set(1, { reachable: !isOff });
+    const remove = backend.removeDevice.mockClear();
+    backend.setDevice(1, { reachable: !isOff });
+    backend.status.quorum = !isOff;
     await app.status.refresh();
     await fireEvent.click(
       within(screen.getAllByTestId('device-card')[1] as HTMLElement).getByTestId('device-menu'),
     );
     await click('device-remove');
-    backend.others.set(1, { reachable: false });
+    backend.setDevice(1, { reachable: false });
+    backend.status.quorum = false;
     await app.status.refresh();
     expect(text('remove-device').includes('gone for good?')).toBe(isOff);
     await click('remove-device-go');
-    expect(remove).toHaveBeenCalledWith(backend.others.at(1).id, isOff);
+    expect(remove).toHaveBeenCalledWith(deviceId(1), isOff);
   });
 
   it.each(['accept', 'dismiss'])(
@@ -113,11 +116,11 @@ describe('a removed device', () => {
       const backend = await open(counts(0), { late });
       expect(text('ledger-line')).toContain('A removed device left changes');
       expect(householdProblems(await backend.ledger(), texts).at(-1)?.body).toContain('Old PC');
-      const settle = vi.spyOn(backend.backup, 'settleLateChanges');
+      const settle = backend.backup.settleLateChanges.mockClear();
       settle.mockRejectedValueOnce(new BackendError('odd', 'no disk'));
       await click(`late-${answer}`);
       expect((await screen.findByTestId('late-fault')).textContent).toContain('no disk');
-      backend.others.bucket.late = [];
+      backend.setBucket('file:///usb', { late: [] });
       await click(`late-${answer}`);
       await waitFor(() => expect(screen.queryByTestId('late-changes')).toBeNull());
       expect(settle).toHaveBeenLastCalledWith('ab', answer === 'accept');

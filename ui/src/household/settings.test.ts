@@ -1,41 +1,55 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
-import type { BucketState } from '../backend/types';
+import type { BucketState, HouseholdSettings } from '../backend/types';
 import { Texts } from '../i18n/i18n';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { aFolder } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 import { interval, intervals, standing } from './bucket';
 import { LocationForm } from './location.svelte';
 import { fileName, grouped } from './recovery-key';
 
 let app: App | undefined;
+let backend: ScriptedBackend;
 
-async function openHousehold(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, ...options });
+async function openHousehold(options: BackendOptions = {}): Promise<void> {
+  backend = scriptedBackend({ photos: 12, ...options });
   app = new App(backend);
   render(Root, { app });
   await app.check();
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household-settings');
-  return backend;
 }
 
 afterEach(() => {
-  localStorage.clear();
   app?.stop();
   cleanup();
 });
 
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
+/** Scripts the backup that the library reports after the next change of the settings. */
+function bucketAfterSave(address: string | null, state: Partial<BucketState> = {}): void {
+  onNext(backend.changeHouseholdSettings, () => backend.setBucket(address, state));
 }
 
-async function setBucket(address: string): Promise<void> {
+const expectSaved = (change: object) =>
+  expectSent(backend.changeHouseholdSettings, expect.objectContaining(change));
+
+async function chooseSetting(select: HTMLElement, value: string, change: Partial<HouseholdSettings>) {
+  onNext(backend.changeHouseholdSettings, () => Object.assign(backend.settings, change));
+  await fireEvent.change(select, { target: { value } });
+  await expectSaved(change);
+}
+
+async function setBucket(address: string, state: Partial<BucketState> = {}): Promise<void> {
+  bucketAfterSave(address, state);
+  await submitBucket(address);
+}
+
+async function submitBucket(address: string): Promise<void> {
   await fireEvent.click(screen.getByTestId('change-bucket'));
   await fireEvent.input(await screen.findByLabelText('Backup folder'), {
     target: { value: address },
@@ -47,8 +61,8 @@ async function setBucket(address: string): Promise<void> {
 
 describe('a card', () => {
   it('says what waits on a device, what it holds and how much room it has', async () => {
-    const backend = await openHousehold({ devices: 2 });
-    backend.others.set(1, { pending: 14, originals: 1203, free_bytes: 2_100_000_000 });
+    await openHousehold({ devices: 2 });
+    backend.setDevice(1, { pending: 14, originals: 1203, free_bytes: 2_100_000_000 });
     await app?.check();
     const cards = screen.getAllByTestId('device-card').map((one) => within(one));
     expect(cards[0]?.getByTestId('device-free').textContent).toBe('412 GB');
@@ -58,8 +72,8 @@ describe('a card', () => {
   });
 
   it('says so of a device whose disk is full, and of a clock that is off', async () => {
-    const backend = await openHousehold({ devices: 2 });
-    backend.others.set(1, { disk_full: true, clock_ahead_seconds: 365 * 86_400 });
+    await openHousehold({ devices: 2 });
+    backend.setDevice(1, { disk_full: true, clock_ahead_seconds: 365 * 86_400 });
     await app?.check();
     const card = within(screen.getAllByTestId('device-card')[1] as HTMLElement);
     await waitFor(() => expect(card.getByTestId('device-full').textContent).toContain('disk is full'));
@@ -68,8 +82,8 @@ describe('a card', () => {
   });
 
   it('names a device that runs an older version', async () => {
-    const backend = await openHousehold({ devices: 2 });
-    backend.others.set(1, { outdated: true });
+    await openHousehold({ devices: 2 });
+    backend.setDevice(1, { outdated: true });
     await app?.check();
     const [here, other] = screen.getAllByTestId('device-card').map((card) => within(card));
     await waitFor(() => expect(other?.getByTestId('device-outdated').textContent).toContain('older version'));
@@ -78,8 +92,8 @@ describe('a card', () => {
   });
 
   it('says so where a device has told nothing yet', async () => {
-    const backend = await openHousehold({ devices: 2 });
-    backend.others.set(1, { originals: null, free_bytes: null });
+    await openHousehold({ devices: 2 });
+    backend.setDevice(1, { originals: null, free_bytes: null });
     await app?.check();
     const card = within(screen.getAllByTestId('device-card')[1] as HTMLElement);
     await waitFor(() => expect(card.getByTestId('device-free').textContent).toBe('Unknown'));
@@ -111,7 +125,7 @@ describe('the bucket', () => {
   }
 
   it('is set up, with a card of its own from then on', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     expect(screen.getByTestId('agreed-bucket').textContent).toContain('None');
     expect(screen.queryByTestId('bucket-card')).toBeNull();
     await fireEvent.click(screen.getByTestId('change-bucket'));
@@ -121,10 +135,11 @@ describe('the bucket', () => {
     });
     expect(screen.getByTestId('bucket-save')).toHaveProperty('disabled', true);
     await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
+    bucketAfterSave('s3://home', { encrypted: true });
     await fireEvent.click(screen.getByTestId('bucket-save'));
     const after = await screen.findByTestId('bucket-after');
     await waitFor(() => expect(after.textContent).toMatch(/Backing up to .*s3:\/\/home/));
-    expect(backend.others.householdSettings()).toMatchObject({ bucket: 's3://home', bucket_encrypted: true });
+    await expectSaved({ bucket: 's3://home', bucket_encrypted: true });
     await fireEvent.click(screen.getByTestId('bucket-done'));
     expect(screen.getByTestId('agreed-bucket').textContent).toMatch(/s3:\/\/home\s+·\s+encrypted/);
     const card = within(screen.getByTestId('bucket-card'));
@@ -134,32 +149,36 @@ describe('the bucket', () => {
   });
 
   it('that holds data of the other kind is refused beside the tick', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     await setBucket('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
-    backend.others.bucketHolds = 'plain';
+    backend.changeHouseholdSettings.mockRejectedValue(
+      new BackendError('bucket_plain', 'It is not encrypted.'),
+    );
     await fireEvent.click(screen.getByTestId('change-bucket'));
     await fireEvent.click(screen.getByRole('checkbox'));
     await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
     await fireEvent.click(screen.getByTestId('bucket-save'));
     const fault = await screen.findByTestId('bucket-unfit');
     expect(fault.textContent).toContain('Choose a new, empty location');
-    expect(backend.others.householdSettings().bucket_encrypted).toBe(false);
+    await expectSaved({ bucket_encrypted: true });
     expect(await faults()).toEqual([]);
   });
 
   it('with an address that is none is refused beside the field', async () => {
     await openHousehold();
-    await setBucket('ftp://home');
+    backend.changeHouseholdSettings.mockRejectedValue(
+      new BackendError('bad_setting', 'begin it with file:///, az:// or s3://'),
+    );
+    await submitBucket('ftp://home');
     const fault = await screen.findByTestId('bucket-fault');
     expect(fault.textContent).toContain('begin it with file:///');
     expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
   });
 
   it('that does not answer is saved, and says what is wrong', async () => {
-    const backend = await openHousehold();
-    backend.others.bucket = { trouble: 'the bucket s3://away does not answer' };
-    await setBucket('s3://away');
+    await openHousehold();
+    await setBucket('s3://away', { trouble: 'the bucket s3://away does not answer' });
     const after = await screen.findByTestId('bucket-after');
     await waitFor(() => expect(after.dataset['standing']).toBe('trouble'));
     expect(after.textContent).toContain('does not answer');
@@ -169,21 +188,23 @@ describe('the bucket', () => {
   });
 
   it('is given up without anything being deleted', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     await setBucket('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     await fireEvent.click(screen.getByTestId('change-bucket'));
     expect(screen.getByTestId('bucket-dialog').textContent).toContain('nothing is deleted');
+    bucketAfterSave(null);
     await fireEvent.click(screen.getByTestId('bucket-none'));
     await waitFor(() => expect(screen.queryByTestId('bucket-dialog')).toBeNull());
-    expect(backend.others.householdSettings().bucket).toBeNull();
+    await expectSaved({ bucket: null });
     expect(screen.queryByTestId('bucket-card')).toBeNull();
   });
 
   it('is used at once while the other device is off', async () => {
-    const backend = await openHousehold({ devices: 2 });
-    backend.others.set(1, { reachable: false });
-    await setBucket('s3://home');
+    await openHousehold({ devices: 2 });
+    backend.setDevice(1, { reachable: false });
+    backend.changeHouseholdSettings.mockResolvedValue('pending');
+    await submitBucket('s3://home');
     expect((await screen.findByTestId('bucket-after')).textContent).toContain('uses the backup from now on');
   });
 });
@@ -202,8 +223,13 @@ describe('the place of the backup', () => {
   }
 
   it('is a chosen folder or a disk, with a warning about that of the library', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     await click('change-bucket');
+    backend.backup.folder.mockImplementation(async (path) => ({
+      ...aFolder(path),
+      on_library_disk: path.startsWith('/home'),
+    }));
+    bucketAfterSave('/media/USB/Kinfolio Backup');
     await click('location-choose');
     await screen.findByTestId('location-same-disk');
     await fireEvent.click(screen.getByRole('button', { name: /USB.*2 TB free/ }));
@@ -211,20 +237,21 @@ describe('the place of the backup', () => {
     await fireEvent.click(screen.getByRole('checkbox', { name: /^Encrypt/ }));
     await click('bucket-save');
     await click('bucket-done');
-    expect(backend.others.householdSettings().bucket).toBe('/media/USB/Kinfolio Backup');
+    await expectSaved({ bucket: '/media/USB/Kinfolio Backup' });
     expect(screen.queryByTestId('bucket-credentials')).toBeNull();
   });
 
   it('is not saved with a wrong key, and a test counts only for what was tested', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     await enterCloud('right');
     await click('location-test');
     await screen.findByText('The connection works.');
     await enter('Secret key', 'wrong');
+    backend.backup.prepare.mockRejectedValue(new BackendError('bucket_credentials', 'refused'));
     expect(screen.getByTestId('location-result').textContent).toBe('');
     await click('bucket-save');
     expect((await screen.findByTestId('bucket-fault')).textContent).toContain('rejected');
-    expect(backend.others.householdSettings().bucket).toBeNull();
+    expect(backend.changeHouseholdSettings).not.toHaveBeenCalled();
     expect(await faults()).toEqual([]);
   });
 
@@ -234,12 +261,13 @@ describe('the place of the backup', () => {
     [2, false, false],
     [3, true, false],
   ])('of %i devices that can vote (%s) is offered the vote: %s', async (devices, canVote, isOffered) => {
-    const backend = await openHousehold({ devices });
-    backend.backup.canVote = canVote;
+    await openHousehold({ devices });
+    backend.backup.prepare.mockResolvedValue({ has_backup: false, can_vote: canVote });
+    bucketAfterSave('s3://home');
     await enterCloud('right');
     await click('bucket-save');
     await screen.findByTestId('bucket-after');
-    expect(backend.backup.prepared).toMatchObject([
+    expect(backend.backup.prepare.mock.calls.map(([location]) => location)).toMatchObject([
       { bucket: 's3://home', credentials: { secret: 'right' } },
     ]);
     expect(screen.queryByTestId('vote-offer') !== null).toBe(isOffered);
@@ -253,14 +281,13 @@ describe('the place of the backup', () => {
 
 describe('disks that take turns', () => {
   it('are told, and a further one joins by a word', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     const first = { disk: 'first', here: true, originals: 1204, seen_at: '2026-03-12T08:00:00Z' };
-    backend.others.bucket = { blocks: 4, blocks_behind: 0, disks: [first] };
-    await setBucket('file:///media/backup');
+    await setBucket('file:///media/backup', { blocks: 4, blocks_behind: 0, disks: [first] });
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     expect(screen.queryByTestId('disks')).toBeNull();
 
-    backend.others.bucket = { ...backend.others.bucket, refused: 'empty', trouble: 'it is empty' };
+    backend.setBucket('file:///media/backup', { disks: [first], refused: 'empty', trouble: 'it is empty' });
     await app?.household.settings.load();
     const refused = await screen.findByTestId('disk-refused');
     expect(refused.textContent).toContain('Is the backup disk connected?');
@@ -268,7 +295,10 @@ describe('disks that take turns', () => {
     expect(screen.getByTestId('bucket-card').dataset['standing']).toBe('trouble');
     await fireEvent.click(screen.getByTestId('disk-add'));
     expect(await faults()).toEqual([]);
+    const added = { disk: '3f2a91c0', here: true, originals: 0, seen_at: null };
+    bucketAfterSave('file:///media/backup', { disks: [{ ...first, here: false }, added] });
     await fireEvent.click(screen.getByTestId('disk-add-now'));
+    await expectSaved({ add_disk: true });
     const disks = await screen.findByTestId('disks');
     expect(disks.textContent).toContain('First disk');
     expect(disks.textContent).toContain('Disk 3f2a91c0');
@@ -277,9 +307,8 @@ describe('disks that take turns', () => {
   });
 
   it('are not written over where they are another household’s', async () => {
-    const backend = await openHousehold();
-    backend.others.bucket = { refused: 'other_household' };
-    await setBucket('file:///media/backup');
+    await openHousehold();
+    await setBucket('file:///media/backup', { refused: 'other_household' });
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     expect(await screen.findByTestId('disk-refused')).toBeTruthy();
     expect(screen.queryByTestId('disk-add')).toBeNull();
@@ -288,17 +317,18 @@ describe('disks that take turns', () => {
 
 describe("the bucket's vote", () => {
   it('is given and taken back, where the bucket can vote', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     expect(screen.queryByTestId('bucket-vote')).toBeNull();
     await setBucket('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
+    bucketAfterSave('s3://home', { votes: true });
     await fireEvent.click(await screen.findByTestId('bucket-vote'));
-    await waitFor(() => expect(backend.others.householdSettings().bucket_voter).toBe(true));
+    await expectSaved({ bucket_voter: true });
     await waitFor(() =>
       expect(screen.getByTestId('household-settings').textContent).toContain('Confirms changes'),
     );
     await fireEvent.click(screen.getByTestId('bucket-vote'));
-    await waitFor(() => expect(backend.others.householdSettings().bucket_voter).toBe(false));
+    await expectSaved({ bucket_voter: false });
   });
 
   it('cannot be given to a plain folder', async () => {
@@ -311,18 +341,19 @@ describe("the bucket's vote", () => {
 
 describe('the time between two checks', () => {
   it('is chosen, and in force at once', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('scrub-every');
     expect(select.selectedOptions[0]?.textContent).toMatch(/Every .*30 days/);
-    await fireEvent.change(select, { target: { value: '7d' } });
-    await waitFor(() => expect(backend.others.householdSettings().scrub_every).toBe('7d'));
+    await chooseSetting(select, '7d', { scrub_every: '7d' });
     await waitFor(() => expect(select.value).toBe('7d'));
   });
 
   it('stays what it is when it cannot be changed', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('scrub-every');
-    backend.others.fault = new BackendError('disk_full', 'no room', { status: 507 });
+    backend.changeHouseholdSettings.mockRejectedValue(
+      new BackendError('disk_full', 'no room', { status: 507 }),
+    );
     await fireEvent.change(select, { target: { value: '7d' } });
     await waitFor(() =>
       expect(screen.getByTestId('household-settings').textContent).toContain('was not changed: no room'),
@@ -331,25 +362,22 @@ describe('the time between two checks', () => {
   });
 
   it('after which a silent device stops counting is chosen as well, or never', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('prune-after');
     expect(select.selectedOptions[0]?.textContent).toMatch(/After .*30 days/);
-    await fireEvent.change(select, { target: { value: 'never' } });
-    await waitFor(() => expect(backend.others.householdSettings().prune_after).toBe('never'));
+    await chooseSetting(select, 'never', { prune_after: 'never' });
     await waitFor(() => expect(select.selectedOptions[0]?.textContent).toBe('Never'));
     expect(screen.getByTestId<HTMLSelectElement>('scrub-every').value).toBe('30d');
   });
 
   it('and the time zone at home, or none', async () => {
-    const backend = await openHousehold();
+    await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('time-zone');
     expect(select.selectedOptions[0]?.textContent).toBe('That of each device');
     await fireEvent.focus(select);
-    await fireEvent.change(select, { target: { value: 'America/New_York' } });
-    await waitFor(() => expect(backend.others.householdSettings().time_zone).toBe('America/New_York'));
+    await chooseSetting(select, 'America/New_York', { time_zone: 'America/New_York' });
     await waitFor(() => expect(select.selectedOptions[0]?.textContent).toBe('America/New York'));
-    await fireEvent.change(select, { target: { value: '' } });
-    await waitFor(() => expect(backend.others.householdSettings().time_zone).toBeNull());
+    await chooseSetting(select, '', { time_zone: null });
   });
 
   it('is said in words, whatever was agreed upon elsewhere', () => {
@@ -366,18 +394,17 @@ describe('the time between two checks', () => {
 });
 
 describe('the recovery key', () => {
-  async function show(options: MemoryOptions = {}): Promise<MemoryBackend> {
-    const backend = await openHousehold(options);
+  async function show(options: BackendOptions = {}): Promise<void> {
+    await openHousehold(options);
     await fireEvent.click(screen.getByTestId('show-key'));
     const dialog = await screen.findByTestId('key-dialog');
     expect(dialog.textContent).toMatch(/Anyone with the key.*can see everything/s);
     expect(screen.queryByTestId('recovery-key')).toBeNull();
     await fireEvent.click(screen.getByTestId('key-show'));
-    return backend;
   }
 
   it('is shown once it was said what it is, and saved where one likes', async () => {
-    const backend = await show();
+    await show();
     const key = await screen.findByTestId('recovery-key');
     expect(key.dataset['key']).toMatch(/^kinfolio-key1.{59}$/);
     expect(key.textContent).toBe(key.dataset['key']);
@@ -385,12 +412,12 @@ describe('the recovery key', () => {
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('key-save'));
     await screen.findByTestId('key-saved');
-    expect(backend.savedTo).toBe('/home/anna/Kinfolio recovery key The Millers.txt');
+    await expectSent(backend.native.saveRecoveryKey, '/home/anna/Kinfolio recovery key The Millers.txt');
   });
 
   it('is not shown in a browser, which names the command that shows it', async () => {
-    const backend = await openHousehold({ desktop: false });
-    const asked = vi.spyOn(backend, 'recoveryKey');
+    await openHousehold({ desktop: false });
+    const asked = backend.recoveryKey.mockClear();
     await fireEvent.click(screen.getByTestId('show-key'));
     const command = await screen.findByTestId<HTMLTextAreaElement>('key-command-text');
     expect(command.value).toBe('kinfolio recovery-key');

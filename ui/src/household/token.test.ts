@@ -1,18 +1,30 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi, type Mock } from 'vitest';
 import { App } from '../app.svelte';
+import { BackendError } from '../backend/backend';
 import { HttpClient } from '../backend/http';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { aNewcomer, anInvitation, CHECK_WORDS } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 
 const TOKEN = '0123456789abcdef';
 
 let app: App | undefined;
 
-async function openHousehold(): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 12, desktop: false });
-  backend.tokenAgain = TOKEN;
+async function openHousehold(): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12, desktop: false });
+  const { disks, folder, prepare } = backend.backup;
+  for (const request of [
+    backend.invite,
+    backend.letIn,
+    backend.changeHouseholdSettings,
+    disks,
+    folder,
+    prepare,
+  ])
+    requireToken(request);
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -21,13 +33,21 @@ async function openHousehold(): Promise<MemoryBackend> {
   return backend;
 }
 
+/** Makes a request fail unless its last argument is the token. */
+function requireToken(request: Mock): void {
+  const answer = request.getMockImplementation();
+  request.mockImplementation(async (...args) => {
+    if (args.at(-1) === TOKEN) return answer?.(...args);
+    throw new BackendError(args.at(-1) === undefined ? 'token_needed_again' : 'unauthorized', 'Refused.');
+  });
+}
+
 async function give(token: string): Promise<void> {
   await fireEvent.input(await screen.findByLabelText('Access code'), { target: { value: token } });
   await fireEvent.click(screen.getByTestId('token-go'));
 }
 
 afterEach(() => {
-  localStorage.clear();
   app?.stop();
   cleanup();
 });
@@ -42,13 +62,16 @@ describe('a browser that is signed in', () => {
     expect(app?.phase).toBe('ready');
     const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
     expect(violations.map(({ id }) => id)).toEqual([]);
+    onNext(backend.invite, () => backend.invitations.mockResolvedValue([anInvitation()]));
     await give(TOKEN);
     await screen.findByTestId('invitation-text');
     expect(screen.queryByTestId('token-dialog')).toBeNull();
 
-    backend.others.arrive('Laptop', 'asking');
+    backend.invitations.mockResolvedValue([aNewcomer('asking')]);
     await fireEvent.click(await screen.findByTestId('invite-same'));
     await give(TOKEN);
+    await expectSent(backend.letIn, anInvitation().id, CHECK_WORDS, TOKEN);
+    backend.invitations.mockResolvedValue([aNewcomer('joined')]);
     await screen.findByTestId('invitation-joined');
     expect(JSON.stringify({ ...localStorage, ...sessionStorage })).not.toContain(TOKEN);
   });
@@ -65,10 +88,14 @@ describe('a browser that is signed in', () => {
     await fireEvent.click(within(screen.getByTestId('token-dialog')).getByText('Cancel'));
     const fault = await screen.findByTestId('bucket-fault');
     expect(fault.textContent).toContain('You didn’t enter the access code');
-    expect((await backend.householdSettings()).bucket).toBeNull();
+    expect(backend.changeHouseholdSettings).not.toHaveBeenCalled();
     await fireEvent.click(screen.getByTestId('bucket-save'));
     await give(TOKEN);
-    await waitFor(async () => expect((await backend.householdSettings()).bucket).toBe('file:///backup'));
+    await expectSent(
+      backend.changeHouseholdSettings,
+      expect.objectContaining({ bucket: 'file:///backup' }),
+      TOKEN,
+    );
   });
 
   it('sends the token beside its cookie', async () => {

@@ -1,14 +1,19 @@
-import { cleanup, render, screen } from '@testing-library/svelte';
-import { describe, expect, it, vi } from 'vitest';
+import { cleanup, render, screen, waitFor } from '@testing-library/svelte';
+import { describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
+import { BackendError } from '../backend/backend';
 import type { ImportJob } from '../backend/types';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { anUpload, FINISHED_IMPORT, RUNNING_IMPORT, UNREACHABLE } from '../testing/fixtures';
+import { expectSent, holdNext } from '../testing/requests';
 import { ImportState } from './import.svelte';
 
 type Note = NonNullable<ImportJob['notes']>[number];
 
-function make(backend = new MemoryBackend()) {
+const EMPTY_FILE = new BackendError('empty_file', 'It is empty.', { status: 400 });
+
+function make(backend = scriptedBackend()) {
   const notices: string[] = [];
   const imports = new ImportState(
     backend,
@@ -19,24 +24,34 @@ function make(backend = new MemoryBackend()) {
   return { backend, imports, notices };
 }
 
+/** The UI reads a cancelled import once more, so both answers must agree. */
+function scriptCancellation(backend: ScriptedBackend, fields: Partial<ImportJob> = {}): ScriptedBackend {
+  backend.cancelImport.mockImplementation(
+    async (id) => (backend.importJobs[id] = { ...RUNNING_IMPORT, ...fields, id, state: 'cancelled' }),
+  );
+  return backend;
+}
+
 describe('an import', () => {
   it('runs from paths to a receipt that adds up', async () => {
-    const { imports } = make();
+    const { backend, imports } = make();
     await imports.startPaths(['/photos']);
     expect(imports.running).toBe(true);
-    await vi.waitFor(() => expect(imports.job?.state).toBe('done'), { timeout: 8000 });
-    const job = imports.job;
-    expect((job?.added ?? 0) + (job?.duplicate ?? 0) + (job?.rejected_count ?? 0)).toBe(job?.found);
-    await vi.waitFor(() => expect(imports.added.length).toBe(job?.added));
+    await expectSent(backend.native.startImport, ['/photos']);
+    backend.setImport(FINISHED_IMPORT);
+    const { job } = imports;
+    expect(job).toMatchObject({ state: 'done', found: 40, added: 32, duplicate: 5, rejected_count: 3 });
+    await waitFor(() => expect(imports.added.length).toBe(job?.added));
     imports.close();
     expect(imports.job).toBeNull();
-  }, 10_000);
+  });
 
   it('is cancelled, and what is done stays counted', async () => {
-    const { imports } = make();
+    const { backend, imports } = make();
     await imports.startPaths(['/photos']);
-    await vi.waitFor(() => expect(imports.job?.added).toBeGreaterThan(1));
+    scriptCancellation(backend, { added: 2 });
     await imports.cancel();
+    await expectSent(backend.cancelImport, RUNNING_IMPORT.id);
     expect(imports.job?.state).toBe('cancelled');
     expect(imports.job?.added).toBeGreaterThan(1);
   });
@@ -44,6 +59,7 @@ describe('an import', () => {
   it('is picked up again by a page that is loaded while it runs', async () => {
     const { backend, imports } = make();
     await imports.startPaths(['/photos']);
+    backend.imports.mockResolvedValue([RUNNING_IMPORT]);
     const reloaded = make(backend);
     await reloaded.imports.resume();
     expect(reloaded.imports.job?.id).toBe(imports.job?.id);
@@ -61,15 +77,16 @@ describe('an import', () => {
 
 describe('the panel of an import that runs', () => {
   it('says when the pictures of what was added are shown', async () => {
-    const app = new App(new MemoryBackend({ photos: 10 }));
+    const app = new App(scriptCancellation(scriptedBackend({ photos: 10 })));
     render(Root, { app });
     await app.check();
     await app.imports.startPaths(['/photos']);
+    app.imports.onEvent({ type: 'import', ...RUNNING_IMPORT, processed: 1, added: 1 });
     expect((await screen.findByTestId('import-added-later')).textContent).toContain(
       'once the import has finished',
     );
     await app.imports.cancel();
-    await vi.waitFor(() => expect(screen.queryByTestId('import-added-later')).toBeNull());
+    await waitFor(() => expect(screen.queryByTestId('import-added-later')).toBeNull());
     app.stop();
     cleanup();
   });
@@ -79,7 +96,9 @@ describe('the panel', () => {
   const file = (name: string) => ({ path: name, file: new File([], name) });
 
   async function shown(): Promise<App> {
-    const app = new App(new MemoryBackend({ photos: 10, desktop: false }));
+    const backend = scriptedBackend({ photos: 10, desktop: false });
+    backend.upload.mockRejectedValue(EMPTY_FILE);
+    const app = new App(backend);
     render(Root, { app });
     await app.check();
     return app;
@@ -92,16 +111,16 @@ describe('the panel', () => {
     expect(await screen.findAllByTestId('rejected-item')).toHaveLength(1);
     expect(chosen()).toBe('import-tab-rejected');
     screen.getByRole('tab', { name: /Added/ }).click();
-    await vi.waitFor(() => expect(chosen()).toBe('import-tab-added'));
+    await waitFor(() => expect(chosen()).toBe('import-tab-added'));
     await app.imports.startFiles([file('another.jpg')]);
-    await vi.waitFor(() => expect(chosen()).toBe('import-tab-rejected'));
+    await waitFor(() => expect(chosen()).toBe('import-tab-rejected'));
     app.stop();
     cleanup();
   });
 
   it('speaks of files that were not read whole once it can name them', async () => {
     const app = await shown();
-    const job = { ...(await emptyJob()), state: 'running' as const, added: 3, warned_count: 3 };
+    const job = { ...RUNNING_IMPORT, id: 'elsewhere', added: 3, warned_count: 3 };
     app.imports.onEvent({ type: 'import', ...job });
     await screen.findByTestId('import-panel');
     expect(screen.queryByText(/could only be partly read/)).toBeNull();
@@ -118,13 +137,13 @@ describe('an import whose card was taken out', () => {
   const note = { text, said: { sentence: text, values: {} } } as unknown as Note;
 
   it('says so, makes room for others, and can be given up', async () => {
-    const backend = new MemoryBackend({ photos: 10 });
+    const backend = scriptCancellation(scriptedBackend({ photos: 10 }));
     const app = new App(backend);
     render(Root, { app });
     await app.check();
     const waits = {
-      ...(await emptyJob()),
-      state: 'running' as const,
+      ...RUNNING_IMPORT,
+      id: 'elsewhere',
       waiting_for: ['/media/CARD'],
       notes: [note],
     };
@@ -132,30 +151,23 @@ describe('an import whose card was taken out', () => {
     expect((await screen.findByTestId('import-note')).textContent).toContain(text);
 
     await app.imports.startPaths(['/photos']);
-    await vi.waitFor(() => expect(screen.queryByTestId('import-note')).toBeNull());
-    const given: string[] = [];
-    const whole = backend.cancelImport.bind(backend);
-    backend.cancelImport = (id) => {
-      given.push(id);
-      return id === waits.id
-        ? Promise.resolve({ ...waits, state: 'cancelled', waiting_for: [], notes: [] })
-        : whole(id);
-    };
+    await waitFor(() => expect(screen.queryByTestId('import-note')).toBeNull());
     await app.imports.cancel();
-    expect(given, 'the one that waits goes on waiting').not.toContain(waits.id);
+    expect(backend.cancelImport).toHaveBeenCalledExactlyOnceWith(RUNNING_IMPORT.id);
     app.imports.close();
     (await screen.findByText('Stop waiting')).click();
-    await vi.waitFor(() => expect(app.imports.job?.state).toBe('cancelled'));
+    await expectSent(backend.cancelImport, waits.id);
+    await waitFor(() => expect(app.imports.job?.state).toBe('cancelled'));
     app.stop();
     cleanup();
   });
 
   it('is not given up from a browser, which is told where', async () => {
-    const backend = new MemoryBackend({ photos: 10, desktop: false });
+    const backend = scriptedBackend({ photos: 10, desktop: false });
     const app = new App(backend);
     render(Root, { app });
     await app.check();
-    const waits = { ...(await emptyJob()), state: 'running' as const, waiting_for: ['/media/CARD'] };
+    const waits = { ...RUNNING_IMPORT, id: 'elsewhere', waiting_for: ['/media/CARD'] };
     app.imports.onEvent({ type: 'import', ...waits });
     const panel = await screen.findByTestId('import-panel');
     expect(panel.textContent).toContain('on the computer that holds the library');
@@ -165,14 +177,6 @@ describe('an import whose card was taken out', () => {
   });
 });
 
-/** The finished job of an import without files. */
-async function emptyJob(): Promise<ImportJob> {
-  const { imports } = make(new MemoryBackend({ desktop: false }));
-  await imports.startFiles([{ path: 'none.jpg', file: null }]);
-  if (!imports.job) throw new Error('it has begun');
-  return { ...imports.job, id: 'elsewhere', rejected: [], rejected_count: 0 };
-}
-
 /** Whether the browser would ask for confirmation before leaving the page. */
 function asksBeforeLeaving(): boolean {
   return !dispatchEvent(new Event('beforeunload', { cancelable: true }));
@@ -180,7 +184,7 @@ function asksBeforeLeaving(): boolean {
 
 describe('the receipt', () => {
   const shown = async (change: Partial<ImportJob>) => {
-    const app = new App(new MemoryBackend({ photos: 10 }));
+    const app = new App(scriptCancellation(scriptedBackend({ photos: 10 })));
     render(Root, { app });
     await app.check();
     await app.imports.startPaths(['/photos']);
@@ -193,7 +197,7 @@ describe('the receipt', () => {
       ...change,
     };
     const panel = await screen.findByTestId('import-panel');
-    await vi.waitFor(() => expect(panel.textContent).toMatch(/cancelled/));
+    await waitFor(() => expect(panel.textContent).toMatch(/cancelled/));
     const text = panel.textContent;
     app.stop();
     cleanup();
@@ -219,27 +223,26 @@ describe('the receipt', () => {
 
 describe('uploading from a browser', () => {
   it('shows each file once it was added, before all are', async () => {
-    const backend = new MemoryBackend({ desktop: false });
+    const backend = scriptedBackend({ desktop: false });
     const { imports } = make(backend);
-    const whole = backend.upload.bind(backend);
-    let go: (() => void) | undefined;
-    backend.upload = async (file, about, signal) => {
-      if (file.name === 'b.jpg') await new Promise<void>((done) => (go = done));
-      return whole(file, about, signal);
-    };
+    backend.upload.mockImplementationOnce(async (file) => anUpload(file));
+    const release = holdNext(backend.upload);
     const file = (name: string) => ({ path: name, file: new File([name], name) });
     const sent = imports.startFiles([file('a.jpg'), file('b.jpg')]);
-    await vi.waitFor(() => expect(imports.added).toHaveLength(1));
+    await waitFor(() => expect(imports.added).toHaveLength(1));
     expect(imports.running).toBe(true);
     expect(asksBeforeLeaving(), 'while files of the page are on their way').toBe(true);
-    go?.();
+    release();
     await sent;
     expect(asksBeforeLeaving()).toBe(false);
     expect(imports.added).toHaveLength(2);
   });
 
   it('sends each file and names those that were refused', async () => {
-    const { imports } = make(new MemoryBackend({ desktop: false }));
+    const { backend, imports } = make(scriptedBackend({ desktop: false }));
+    backend.upload.mockImplementation(async (file) =>
+      file.name === 'empty.jpg' ? Promise.reject(EMPTY_FILE) : anUpload(file),
+    );
     const file = (name: string, bytes: string) => ({ path: `trip/${name}`, file: new File([bytes], name) });
     await imports.startFiles([file('a.jpg', 'x'), file('empty.jpg', ''), file('b.jpg', 'y')]);
     expect(imports.job).toMatchObject({ state: 'done', found: 3, added: 2, duplicate: 0 });
@@ -249,12 +252,11 @@ describe('uploading from a browser', () => {
   });
 
   it('names what cannot be opened, and what is damaged', async () => {
-    const backend = new MemoryBackend({ desktop: false });
-    const whole = backend.upload.bind(backend);
-    backend.upload = async (file, about, signal) => ({
-      ...(await whole(file, about, signal)),
-      warning: file.name === 'cut.jpg' ? 'the JPEG data is damaged' : null,
-    });
+    const backend = scriptedBackend({ desktop: false });
+    backend.upload.mockImplementation(async (file) => ({
+      ...anUpload(file),
+      warning: 'the JPEG data is damaged',
+    }));
     const { imports } = make(backend);
     const gone = new File(['x'], 'gone.jpg');
     gone.slice = () => {
@@ -280,20 +282,14 @@ describe('uploading from a browser', () => {
   });
 
   it('waits while nobody answers, and sends all files of an import as one', async () => {
-    const backend = new MemoryBackend({ desktop: false });
+    const backend = scriptedBackend({ desktop: false });
     const { imports } = make(backend);
-    const whole = backend.upload.bind(backend);
-    const names = new Set<string>();
-    let tries = 0;
-    backend.upload = (file, about, signal) => {
-      names.add(about.import);
-      backend.unreachable = ++tries === 1;
-      return whole(file, about, signal);
-    };
+    backend.upload.mockRejectedValueOnce(UNREACHABLE);
     const file = (name: string) => ({ path: name, file: new File([name], name) });
     await imports.startFiles([file('a.jpg'), file('b.jpg')]);
     expect(imports.job).toMatchObject({ state: 'done', added: 2, rejected_count: 0 });
-    expect(tries).toBe(3);
+    expect(backend.upload).toHaveBeenCalledTimes(3);
+    const names = new Set(backend.upload.mock.calls.map(([, about]) => about.import));
     expect([...names].join()).toMatch(/^[0-9a-f]{16}$/);
   });
 });

@@ -1,10 +1,13 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
+import type { Cluster } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { aPage, CHAIN, DISK_FULL, NO_FACETS, photoId, somePhotos } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 import { toPosition } from './projection';
 // Preload the lazy components.
 import './atlas';
@@ -15,9 +18,45 @@ let app: App;
 // The map data has its own tests. Here it is an empty world with real towns.
 vi.mock('./atlas', async () => (await import('./test-towns')).emptyWorld());
 
-async function open(options: MemoryOptions = {}, change?: (backend: MemoryBackend) => void) {
-  const backend = new MemoryBackend({ photos: 300, ...options });
-  change?.(backend);
+/** A cluster of photos within `spread` degrees of a position. */
+function cluster(count: number, lat: number, lon: number, spread = 0): Cluster {
+  return {
+    id: `${lat},${lon}`,
+    count,
+    position: [lat, lon],
+    bbox: [lat - spread, lon - spread, lat + spread, lon + spread],
+  };
+}
+
+const EUROPE = [cluster(6, 48.2, 16.37, 0.1), cluster(4, 35.2, 25.05, 0.1)];
+const ONE_SPOT = [cluster(6, 48.2, 16.37)];
+const UNPLACED = 8;
+
+function setClusters(backend: ScriptedBackend, clusters: Cluster[]): void {
+  const total = clusters.reduce((sum, { count }) => sum + count, 0);
+  backend.map.mockResolvedValue({ height: CHAIN.height, total, clusters });
+}
+
+/** Scripts how many photos any search finds. */
+function setFound(backend: ScriptedBackend, count: number): void {
+  backend.search.mockImplementation(async (_query, options) =>
+    aPage(somePhotos(count), options, backend.facets),
+  );
+}
+
+/** For each cluster, whether it lies within a box of the query that the side panel sent. */
+function searched(backend: ScriptedBackend, clusters: Cluster[]): boolean[] {
+  const query = backend.search.mock.calls.findLast(([text]) => text.startsWith('in:'))?.[0] ?? '';
+  const boxes = query.split(' OR ').map((term) => term.slice('in:'.length).split(',').map(Number));
+  return clusters.map(({ bbox: [south = 0, west = 0, north = 0, east = 0] }) =>
+    boxes.some(([s = 0, w = 0, n = 0, e = 0]) => s <= south && w <= west && n >= north && e >= east),
+  );
+}
+
+async function open(clusters = EUROPE) {
+  const backend = scriptedBackend();
+  setClusters(backend, clusters);
+  backend.results['-has:gps'] = somePhotos(UNPLACED);
   app = new App(backend);
   app.navigation.go({ name: 'map' });
   render(Root, { app });
@@ -29,35 +68,25 @@ async function open(options: MemoryOptions = {}, change?: (backend: MemoryBacken
 afterEach(() => {
   app.stop();
   cleanup();
-  localStorage.clear();
 });
-
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 const clusters = () => screen.findAllByTestId('map-cluster');
 const count = (element: HTMLElement | undefined) => Number(element?.dataset['count']);
 const total = (elements: HTMLElement[]) => elements.reduce((sum, element) => sum + count(element), 0);
 const key = (name: string, target: Element = document.body) => fireEvent.keyDown(target, { key: name });
-const unplaced = async (backend: MemoryBackend) => (await backend.search('-has:gps', { limit: 1 })).total;
-const placedAll = (backend: MemoryBackend, position: [number, number] | null) => {
-  const ids = [...backend.library.newest()].map(({ id }) => id);
-  backend.library.change(ids, { position });
-};
 
 describe('the map', () => {
   it('begins with all photos that have a place, and every control has a name', async () => {
-    const backend = await open();
-    const placed = (await backend.search('has:gps', { limit: 1 })).total;
+    await open();
+    const placed = 10;
     await waitFor(async () => expect(total(await clusters())).toBe(placed));
     expect(screen.getByTestId('map-page-note').textContent).toBe(`${placed} photos on the map`);
     expect(await faults()).toEqual([]);
   });
 
   it('zooms in on a cluster and shows its photos at the side, as many as it says', async () => {
-    await open();
+    const backend = await open();
+    setFound(backend, 6);
     const [first] = await clusters();
     const zoom = () => Number(screen.getByTestId('map').dataset['zoom']);
     const [photos, before] = [count(first), zoom()];
@@ -65,6 +94,7 @@ describe('the map', () => {
     const side = await screen.findByTestId('map-side');
     await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(photos));
     expect(side.dataset['query']).toMatch(/^in:/);
+    expect(searched(backend, EUROPE)).toEqual([true, false]);
     expect(within(side).getAllByTestId('photo-tile').length).toBeGreaterThan(0);
     await waitFor(() => expect(zoom()).toBeGreaterThan(before));
     expect(await faults()).toEqual([]);
@@ -74,19 +104,13 @@ describe('the map', () => {
   });
 
   it('says which place all of them share', async () => {
-    await open({}, (backend) => placedAll(backend, [48.2, 16.37]));
-    const photos = [...(app.backend as MemoryBackend).library.newest()];
+    const backend = await open(ONE_SPOT);
+    setFound(backend, 6);
     const [first] = await clusters();
-    expect(count(first)).toBe(photos.length);
+    expect(count(first)).toBe(6);
     await fireEvent.click(first as HTMLElement);
     expect((await screen.findByTestId('map-side')).querySelector('h3')?.textContent).toBe('Photos here');
-    const backend = app.backend;
-    const search = backend.search.bind(backend);
-    backend.search = async (query, options) => {
-      const page = await search(query, options);
-      const places = [{ name: 'Vienna, Austria', count: page.total }];
-      return { ...page, facets: page.facets && { ...page.facets, places } };
-    };
+    backend.facets = { ...NO_FACETS, places: [{ name: 'Vienna, Austria', count: 6 }] };
     await app.map.found.retry();
     await waitFor(() =>
       expect(screen.getByTestId('map-side').querySelector('h3')?.textContent).toBe('Vienna, Austria'),
@@ -143,7 +167,7 @@ describe('the map', () => {
   });
 
   it('closes the photos of the place that it leaves for another', async () => {
-    await open({}, (backend) => placedAll(backend, [48.2, 16.37]));
+    await open(ONE_SPOT);
     const [first] = await clusters();
     await key('Enter', first as HTMLElement);
     await screen.findByTestId('map-side');
@@ -156,7 +180,7 @@ describe('the map', () => {
   });
 
   it('opens one place where nothing nearer would show more', async () => {
-    await open({}, (backend) => placedAll(backend, [48.2, 16.37]));
+    await open(ONE_SPOT);
     const [first] = await clusters();
     await key('Enter', first as HTMLElement);
     expect(await screen.findByTestId('map-side')).toBeTruthy();
@@ -169,34 +193,31 @@ describe('the map', () => {
     await waitFor(() => expect(localStorage.getItem('kinfolio.map.view')).toContain('7'));
     app.stop();
     cleanup();
-    await open();
+    await open([cluster(1, -16.8, 179.9)]);
     await clusters();
     expect(app.map.viewport.view.zoom).toBeCloseTo(7);
     expect(app.map.viewport.view.x).toBeCloseTo((179.9 + 180) / 360);
   });
 
   it('finds both sides of the date line', async () => {
-    const backend = await open({}, (memory) => {
-      placedAll(memory, null);
-      const [a, b] = [...memory.library.newest()];
-      memory.library.change([a?.id ?? ''], { position: [-17, 179.99] });
-      memory.library.change([b?.id ?? ''], { position: [-17, -179.99] });
-    });
+    const sides = [cluster(1, -17, 179.99), cluster(1, -17, -179.99)];
+    const backend = await open(sides);
+    setFound(backend, 2);
     expect((await clusters()).map(count)).toEqual([1, 1]);
     app.map.viewport.zoomBy(-5);
     await waitFor(async () => expect((await clusters()).map(count)).toEqual([2]));
     const [first] = await clusters();
     await fireEvent.click(first as HTMLElement);
     await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(2));
-    expect(await unplaced(backend)).toBe(298);
+    expect(searched(backend, sides)).toEqual([true, true]);
   });
 
   it('follows the library', async () => {
     const backend = await open();
     const before = total(await clusters());
-    const { photos } = await backend.search('-has:gps', { limit: 5 });
-    await backend.editMany({ ids: photos.map(({ id }) => id) }, { position: [48.2, 16.37] });
-    await waitFor(async () => expect(total(await clusters())).toBe(before + 5), { timeout: 4000 });
+    setClusters(backend, [...EUROPE, cluster(5, 42, 20)]);
+    backend.emitChange();
+    await waitFor(async () => expect(total(await clusters())).toBe(before + 5));
   });
 });
 
@@ -213,7 +234,8 @@ describe('a box', () => {
   }
 
   it('finds what lies in it, and becomes a search', async () => {
-    await open();
+    const backend = await open();
+    setFound(backend, 10);
     await clusters();
     await fireEvent.click(screen.getByTestId('map-draw'));
     expect(screen.getByTestId('map-drawing')).toBeTruthy();
@@ -228,7 +250,8 @@ describe('a box', () => {
   });
 
   it('is all that is seen with Enter; Escape wants none after all', async () => {
-    await open();
+    const backend = await open();
+    setFound(backend, 10);
     await clusters();
     await fireEvent.click(screen.getByTestId('map-draw'));
     expect(document.activeElement).toBe(screen.getByTestId('map'));
@@ -241,6 +264,7 @@ describe('a box', () => {
       expect(count(screen.getByTestId('map-side-count'))).toBe(total(await clusters())),
     );
     expect(side.dataset['query']).toMatch(/^in:/);
+    expect(searched(backend, EUROPE)).toEqual([true, true]);
   });
 
   it('is drawn with Shift at any time; without it the map moves', async () => {
@@ -260,12 +284,11 @@ describe('a box', () => {
 
 describe('photos without a place', () => {
   /** Drags the first photo of the list, after selecting this many. */
-  async function carry(backend: MemoryBackend, selected: number) {
+  async function carry(selected: number) {
     await clusters();
     await fireEvent.click(screen.getByTestId('map-unplaced'));
     const side = await screen.findByTestId('map-side');
     await waitFor(() => expect(within(side).getAllByTestId('photo-tile').length).toBeGreaterThan(2));
-    const before = await unplaced(backend);
     const tiles = within(side).getAllByTestId('photo-tile');
     for (const tile of tiles.slice(0, selected)) await fireEvent.click(tile, { ctrlKey: true });
     expect(app.selection.count).toBe(selected);
@@ -274,53 +297,48 @@ describe('photos without a place', () => {
     await fireEvent.pointerDown(tiles[0] as HTMLElement, { clientX: 1000, clientY: 300, button: 0 });
     await fireEvent.pointerMove(window, { clientX: 600, clientY: 400 });
     await fireEvent.pointerUp(window, { clientX: 600, clientY: 400 });
-    return before;
   }
 
   it('are let go on the map, where they then are', async () => {
     const backend = await open();
-    const before = await carry(backend, 2);
+    await carry(2);
     expect(await screen.findByTestId('map-dropped')).toBeTruthy();
-    await waitFor(async () => expect(await unplaced(backend)).toBe(before - 2));
-    expect(app.selection.count).toBe(0);
+    await waitFor(() => expect(app.selection.count).toBe(0));
     const [lat = 0, lon = 0] = app.map.pinnedAt ?? [];
-    const { photos } = await backend.search(`in:${lat},${lon},${lat},${lon}`, { limit: 5 });
-    expect(photos).toHaveLength(2);
+    await expectSent(backend.editMany, { ids: [0, 1].map(photoId) }, { position: [lat, lon] });
+    backend.setResults('-has:gps', somePhotos(UNPLACED).slice(2));
     // The photos also disappear from the list.
-    await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(before - 2), {
-      timeout: 4000,
-    });
+    await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(UNPLACED - 2));
   });
 
   it('need not be selected to be carried one by one', async () => {
     const backend = await open();
-    const before = await carry(backend, 0);
+    await carry(0);
     expect(await screen.findByTestId('map-dropped')).toBeTruthy();
-    await waitFor(async () => expect(await unplaced(backend)).toBe(before - 1));
+    await expectSent(backend.editMany, { ids: [photoId(0)] }, { position: [...(app.map.pinnedAt ?? [])] });
     expect(app.selection.count).toBe(0);
   });
 
   it('stay where they were when that fails, and the pin goes', async () => {
     const backend = await open();
-    backend.editFault = 'The disk is full.';
-    const before = await carry(backend, 2);
+    backend.editMany.mockRejectedValue(DISK_FULL);
+    await carry(2);
     expect(await screen.findByText(/The disk is full\./)).toBeTruthy();
-    expect(await unplaced(backend)).toBe(before);
     expect(app.selection.count).toBe(2);
     await waitFor(() => expect(screen.queryByTestId('map-dropped')).toBeNull());
   });
 
   it('are all there are at first: the map says what to do', async () => {
-    await open({}, (backend) => placedAll(backend, null));
+    await open([]);
     expect((await screen.findByTestId('map-empty')).textContent).toContain('No photos on the map yet');
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('map-empty-go'));
-    await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(300));
+    await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(UNPLACED));
     expect(screen.queryByTestId('map-empty')).toBeNull();
   });
 
   it('can be none', async () => {
-    await open({}, (backend) => placedAll(backend, [1, 2]));
+    setFound(await open(), 0);
     await fireEvent.click(screen.getByTestId('map-unplaced'));
     expect((await screen.findByTestId('map-side-empty')).textContent).toContain('All photos have a place');
   });
@@ -334,8 +352,7 @@ describe('trouble', () => {
     app.map.viewport.pan(40, 0);
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     expect(screen.queryByTestId('map-fault')).toBeNull();
-    const unseen = [...backend.library.newest()].find(({ position }) => !position);
-    backend.library.change([unseen?.id ?? ''], { position: [48.2, 16.37] });
+    setClusters(backend, [...EUROPE, cluster(1, 42, 20)]);
     backend.unreachable = false;
     await waitFor(async () => expect(total(await clusters())).toBe(before + 1));
   });
@@ -343,12 +360,11 @@ describe('trouble', () => {
   it('of the library itself is said, and tried again', async () => {
     const backend = await open();
     await clusters();
-    const map = backend.map.bind(backend);
-    backend.map = () => Promise.reject(new BackendError('internal', 'The index is gone.', { status: 500 }));
+    backend.map.mockRejectedValue(new BackendError('internal', 'The index is gone.', { status: 500 }));
     app.map.viewport.pan(40, 0);
     const fault = await screen.findByTestId('map-fault');
     expect(fault.textContent).toContain('The index is gone.');
-    backend.map = map;
+    setClusters(backend, EUROPE);
     await fireEvent.click(within(fault).getByRole('button'));
     await waitFor(() => expect(screen.queryByTestId('map-fault')).toBeNull());
   });
@@ -356,8 +372,7 @@ describe('trouble', () => {
   it('of the photos at the side is said there', async () => {
     const backend = await open();
     const [first] = await clusters();
-    backend.search = () =>
-      Promise.reject(new BackendError('internal', 'The index is gone.', { status: 500 }));
+    backend.search.mockRejectedValue(new BackendError('internal', 'The index is gone.', { status: 500 }));
     await fireEvent.click(first as HTMLElement);
     expect((await screen.findByTestId('map-side-failed')).textContent).toContain('The index is gone.');
     expect(await faults()).toEqual([]);

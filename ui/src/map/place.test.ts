@@ -2,9 +2,11 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-li
 import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import type { Bounds } from '../backend/types';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { idsOf, photoId } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 import { around } from './projection';
 // Preload the lazy component.
 import './MapPage.svelte';
@@ -15,14 +17,22 @@ vi.mock('./atlas', async () => (await import('./test-towns')).emptyWorld());
 
 let app: App;
 
+/** A backend whose first two photos have a position. */
+function partlyPlaced(): ScriptedBackend {
+  const backend = scriptedBackend({ photos: 4 });
+  backend.setPhotos([photoId(0)], { position: [48.2, 16.35] });
+  backend.setPhotos([photoId(1)], { position: [47.81, 13.04] });
+  return backend;
+}
+
 /** Opens the dialog for the place of the chosen photos. */
 async function ask(chosen: (photo: { position?: number[] | null }, index: number) => boolean, most = 1) {
-  const backend = new MemoryBackend({ photos: 60 });
+  const backend = partlyPlaced();
   app = new App(backend);
   render(Root, { app });
   await app.check();
   await screen.findAllByTestId('photo-tile');
-  const photos = [...backend.library.newest()].filter(chosen).slice(0, most);
+  const photos = backend.photos.filter(chosen).slice(0, most);
   for (const { id } of photos) {
     const tile = document.querySelector(`[data-photo-id="${id}"]`);
     await fireEvent.click(tile as HTMLElement, { ctrlKey: true });
@@ -56,7 +66,7 @@ describe('the question where photos were taken', () => {
     expect(screen.getByTestId('map-pin')).toBeTruthy();
     await fireEvent.click(screen.getByTestId('ask-place-remove'));
     await waitFor(() => expect(screen.queryByTestId('ask-place')).toBeNull());
-    expect(backend.library.photo(photos[0]?.id ?? '').position).toBeNull();
+    await expectSent(backend.editMany, { ids: idsOf(photos) }, { position: null });
   });
 
   it('begins where several photos are, without a pin', async () => {
@@ -87,8 +97,10 @@ describe('the question where photos were taken', () => {
     await waitFor(() => expect(field().value).toMatch(/^35\.3\d+, 25\.1\d+$/));
     expect(screen.getByTestId('ask-place'), 'to be made exact on the map').toBeTruthy();
     await fireEvent.keyDown(name, { key: 'Enter' });
-    await waitFor(() =>
-      expect(backend.library.photo(photos[0]?.id ?? '').position?.[0]).toBeCloseTo(35.3, 0),
+    await expectSent(
+      backend.editMany,
+      { ids: idsOf(photos) },
+      { position: [expect.closeTo(35.3, 0), expect.closeTo(25.1, 0)] },
     );
   });
 
@@ -106,7 +118,7 @@ describe('the question where photos were taken', () => {
     expect(screen.getByTestId('ask-hint').textContent).toContain('On the map');
     await fireEvent.click(go);
     await waitFor(() => expect(screen.queryByTestId('ask-place')).toBeNull());
-    expect(backend.library.photo(photos[0]?.id ?? '').position).toEqual([48.8584, 2.2945]);
+    await expectSent(backend.editMany, { ids: idsOf(photos) }, { position: [48.8584, 2.2945] });
   });
 
   it('takes a click on the map, and Enter in its middle', async () => {
@@ -147,7 +159,7 @@ describe('the question where photos were taken', () => {
     expect(field().value).not.toBe(String(begun));
     await fireEvent.keyDown(map, { key: 'Enter' });
     await waitFor(() => expect(screen.queryByTestId('ask-place')).toBeNull());
-    expect(backend.library.photo(photos[0]?.id ?? '').position).toBeTruthy();
+    await expectSent(backend.editMany, { ids: idsOf(photos) }, { position: expect.any(Array) });
   });
 
   it('is not answered by the buttons on the map, nor by Enter through one of them', async () => {
@@ -173,12 +185,12 @@ describe('the question where photos were taken', () => {
 
 describe('the small map', () => {
   it('shows where a photo was taken, and leads to the map there', async () => {
-    const backend = new MemoryBackend({ photos: 60 });
+    const backend = partlyPlaced();
     app = new App(backend);
     render(Root, { app });
     await app.check();
     await screen.findAllByTestId('photo-tile');
-    const photo = [...backend.library.newest()].find(({ position }) => position);
+    const photo = backend.photos.find(({ position }) => position);
     await fireEvent.click(document.querySelector(`[data-photo-id="${photo?.id}"]`) as HTMLElement);
     const small = await screen.findByTestId('small-map');
     expect(await within(small.parentElement as HTMLElement).findByTestId('map-pin')).toBeTruthy();

@@ -1,17 +1,20 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { idsOf, photoId, somePhotos } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 
 let app: App;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 
 /** Opens the page in a library with this many favourites, and returns their ids. */
-async function open(favorites: number, photos = 60): Promise<string[]> {
-  backend = new MemoryBackend({ photos });
-  const ids = (await backend.search('', { limit: 60 })).photos.map(({ id }) => id).slice(0, favorites);
-  if (favorites > 0) await backend.editMany({ ids }, { favorite: true });
+async function open(favorites: number, photos = 6): Promise<string[]> {
+  backend = scriptedBackend({ photos });
+  const ids = idsOf(somePhotos(favorites));
+  backend.setPhotos(ids, { favorite: true });
+  backend.setResults('is:favorite', backend.photos.slice(0, favorites));
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -33,6 +36,8 @@ it('shows the favourites, the newest first, until they are unmarked', async () =
   expect(screen.getByTestId('favorites-note').textContent).toBe('3 photos');
   const [tile] = screen.getAllByTestId('photo-tile');
   for (const key of ['x', 'f']) await fireEvent.keyDown(tile as HTMLElement, { key });
+  await expectSent(backend.editMany, { ids: [photoId(0)] }, { favorite: false });
+  backend.setResults('is:favorite', backend.photos.slice(1, 3));
   await waitFor(() => expect(shown()).toEqual(ids.slice(1)));
   await fireEvent.click(screen.getAllByTestId('photo-tile')[0] as HTMLElement);
   expect(app.viewer.row?.id).toBe(ids[1]);
@@ -58,5 +63,5 @@ it('takes photos that are dropped on its link', async () => {
   await fireEvent.pointerMove(window, { clientX: 200, clientY: 100 });
   await fireEvent.pointerMove(window, { clientX: 100, clientY: 100 });
   await fireEvent.pointerUp(window, { clientX: 100, clientY: 100 });
-  await waitFor(async () => expect((await backend.search('is:favorite', { limit: 1 })).total).toBe(1));
+  await expectSent(backend.editMany, { ids: [photoId(0)] }, { favorite: true });
 });

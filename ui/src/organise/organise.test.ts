@@ -1,16 +1,49 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
 import type { Page } from '../navigation/pages';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { anAlbum, aPage, DISK_FULL, photoId, somePhotos } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 import { QueryPreviews } from './query-previews.svelte';
 
 let app: App | undefined;
 
-async function open(page: Page, options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 120, ...options });
+const ALBUMS = ['Summer 2023', 'Summer 2024'];
+const TAGS = ['garden', 'holiday', 'holiday/greece'];
+
+/** Scripts the albums, of which those in `filled` have three photos. */
+function setAlbums(backend: ScriptedBackend, filled: string[], empty: string[] = []): void {
+  backend.albums.list.mockResolvedValue([
+    ...filled.map((name) => anAlbum(name)),
+    ...empty.map((name) => anAlbum(name, 0)),
+  ]);
+  backend.albums.photos.mockImplementation(async (name, options) =>
+    aPage(filled.includes(name) ? somePhotos(3) : [], options),
+  );
+  backend.emitChange([]);
+}
+
+function setTags(backend: ScriptedBackend, names: string[]): void {
+  backend.labels.mockImplementation(async (list) =>
+    list === 'tags' ? names.map((name) => ({ name, count: 3 })) : [],
+  );
+  backend.emitChange([]);
+}
+
+async function open(page: Page, albums = ALBUMS, tags = TAGS): Promise<ScriptedBackend> {
+  const backend = scriptedBackend();
+  setAlbums(backend, albums);
+  setTags(backend, tags);
+  backend.cameras.mockResolvedValue([{ name: 'Nikon Z 6', count: 4 }]);
+  backend.results = {
+    'album:"Summer 2023"': backend.photos.slice(2, 5),
+    'tag:"holiday"': somePhotos(5),
+    'tag:"holiday/greece"': somePhotos(3),
+    'camera:"Nikon Z 6"': somePhotos(4),
+  };
   app = new App(backend);
   app.show(page);
   render(Root, { app });
@@ -22,15 +55,6 @@ afterEach(() => {
   app?.stop();
   cleanup();
 });
-
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
-
-const names = (backend: MemoryBackend, list: 'albums' | 'tags') =>
-  backend.library.labels(list).map(({ name }) => name);
 
 async function typeName(name: string): Promise<void> {
   await fireEvent.input(await screen.findByTestId('label-name'), { target: { value: name } });
@@ -48,7 +72,7 @@ const line = (tag: string) =>
 
 describe('the page of albums and tags', () => {
   it('explains both while there are none', async () => {
-    await open({ name: 'albums' }, { photos: 0 });
+    await open({ name: 'albums' }, [], []);
     expect((await screen.findByTestId('albums-empty')).textContent).toContain('group photos');
     expect(screen.getByTestId('tags-empty').textContent).toContain('holiday/greece');
     expect(await faults()).toEqual([]);
@@ -56,14 +80,11 @@ describe('the page of albums and tags', () => {
 
   it('shows albums with their newest photo and tags as a tree', async () => {
     const backend = await open({ name: 'albums' });
-    const [first] = backend.library.labels('albums');
-    const card = await cardOf(first?.name ?? '');
-    const newest = (await backend.search(`album:"${first?.name}"`, { limit: 1 })).photos[0]?.id ?? '';
+    const card = await cardOf('Summer 2023');
     await waitFor(() =>
-      expect(card.getByTestId('album-cover').getAttribute('src')).toBe(backend.thumbnailUrl(newest)),
+      expect(card.getByTestId('album-cover').getAttribute('src')).toBe(backend.thumbnailUrl(photoId(2), 256)),
     );
-    const total = (await backend.search('tag:holiday', { limit: 1 })).total;
-    await waitFor(() => expect(line('holiday').dataset['count']).toBe(String(total)));
+    await waitFor(() => expect(line('holiday').dataset['count']).toBe('5'));
     expect(line('holiday/greece')).toBeUndefined();
     line('holiday').focus();
     await fireEvent.keyDown(line('holiday'), { key: 'ArrowRight' });
@@ -90,11 +111,12 @@ describe('the page of albums and tags', () => {
     await fireEvent.click(await screen.findByTestId('new-album'));
     expect(await faults()).toEqual([]);
     await typeName('  Our boat ');
+    onNext(backend.makeLabel, () => setAlbums(backend, ALBUMS, ['Our boat']));
     await fireEvent.click(screen.getByTestId('label-go'));
     expect((await screen.findByTestId('label-empty')).textContent).toContain('press A');
-    expect(names(backend, 'albums')).toContain('Our boat');
+    await expectSent(backend.makeLabel, 'albums', 'Our boat');
     app?.show({ name: 'albums' });
-    const made = vi.spyOn(backend, 'makeLabel');
+    const made = backend.makeLabel.mockClear();
     await fireEvent.click(await screen.findByTestId('new-album'));
     await typeName('our BOAT');
     expect(screen.getByTestId('label-hint').textContent).toMatch(/“.?Our boat.?” already exists/);
@@ -109,31 +131,35 @@ describe('the page of albums and tags', () => {
     await typeName('boat//engine');
     await fireEvent.click(screen.getByTestId('label-go'));
     expect(screen.getByTestId('label-hint').textContent).toContain('on both sides');
+    expect(backend.makeLabel).not.toHaveBeenCalled();
+    onNext(backend.makeLabel, () => setTags(backend, [...TAGS, 'boat/engine']));
     await typeName('boat/engine');
     await fireEvent.click(screen.getByTestId('label-go'));
     await waitFor(() => expect(screen.queryByTestId('label-dialog')).toBeNull());
-    expect(names(backend, 'tags')).toContain('boat/engine');
+    await expectSent(backend.makeLabel, 'tags', 'boat/engine');
     await waitFor(() => expect(line('boat/engine')).toBeTruthy());
   });
 
   it('makes one of two albums when that is confirmed, and takes it back', async () => {
     const backend = await open({ name: 'albums' });
-    const [first, second] = names(backend, 'albums');
-    const before = backend.library.labels('albums');
+    const [first, second] = ALBUMS;
+    onNext(backend.renameLabel, () => setAlbums(backend, ALBUMS.slice(1)));
+    onNext(backend.undo, () => setAlbums(backend, ALBUMS));
     await fireEvent.click((await cardOf(first ?? '')).getByTestId('album-menu'));
     await fireEvent.click(await screen.findByTestId('label-rename'));
     await typeName(second ?? '');
     expect(screen.getByTestId('label-hint').textContent).toContain('will be merged');
     await fireEvent.click(screen.getByTestId('label-go'));
-    await waitFor(() => expect(names(backend, 'albums')).not.toContain(first));
+    await expectSent(backend.renameLabel, 'albums', first, second);
+    await waitFor(() => expect(screen.getAllByTestId('album-card')).toHaveLength(1));
     await fireEvent.click(await screen.findByTestId('notice-action'));
-    await waitFor(() => expect(backend.library.labels('albums')).toEqual(before));
     await cardOf(first ?? '');
   });
 
   it('removes a tag with those below it, keeps the photos, and takes it back', async () => {
     const backend = await open({ name: 'albums' });
-    const total = backend.library.total();
+    onNext(backend.removeLabel, () => setTags(backend, ['garden']));
+    onNext(backend.undo, () => setTags(backend, TAGS));
     await waitFor(() => expect(line('holiday')).toBeTruthy());
     line('holiday').focus();
     await fireEvent.keyDown(line('holiday'), { key: 'Delete' });
@@ -142,8 +168,8 @@ describe('the page of albums and tags', () => {
     await fireEvent.click(screen.getByTestId('remove-label-go'));
     await waitFor(() => expect(line('holiday')).toBeUndefined());
     await waitFor(() => expect((document.activeElement as HTMLElement).role).toBe('treeitem'));
-    expect(names(backend, 'tags').filter((name) => name.startsWith('holiday'))).toEqual([]);
-    expect(backend.library.total()).toBe(total);
+    await expectSent(backend.removeLabel, 'tags', 'holiday');
+    expect(backend.editMany).not.toHaveBeenCalled();
     await fireEvent.click(await screen.findByTestId('notice-action'));
     await waitFor(() => expect(line('holiday')).toBeTruthy());
   });
@@ -152,7 +178,7 @@ describe('the page of albums and tags', () => {
     const backend = await open({ name: 'albums' });
     await fireEvent.click(await screen.findByTestId('new-tag'));
     await typeName('boat');
-    backend.editFault = 'The disk is full.';
+    backend.makeLabel.mockRejectedValue(DISK_FULL);
     await fireEvent.click(screen.getByTestId('label-go'));
     expect((await screen.findByTestId('label-fault')).textContent).toContain('The disk is full.');
   });
@@ -160,15 +186,15 @@ describe('the page of albums and tags', () => {
   it('follows what other devices do', async () => {
     const backend = await open({ name: 'albums' });
     await screen.findAllByTestId('album-card');
-    backend.library.makeLabel('albums', 'From the kitchen');
+    setAlbums(backend, ALBUMS, ['From the kitchen']);
     await cardOf('From the kitchen');
   });
 
   it('is found in, with many of them, and has a part of them on the page', async () => {
     const backend = await open({ name: 'albums' });
-    for (let number = 0; number < 200; number += 1) backend.library.makeLabel('albums', `Trip ${number}`);
-    backend.library.makeLabel('albums', '𝄞'.repeat(150));
-    await waitFor(() => expect(screen.getByTestId('albums-filter')).toBeTruthy(), { timeout: 4000 });
+    const trips = Array.from({ length: 200 }, (_, number) => `Trip ${number}`);
+    setAlbums(backend, ALBUMS, [...trips, '𝄞'.repeat(150)]);
+    await waitFor(() => expect(screen.getByTestId('albums-filter')).toBeTruthy());
     await fireEvent.input(screen.getByTestId('albums-filter'), { target: { value: 'TRIP 19' } });
     await waitFor(() => expect(screen.getAllByTestId('album-card')).toHaveLength(11));
     await fireEvent.input(screen.getByTestId('albums-filter'), { target: { value: 'no such' } });
@@ -181,23 +207,20 @@ describe('the page of albums and tags', () => {
     app?.show({ name: 'albums' });
     expect(await screen.findByTestId('organise-fault')).toBeTruthy();
     backend.unreachable = false;
-    await waitFor(() => expect(screen.getAllByTestId('album-card').length).toBeGreaterThan(0), {
-      timeout: 8000,
-    });
+    await waitFor(() => expect(screen.getAllByTestId('album-card').length).toBeGreaterThan(0));
   });
 });
 
 describe('looking at many queries', () => {
   it('asks for four at a time, drops what is not seen any more, and keeps what it knows', async () => {
-    const backend = new MemoryBackend({ photos: 60, latency: 5 });
+    const backend = scriptedBackend();
     const glances = new QueryPreviews(backend, () => undefined);
     let now = 0;
     let most = 0;
-    const search = backend.search.bind(backend);
-    const asked = vi.spyOn(backend, 'search').mockImplementation(async (query, options) => {
+    const asked = backend.search.mockImplementation(async (_query, options) => {
       now += 1;
       most = Math.max(most, now);
-      const page = await search(query, options);
+      const page = await Promise.resolve(aPage([], options));
       now -= 1;
       return page;
     });
@@ -219,9 +242,8 @@ describe('looking at many queries', () => {
 
 describe('the page of one label', () => {
   it('shows the photos of a tag, leads up and down, and is searched within', async () => {
-    const backend = await open({ name: 'tag', label: 'holiday' });
-    const { total } = await backend.search('tag:holiday', { limit: 1 });
-    await waitFor(() => expect(screen.getByTestId('label-page-note').textContent).toBe(`${total} photos`));
+    await open({ name: 'tag', label: 'holiday' });
+    await waitFor(() => expect(screen.getByTestId('label-page-note').textContent).toBe('5 photos'));
     expect(await faults()).toEqual([]);
     await fireEvent.click(await screen.findByTestId('tag-below'));
     expect(app?.navigation.page).toEqual({ name: 'tag', label: 'holiday/greece' });
@@ -235,12 +257,14 @@ describe('the page of one label', () => {
   });
 
   it('follows a renaming to the new name', async () => {
-    await open({ name: 'album', label: 'Summer 2024' });
+    const backend = await open({ name: 'album', label: 'Summer 2024' });
+    onNext(backend.renameLabel, () => setAlbums(backend, ['At sea']));
     await screen.findAllByTestId('photo-tile');
     await fireEvent.click(screen.getByTestId('label-menu'));
     await fireEvent.click(await screen.findByTestId('label-rename'));
     await typeName('At sea');
     await fireEvent.click(screen.getByTestId('label-go'));
+    await expectSent(backend.renameLabel, 'albums', 'Summer 2024', 'At sea');
     await waitFor(() => expect(app?.navigation.page).toEqual({ name: 'album', label: 'At sea' }));
     expect((await screen.findAllByTestId('photo-tile')).length).toBeGreaterThan(0);
   });

@@ -1,8 +1,10 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { anAlbum, aPage, idsOf } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 
 let app: App;
 
@@ -12,10 +14,12 @@ afterEach(() => {
 });
 
 /** Opens an album of 700 photos, or one of them. Returns their ids in the album's order. */
-async function openAlbum(photo?: number): Promise<{ backend: MemoryBackend; ids: string[] }> {
-  const backend = new MemoryBackend({ photos: 700 });
-  await backend.editMany({ query: '' }, { add_albums: ['All'] });
-  const ids = (await backend.search('album:All', { limit: 1000 })).photos.map(({ id }) => id).reverse();
+async function openAlbum(photo?: number): Promise<{ backend: ScriptedBackend; ids: string[] }> {
+  const backend = scriptedBackend({ photos: 700 });
+  const photos = backend.photos.toReversed();
+  const ids = idsOf(photos);
+  backend.albums.list.mockResolvedValue([anAlbum('All', photos.length)]);
+  backend.albums.photos.mockImplementation(async (_name, options) => aPage(photos, options));
   history.replaceState(null, '', `#/album/All${photo === undefined ? '' : `?photo=${ids[photo]}`}`);
   app = new App(backend);
   render(Root, { app });
@@ -44,7 +48,7 @@ it('everything is selected without a keyboard', async () => {
 
 it('an edit that changes nothing offers no undo', async () => {
   const { backend } = await openAlbum();
-  backend.editMany = () => Promise.resolve({ state: 'committed', height: 1, photos: 1, unchanged: true });
+  backend.editMany.mockResolvedValue({ state: 'committed', height: 1, photos: 1, unchanged: true });
   await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
   await fireEvent.click(screen.getByTestId('bulk-take-out'));
   await screen.findByText(/Nothing was removed/);
@@ -56,14 +60,14 @@ it('an undo after a new order does not take back an older change without a word'
   await app.organise.arrange('All', { order: 'name' });
   await app.undo();
   await screen.findByText(/cannot be undone/);
-  expect((await backend.search('album:All', { limit: 1 })).total).toBe(700);
+  expect(backend.undo).not.toHaveBeenCalled();
 });
 
 it('selected photos get a person', async () => {
-  const { backend } = await openAlbum();
+  const { backend, ids } = await openAlbum();
   for (const tick of screen.getAllByTestId('tile-tick').slice(0, 2)) await fireEvent.click(tick);
   await fireEvent.click(screen.getByTestId('bulk-person'));
   await fireEvent.input(await screen.findByTestId('ask-input'), { target: { value: 'Grandma' } });
   await fireEvent.click(screen.getByTestId('ask-go'));
-  await waitFor(async () => expect((await backend.search('person:grandma', { limit: 1 })).total).toBe(2));
+  await expectSent(backend.editMany, { ids: ids.slice(0, 2) }, { add_people: ['Grandma'] });
 });

@@ -1,26 +1,74 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
-import type { JobStatus } from '../backend/types';
+import { BackendError } from '../backend/backend';
+import type { FaceDecision, JobStatus } from '../backend/types';
 import { changeLine } from '../history/change-texts';
 import { addressOf, pageOf, pageOfPerson, type Page } from '../navigation/pages';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { aRecognition, COMMITTED, idsOf, photoId, somePhotos } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 import { bornOn, today } from '../timeline/on-this-day.svelte';
 import { ageText, nameOffers } from './faces';
 
 let app: App | undefined;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 let ids: string[];
+let recognition = aRecognition();
 
-/** The groups `a`, `b` and `c` have 6, 5 and 5 photos. Two photos show both `a` and `b`. */
+/** The ids of groups, with the numbers of their faces. Face `n` is in photo `n % 30`. */
+type Groups = Record<string, number[]>;
+
+const range = (from: number, to: number) => Array.from({ length: to - from }, (_, at) => from + at);
+const [a, b, c] = [range(0, 6), range(6, 11), range(40, 45)];
+const [ANNA, BEN] = ['person:Anna', 'person:Ben'];
+const faceRef = (number: number) => ({ photo: photoId(number % 30), area: [number, 0, number + 900, 900] });
+
+function setGroups(groups: Groups, { suggested = [] as number[], hidden = '' } = {}): void {
+  const pages = Object.entries(groups).map(([id, numbers]) => {
+    const name = id.split(':')[1] ?? null;
+    const faces = numbers.map((number) => ({
+      ...faceRef(number),
+      group: id,
+      person: suggested.includes(number) ? null : name,
+      suggested: suggested.includes(number) ? name : null,
+    }));
+    const suggestions = faces.filter((face) => face.suggested).length;
+    const group = {
+      id,
+      name,
+      photos: faces.length - suggestions,
+      suggestions,
+      cover: faces[0] ?? null,
+      birthday: null,
+      hidden: id === hidden,
+    };
+    return { group, faces, total: faces.length };
+  });
+  backend.people.groups.mockResolvedValue(pages.map(({ group }) => group));
+  backend.people.group.mockImplementation(async (id, from, limit) => {
+    const page = pages.find(({ group }) => group.id === id);
+    if (!page) throw new BackendError('group_unknown', 'There is no such group.', { status: 404 });
+    return { ...page, faces: page.faces.slice(from, from + limit) };
+  });
+  for (const photo of backend.photos) {
+    photo.faces = pages.flatMap(({ faces }) => faces).filter((face) => face.photo === photo.id);
+    photo.people = photo.faces.flatMap(({ person }) => person ?? []);
+  }
+  backend.emitChange();
+}
+
+const afterDecision = (...groups: Parameters<typeof setGroups>) =>
+  onNext(backend.decideFaces, () => setGroups(...groups));
+const expectDecision = (decision: FaceDecision) => expectSent(backend.decideFaces, decision);
+
 async function open(page: Page, prepare: () => unknown = () => undefined): Promise<App> {
-  backend = new MemoryBackend({ photos: 30 });
-  ids = (await backend.search('', { limit: 30 })).photos.map(({ id }) => id);
-  for (const { name } of await backend.labels('people')) await backend.removeLabel('people', name);
-  backend.people.find('a', ids.slice(0, 6));
-  backend.people.find('b', ids.slice(4, 9));
-  backend.people.find('c', ids.slice(10, 15));
+  backend = scriptedBackend({ photos: 30 });
+  ids = idsOf(backend.photos);
+  setGroups({ a, b, c });
+  recognition = aRecognition();
+  backend.people.recognition.mockImplementation(async () => structuredClone(recognition));
   await prepare();
   app = new App(backend);
   render(Root, { app });
@@ -29,7 +77,6 @@ async function open(page: Page, prepare: () => unknown = () => undefined): Promi
   return app;
 }
 
-const named = (group: string, name: string) => backend.decideFaces({ action: 'name', groups: [group], name });
 const click = async (testid: string, at = 0) =>
   fireEvent.click((await screen.findAllByTestId(testid))[at] as HTMLElement);
 const cards = () =>
@@ -39,7 +86,7 @@ const untilCount = (testid: string, count: number) =>
   waitFor(() => expect(screen.queryAllByTestId(testid)).toHaveLength(count));
 const plain = (text: string | null | undefined) => text?.replace(/[\u2068\u2069]/g, '');
 const said = async (testid: string) => plain((await screen.findByTestId(testid)).textContent);
-const faceJob = (change: Partial<JobStatus>) => Object.assign(backend.people.status.jobs[0] ?? {}, change);
+const faceJob = (change: Partial<JobStatus>) => Object.assign(recognition.jobs[0] ?? {}, change);
 
 async function typeName(value: string) {
   const input = await screen.findByTestId('face-name');
@@ -51,40 +98,45 @@ afterEach(() => {
   app?.stop();
   app = undefined;
   cleanup();
-  localStorage.clear();
 });
 
 describe('the People page', () => {
   it('names a group, and the notice undoes it', async () => {
     const { notices } = await open({ name: 'people' }).then(async (app) => {
+      backend.decideFaces.mockResolvedValue({ ...COMMITTED, photos: 6, group: ANNA });
+      afterDecision({ [ANNA]: a, b, c });
       await click('face-add-name');
       await typeName(' Anna ');
       await untilCards('person:Anna 6', 'b 5', 'c 5');
       return app;
     });
     expect(plain(notices[0]?.text)).toBe('Named Anna in 6 photos.');
+    await expectDecision({ action: 'name', groups: ['a'], name: 'Anna' });
+    onNext(backend.undo, () => setGroups({ a, b, c }));
     notices[0]?.action?.run();
     await untilCards('a 6', 'b 5', 'c 5');
   });
 
   it('merges groups at once, and asks before it merges two names', async () => {
-    await open({ name: 'people' }, async () => [await named('a', 'Anna'), await named('b', 'Ben')]);
+    await open({ name: 'people' }, () => setGroups({ [ANNA]: a, [BEN]: b, c }));
     for (const at of [2, 1]) await click('face-tick', at);
+    afterDecision({ [ANNA]: a, [BEN]: [...b, ...c] });
     await click('people-merge');
+    await expectDecision({ action: 'merge', groups: ['c', BEN] });
     await untilCards('person:Anna 6', 'person:Ben 10');
     for (const at of [1, 0]) await click('face-tick', at);
     await click('people-merge');
     expect(await said('people-merge-named')).toContain('called Ben');
+    afterDecision({ [BEN]: [...a, ...b, ...c] });
     await click('people-merge-named-go');
-    await untilCards('person:Ben 14');
+    await expectDecision({ action: 'merge', groups: [BEN, ANNA] });
+    await untilCards('person:Ben 16');
   });
 
   it('finds two people together', async () => {
-    const { search } = await open({ name: 'people' }, async () => [
-      await named('a', 'Anna'),
-      await named('b', 'Ben'),
-    ]);
+    const { search } = await open({ name: 'people' }, () => setGroups({ [ANNA]: a, [BEN]: b, c }));
     for (const at of [0, 1]) await click('face-tick', at);
+    backend.results['person:"Anna" person:"Ben"'] = somePhotos(2);
     await click('people-together');
     expect(search.text).toBe('person:"Anna" person:"Ben"');
     await waitFor(() => expect(search.found.total).toBe(2));
@@ -93,19 +145,23 @@ describe('the People page', () => {
   it('hides a group and shows it again', async () => {
     await open({ name: 'people' });
     await click('face-tick');
+    afterDecision({ a, b, c }, { hidden: 'a' });
     await click('people-hide');
+    await expectDecision({ action: 'hide', groups: ['a'] });
     await untilCards('b 5', 'c 5');
     await click('people-hidden-toggle');
     await click('face-tick', 2);
+    afterDecision({ a, b, c });
     await click('people-show');
+    await expectDecision({ action: 'show', groups: ['a'] });
     await untilCards('a 6', 'b 5', 'c 5');
   });
 
   it('holds new findings back while a name is typed', async () => {
     await open({ name: 'people' });
     await click('face-add-name');
-    const asked = vi.spyOn(backend.library, 'labels');
-    backend.people.find('d', ids.slice(20, 25));
+    const asked = backend.people.groups.mockClear();
+    setGroups({ a, b, c, d: range(20, 25) });
     await waitFor(() => expect(asked).toHaveBeenCalled());
     expect(cards()).toHaveLength(3);
     await fireEvent.keyDown(screen.getByTestId('face-name'), { key: 'Escape' });
@@ -114,7 +170,7 @@ describe('the People page', () => {
 
   it('keeps the selection if a decision fails', async () => {
     const app = await open({ name: 'people' });
-    backend.editFault = 'the disk is full';
+    backend.decideFaces.mockRejectedValue(new BackendError('disk_full', 'the disk is full'));
     await click('face-tick');
     await click('people-hide');
     await waitFor(() => expect(app.notices[0]?.text).toBe('Nothing was changed: the disk is full'));
@@ -124,7 +180,7 @@ describe('the People page', () => {
   it('shows the progress and why it waits', async () => {
     await open({ name: 'people' }, () => {
       faceJob({ done: 10, total: 30, other_models: ['Laptop'] });
-      backend.people.status.waiting_for = 'battery';
+      recognition.waiting_for = 'battery';
     });
     expect(await said('people-status')).toMatch(/10 of 30 photos.*on battery.*Laptop has another model/s);
   });
@@ -137,46 +193,47 @@ describe('the People page', () => {
 
   it('offers to switch recognition on', async () => {
     await open({ name: 'people' }, () => faceJob({ enabled: false }));
+    onNext(backend.people.switchRecognition, () => faceJob({ enabled: true }));
     await click('people-switch-on');
+    await expectSent(backend.people.switchRecognition, 'faces', true);
     await untilCount('people-off', 0);
   });
 });
 
 describe('the page of a person', () => {
-  const withSuggestions = async () => {
-    await named('a', 'Anna');
-    backend.people.find('person:Anna', ids.slice(20, 24));
-  };
-
   it('confirms and rejects suggestions', async () => {
-    await open(pageOfPerson('Anna'), withSuggestions);
+    await open(pageOfPerson('Anna'), () => setGroups({ [ANNA]: range(0, 10) }, { suggested: [0, 1, 2, 3] }));
+    for (const suggested of [[1, 2, 3], [2, 3], []]) afterDecision({ [ANNA]: range(1, 10) }, { suggested });
     await click('face-no');
+    await expectDecision({ action: 'reject', faces: [faceRef(0)] });
     await untilCount('face-yes', 3);
     await click('face-yes');
+    await expectDecision({ action: 'name', faces: [faceRef(1)], name: 'Anna' });
     await untilCount('face-yes', 2);
     await click('person-confirm-all');
+    await expectDecision({ action: 'name', faces: [2, 3].map(faceRef), name: 'Anna' });
     await untilCount('face-yes', 0);
     expect(await said('person-note')).toBe('9 photos');
   });
 
   it('removes, moves and splits selected faces', async () => {
-    await open(pageOfPerson('Anna'), () => named('a', 'Anna'));
+    await open(pageOfPerson('Anna'), () => setGroups({ [ANNA]: a, b, c }));
+    for (const from of [1, 4, 5]) afterDecision({ [ANNA]: a.slice(from) });
     await click('face-tick');
     await click('person-reject');
+    await expectDecision({ action: 'reject', faces: [faceRef(0)] });
     await untilCount('face', 5);
     await click('face-tick');
     await fireEvent.click(screen.getAllByTestId('face-open')[2] as HTMLElement, { shiftKey: true });
     await click('person-move');
     await typeName('Clara');
+    await expectDecision({ action: 'name', faces: [1, 2, 3].map(faceRef), name: 'Clara' });
     await untilCount('face', 2);
     await click('face-tick');
     await click('person-move');
     await click('move-split');
     await untilCount('face', 1);
-    expect(await backend.labels('people')).toEqual([
-      { name: 'Anna', count: 1 },
-      { name: 'Clara', count: 3 },
-    ]);
+    await expectDecision({ action: 'split', faces: [faceRef(4)] });
   });
 
   it('follows its group through naming, renaming, merging and undo', async () => {
@@ -186,27 +243,32 @@ describe('the page of a person', () => {
         expect(pageOf(location.hash)).toEqual({ name: 'person', group });
         expect(screen.getAllByTestId('face')).toHaveLength(faces);
       });
+    backend.decideFaces.mockResolvedValue({ ...COMMITTED, photos: 6, group: ANNA });
+    afterDecision({ [ANNA]: a, b, c });
     await click('face-add-name');
     await typeName('Anna');
     await untilAt('person:Anna', 6);
     await click('person-menu');
     await click('person-rename');
     await fireEvent.input(screen.getByTestId('rename-person-name'), { target: { value: 'Anne' } });
+    onNext(backend.renameLabel, () => setGroups({ 'person:Anne': a, b, c }));
     await click('rename-person-go');
+    await expectSent(backend.renameLabel, 'people', 'Anna', 'Anne');
     await untilAt('person:Anne', 6);
+    onNext(backend.undo, () => setGroups({ [ANNA]: a, b, c }));
     await app.undo();
     await untilAt('person:Anna', 6);
     await click('person-menu');
     await click('person-merge');
     await click('merge-option', 1);
+    afterDecision({ [ANNA]: [...a, ...c], b });
     await click('merge-go');
+    await expectDecision({ action: 'merge', groups: ['c', ANNA] });
     await untilAt('person:Anna', 11);
   });
 
   it('loads many faces in pages', async () => {
-    await open({ name: 'person', group: 'd' }, () => {
-      for (let round = 0; round < 5; round += 1) backend.people.find('d', ids);
-    });
+    await open({ name: 'person', group: 'd' }, () => setGroups({ d: range(0, 150) }));
     await untilCount('face', 120);
     await click('person-more');
     await untilCount('face', 150);
@@ -226,7 +288,7 @@ describe('the page of a person', () => {
   });
 
   it('takes a birthday, which “On this day” remembers', async () => {
-    const app = await open(pageOfPerson('Anna'), () => named('a', 'Anna'));
+    const app = await open(pageOfPerson('Anna'), () => setGroups({ [ANNA]: a, b, c }));
     await click('person-birthday');
     const enter = async (value: string) => {
       await fireEvent.input(screen.getByTestId('birthday-date'), { target: { value } });
@@ -234,7 +296,10 @@ describe('the page of a person', () => {
     };
     await enter('2999-01-01');
     expect(await said('birthday-hint')).toContain('not in the future');
-    await enter(`${Number(today().slice(0, 4)) - 8}${today().slice(4)}`);
+    const birthday = `${Number(today().slice(0, 4)) - 8}${today().slice(4)}`;
+    backend.people.birthdays.mockResolvedValue([{ name: 'Anna', birthday }]);
+    await enter(birthday);
+    await expectSent(backend.people.setBirthday, 'Anna', birthday);
     await untilCount('birthday-dialog', 0);
     app.show({ name: 'photos' });
     app.onThisDay.enable(true);
@@ -247,13 +312,17 @@ describe('the page of a person', () => {
 describe('the viewer', () => {
   it('names a face and confirms a suggestion', async () => {
     const { viewer } = await open({ name: 'photos' }, () =>
-      backend.people.find('person:Ben', ids.slice(0, 1)),
+      setGroups({ a, [BEN]: [30] }, { suggested: [30] }),
     );
     await viewer.openAt(ids[0] ?? '');
+    afterDecision({ a, [BEN]: [30] });
     await click('face-yes');
+    await expectDecision({ action: 'name', faces: [faceRef(30)], name: 'Ben' });
     await untilCount('face-yes', 0);
     await click('face-add-name');
+    afterDecision({ [ANNA]: [0], [BEN]: [30] });
     await typeName('Anna');
+    await expectDecision({ action: 'name', faces: [faceRef(0)], name: 'Anna' });
     await waitFor(() => expect(viewer.record?.photo?.people).toEqual(['Anna', 'Ben']));
     expect(screen.queryAllByTestId('person-chip')).toEqual([]);
   });
@@ -267,7 +336,7 @@ describe('the viewer', () => {
       comparable: true,
     };
     const { viewer, search } = await open({ name: 'photos' }, () =>
-      backend.library.replace([{ ...backend.library.photo(ids[20] ?? ''), ...findings }]),
+      backend.setPhotos([photoId(20)], findings),
     );
     await viewer.openAt(ids[20] ?? '');
     expect(await said('person-chip')).toContain('4 years old');
@@ -285,11 +354,15 @@ describe('the viewer', () => {
 it('asks before switching recognition off, but not before switching it on', async () => {
   await open({ name: 'settings' });
   const isOn = (job: string) => screen.getByTestId<HTMLInputElement>(`recognition-${job}`).checked;
+  onNext(backend.people.switchRecognition, () => recognition.jobs.forEach((job) => (job.enabled = true)));
   await click('recognition-text');
+  await expectSent(backend.people.switchRecognition, 'text', true);
   await waitFor(() => expect(isOn('text')).toBe(true));
   await click('recognition-faces');
   expect(isOn('faces')).toBe(true);
+  onNext(backend.people.switchRecognition, () => faceJob({ enabled: false }));
   await click('recognition-stop-go');
+  await expectSent(backend.people.switchRecognition, 'faces', false);
   await waitFor(() => expect(isOn('faces')).toBe(false));
 });
 

@@ -1,14 +1,34 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { badQuery, DISK_FULL, NO_FACETS, somePhotos } from '../testing/fixtures';
+import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 200, ...options });
+const counted = (...names: string[]) => names.map((name) => ({ name, count: 3 }));
+
+async function open(): Promise<ScriptedBackend> {
+  const backend = scriptedBackend();
+  backend.results = {
+    dsc: backend.photos,
+    'tag:garden': somePhotos(3),
+    'tag:garden dsc': somePhotos(3),
+    'tag:school dsc': somePhotos(2),
+    '-tag:garden dsc': somePhotos(9),
+    '-tag:garden -tag:school dsc': somePhotos(7),
+    '-tag:garden -tag:school -camera:"Nikon Z 6" dsc': somePhotos(4),
+    'tag:garden people:x': badQuery(11),
+  };
+  backend.facets = {
+    ...NO_FACETS,
+    tags: counted('garden', 'school'),
+    cameras: counted('Nikon Z 6'),
+    years: counted('2024', '2023', '2022', '2021', '2020', '2019', '2018', '2017'),
+  };
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -23,16 +43,9 @@ async function search(query: string): Promise<void> {
 }
 
 afterEach(() => {
-  localStorage.clear();
   app.stop();
   cleanup();
 });
-
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 const facet = (name: string) =>
   screen.getAllByTestId('facet').find((entry) => entry.dataset['name'] === name) as HTMLElement;
@@ -72,18 +85,12 @@ describe('facets', () => {
     await search('dsc');
     const shown = () => screen.getAllByTestId('facet').map((entry) => entry.dataset['name']);
     const before = shown();
-    const searched = backend.search.bind(backend);
-    let go: (() => void) | undefined;
-    backend.search = async (query, options) => {
-      await new Promise<void>((done) => (go = done));
-      return searched(query, options);
-    };
+    const release = holdNext(backend.search);
     app.search.type('tag:garden');
-    await waitFor(() => expect(go).toBeDefined());
+    await expectSent(backend.search, 'tag:garden');
     expect(new Set(shown())).toEqual(new Set(before));
-    go?.();
+    release();
     await waitFor(() => expect(app.search.found.answered).toBe('tag:garden'));
-    backend.search = searched;
     const found = shown();
     app.search.type('tag:garden people:x');
     await screen.findByTestId('search-error');
@@ -91,7 +98,7 @@ describe('facets', () => {
   });
 
   it('show six of a long list, and the rest when asked', async () => {
-    await open({ photos: 1200 });
+    await open();
     await search('dsc');
     const years = () => within(screen.getByTestId('facet-years')).getAllByTestId('facet').length;
     expect(years()).toBe(6);
@@ -117,7 +124,7 @@ describe('facets', () => {
 describe('a search that finds nothing', () => {
   it('says what would be found without each of its parts, with few questions', async () => {
     const backend = await open();
-    const asked = vi.spyOn(backend, 'search');
+    const asked = backend.search.mockClear();
     await search('tag:garden tag:school dsc');
     const offer = await waitFor(() => {
       const offers = screen.getAllByTestId('search-without');
@@ -140,7 +147,7 @@ describe('a search that finds nothing', () => {
 describe('the order', () => {
   it('can be by the best match where words are searched', async () => {
     const backend = await open();
-    const asked = vi.spyOn(backend, 'search');
+    const asked = backend.search.mockClear();
     await search('tag:garden');
     expect(screen.queryByTestId('search-sort-relevance')).toBeNull();
     await search('dsc');
@@ -178,7 +185,14 @@ describe('saved searches', () => {
     expect(screen.getByTestId('save-search-name')).toHaveProperty('value', 'garden · dsc');
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByRole('button', { name: 'Cancel' }));
+    const saved = { name: 'Our garden', query: 'tag:garden dsc' };
+    const renamed = { ...saved, name: 'The garden' };
+    for (const listed of [[saved], [saved, renamed], [renamed]])
+      onNext(backend.saveSearch, () => backend.searches.mockResolvedValue(listed));
+    for (const listed of [[renamed], []])
+      onNext(backend.forgetSearch, () => backend.searches.mockResolvedValue(listed));
     await save('Our garden');
+    await expectSent(backend.saveSearch, saved);
     await waitFor(() => expect(names()).toEqual(['Our garden']));
     expect(screen.getByTestId('search-save').getAttribute('aria-label')).toBe('Saved as “Our garden”');
     app.show({ name: 'photos' });
@@ -191,34 +205,35 @@ describe('saved searches', () => {
     await fireEvent.input(screen.getByTestId('save-search-name'), { target: { value: 'The garden' } });
     await fireEvent.click(screen.getByTestId('save-search-go'));
     await waitFor(() => expect(names()).toEqual(['The garden']));
-    expect(await backend.searches()).toEqual([{ name: 'The garden', query: 'tag:garden dsc' }]);
+    await expectSent(backend.saveSearch, renamed);
+    await expectSent(backend.forgetSearch, 'Our garden');
 
     await fireEvent.click(screen.getByTestId('saved-menu'));
     await fireEvent.click(await screen.findByTestId('saved-forget'));
     await waitFor(() => expect(names()).toEqual([]));
-    expect(await backend.searches()).toEqual([]);
+    await expectSent(backend.forgetSearch, 'The garden');
     await fireEvent.click(screen.getByTestId('notice-action'));
     await waitFor(() => expect(names()).toEqual(['The garden']));
-    expect(await backend.searches()).toHaveLength(1);
+    expect(backend.saveSearch).toHaveBeenNthCalledWith(3, renamed);
   });
 
   it('replace another of the same name only when told to', async () => {
     const backend = await open();
-    await backend.saveSearch({ name: 'Mine', query: 'is:video' });
+    backend.searches.mockResolvedValue([{ name: 'Mine', query: 'is:video' }]);
     await app.saved.load();
     await search('tag:garden');
     await save('Mine');
     expect(screen.getByTestId('save-search-hint').textContent).toContain('Mine');
-    expect(await backend.searches()).toEqual([{ name: 'Mine', query: 'is:video' }]);
+    expect(backend.saveSearch).not.toHaveBeenCalled();
     await fireEvent.click(screen.getByTestId('save-search-go'));
     await waitFor(() => expect(screen.queryByTestId('save-search')).toBeNull());
-    expect(await backend.searches()).toEqual([{ name: 'Mine', query: 'tag:garden' }]);
+    await expectSent(backend.saveSearch, { name: 'Mine', query: 'tag:garden' });
   });
 
   it('say why they could not be saved, and keep the name', async () => {
     const backend = await open();
     await search('tag:garden');
-    backend.editFault = 'The disk is full.';
+    backend.saveSearch.mockRejectedValue(DISK_FULL);
     await save('Our garden');
     expect((await screen.findByTestId('save-search-fault')).textContent).toContain('The disk is full.');
     expect(screen.getByTestId('save-search-name')).toHaveProperty('value', 'Our garden');
@@ -227,7 +242,8 @@ describe('saved searches', () => {
 
   it('of other devices come along', async () => {
     const backend = await open();
-    await backend.saveSearch({ name: 'From the kitchen', query: 'is:video' });
-    await waitFor(() => expect(names()).toEqual(['From the kitchen']), { timeout: 4000 });
+    backend.searches.mockResolvedValue([{ name: 'From the kitchen', query: 'is:video' }]);
+    backend.emitChange([]);
+    await waitFor(() => expect(names()).toEqual(['From the kitchen']));
   });
 });

@@ -1,9 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
-import { MemoryBackend } from '../backend/memory';
+import { scriptedBackend } from '../testing/backend';
+import { badQuery, somePhotos } from '../testing/fixtures';
+import { holdNext } from '../testing/requests';
 import { SearchState } from './search.svelte';
 
-function make(options = {}) {
-  const backend = new MemoryBackend({ photos: 900, ...options });
+function make() {
+  const backend = scriptedBackend();
+  backend.results = { nikon: somePhotos(120), dsc: somePhotos(700), 'nikon shutter:fast': badQuery(6) };
   const search = new SearchState(
     backend,
     () => undefined,
@@ -16,7 +19,7 @@ function make(options = {}) {
 describe('searching as you type', () => {
   it('asks once for a burst of letters and shows what came back', async () => {
     const { backend, search } = make();
-    const asked = vi.spyOn(backend, 'search');
+    const asked = backend.search.mockClear();
     for (const text of ['n', 'ni', 'nik', 'niko', 'nikon']) search.type(text);
     await vi.waitFor(() => expect(search.found.answered).toBe('nikon'));
     expect(asked).toHaveBeenCalledTimes(1);
@@ -25,11 +28,14 @@ describe('searching as you type', () => {
   });
 
   it('forgets an answer that came too late', async () => {
-    const { search } = make({ latency: 30 });
+    const { backend, search } = make();
+    const release = holdNext(backend.search);
     search.text = 'nikon';
     const first = search.run();
     search.text = 'tag:garden';
-    await Promise.all([first, search.run()]);
+    await search.run();
+    release();
+    await first;
     expect(search.found.answered).toBe('tag:garden');
   });
 

@@ -1,15 +1,27 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { badQuery, NO_FACETS, somePhotos } from '../testing/fixtures';
 
 let app: App;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 200, ...options });
+async function open(): Promise<ScriptedBackend> {
+  const backend = scriptedBackend();
+  backend.results = {
+    canon: somePhotos(3),
+    'tag:garden': somePhotos(3),
+    'tag:garden iso:>>8 sea': badQuery(15),
+    'tag:garden album:"Summer': badQuery(17),
+  };
+  backend.results[''] = backend.photos;
+  backend.facets = { ...NO_FACETS, tags: [{ name: 'garden', count: 3 }] };
+  backend.suggestions.mockImplementation(async (typed) =>
+    typed === 'ga' ? [{ field: 'tag', name: 'garden', count: 3, query: 'tag:garden' }] : [],
+  );
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -18,16 +30,9 @@ async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
 }
 
 afterEach(() => {
-  localStorage.clear();
   app.stop();
   cleanup();
 });
-
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 const box = () => screen.getByTestId<HTMLInputElement>('search-input');
 const chips = () => screen.queryAllByTestId('search-chip').map((chip) => chip.dataset['term']);
@@ -155,7 +160,10 @@ describe('suggestions', () => {
 
   it('are of one field only where it is named', async () => {
     const backend = await open();
-    const asked = vi.spyOn(backend, 'suggestions');
+    const asked = backend.suggestions.mockResolvedValue([
+      { field: 'album', name: 'Summer', count: 3, query: 'album:Summer' },
+      { field: 'tag', name: 'summit', count: 2, query: 'tag:summit' },
+    ]);
     await type('album:summ');
     await waitFor(() => expect(offered().length).toBeGreaterThan(0));
     expect(asked.mock.lastCall?.[0]).toBe('summ');
@@ -168,12 +176,12 @@ describe('suggestions', () => {
     const backend = await open();
     const answers: ((name: string) => void)[] = [];
     const signals: AbortSignal[] = [];
-    backend.suggestions = (_typed, signal) => {
+    backend.suggestions.mockImplementation((_typed, signal) => {
       signals.push(signal);
       return new Promise((done) => {
         answers.push((name) => done([{ field: 'tag', name, count: 1, query: `tag:${name}` }]));
       });
-    };
+    });
     await type('xa');
     await waitFor(() => expect(answers).toHaveLength(1));
     await type('xab');
@@ -200,7 +208,7 @@ describe('suggestions', () => {
 
   it('of an empty box are the last searches, the saved ones and where to begin', async () => {
     const backend = await open();
-    await backend.saveSearch({ name: 'Our garden', query: 'tag:garden' });
+    backend.searches.mockResolvedValue([{ name: 'Our garden', query: 'tag:garden' }]);
     await app.saved.load();
     box().focus();
     await waitFor(() => expect(offered()).toContain('is:favorite'));
@@ -227,7 +235,7 @@ describe('recent searches', () => {
     app.search.recent.add('taken:2015');
     expect(app.search.recent.list).toHaveLength(8);
     expect(app.search.recent.list.slice(0, 3)).toEqual(['taken:2015', 'taken:2019', 'taken:2018']);
-    expect(new App(new MemoryBackend()).search.recent.list).toEqual(app.search.recent.list);
+    expect(new App(scriptedBackend()).search.recent.list).toEqual(app.search.recent.list);
   });
 });
 
@@ -244,7 +252,7 @@ describe('what is typed', () => {
 
   it('is not called wrong while it is the beginning of a value, until Enter says that it is all', async () => {
     const backend = await open();
-    const searched = vi.spyOn(backend, 'search');
+    const searched = backend.search.mockClear();
     await type('garden has:conf');
     await waitFor(() => expect(app.search.found.answered?.trim()).toBe('garden'));
     const asked = () => searched.mock.calls.map(([query]) => query);
@@ -256,7 +264,7 @@ describe('what is typed', () => {
 
   it('is searched at once when Enter is pressed, with nothing chosen', async () => {
     const backend = await open();
-    const asked = vi.spyOn(backend, 'search');
+    const asked = backend.search.mockClear();
     await type('dsc');
     await press('Enter');
     await waitFor(() => expect(app.search.found.answered).toBe('dsc'));
@@ -281,7 +289,7 @@ describe('what is typed', () => {
   it('survives a search that fails', async () => {
     const backend = await open();
     await type('tag:garden sea');
-    backend.search = () => Promise.reject(new BackendError('internal', 'The index is damaged.'));
+    backend.search.mockRejectedValue(new BackendError('internal', 'The index is damaged.'));
     await press('Enter');
     expect((await screen.findByTestId('search-error')).textContent).toContain('The index is damaged.');
     expect(chips()).toEqual(['tag:garden']);

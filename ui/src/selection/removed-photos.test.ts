@@ -1,16 +1,19 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
+import { rowOf } from '../backend/row';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { photoId, somePhotos } from '../testing/fixtures';
+import { expectSent, holdNext } from '../testing/requests';
 import { GridState } from '../timeline/grid.svelte';
 import { SelectionState } from './selection.svelte';
 import { RemovedPhotos } from './removed-photos';
 
 let app: App | undefined;
 
-async function open(): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 60 });
+async function open(): Promise<ScriptedBackend> {
+  const backend = scriptedBackend();
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -34,11 +37,10 @@ describe('selected photos that another device throws away', () => {
     await tick(0);
     await tick(1);
     await tick(2);
-    const [first, second] = [0, 1].map((index) => tile(index).dataset['photoId'] ?? '');
-    await backend.editMany({ ids: [first ?? '', second ?? ''] }, { trash: true });
+    backend.setPhotos([0, 1].map(photoId), { trashed: true });
     await waitFor(() => expect(count()).toBe('1'));
     expect(screen.getByTestId('notices').textContent).toContain('2 photos were moved to or from the trash');
-    await backend.edit(tile(0).dataset['photoId'] ?? '', { rating: 4 });
+    backend.setPhotos([photoId(2)], { rating: 4 });
     expect(count()).toBe('1');
   });
 
@@ -49,12 +51,11 @@ describe('selected photos that another device throws away', () => {
     const [gone, kept] = [0, 1].map((index) => tile(index).dataset['photoId'] ?? '') as [string, string];
     await fireEvent.keyDown(document.body, { key: 'a' });
     expect(await screen.findByText('Add 2 photos to an album')).toBeTruthy();
-    await backend.edit(gone, { trash: true });
+    backend.setPhotos([gone], { trashed: true });
     expect(await screen.findByText('Add 1 photo to an album')).toBeTruthy();
     await fireEvent.input(screen.getByTestId('ask-input'), { target: { value: 'Our boat' } });
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(async () => expect((await backend.photo(kept)).albums).toContain('Our boat'));
-    expect((await backend.photo(gone)).albums).not.toContain('Our boat');
+    await expectSent(backend.editMany, { ids: [kept] }, { add_albums: ['Our boat'] });
   });
 
   it('end a question with a word when none of them is left', async () => {
@@ -62,7 +63,7 @@ describe('selected photos that another device throws away', () => {
     await tick(0);
     await fireEvent.keyDown(document.body, { key: 'd' });
     await screen.findByTestId('ask-date');
-    await backend.edit(tile(0).dataset['photoId'] ?? '', { trash: true });
+    backend.setPhotos([photoId(0)], { trashed: true });
     await waitFor(() => expect(screen.queryByTestId('ask-date')).toBeNull());
     expect(screen.getByTestId('notices').textContent).toContain('no longer available');
     expect(screen.getByTestId('notices').textContent).not.toContain('no longer selected');
@@ -70,29 +71,24 @@ describe('selected photos that another device throws away', () => {
 
   it('are nobody else’s doing while they are thrown away from here', async () => {
     const backend = await open();
-    const whole = backend.editMany.bind(backend);
-    let answer: (() => void) | undefined;
-    // The events of a large edit arrive before its response.
-    backend.editMany = async (which, change) => {
-      const done = await whole(which, change);
-      await new Promise<void>((wait) => (answer = wait));
-      return done;
-    };
+    const answer = holdNext(backend.editMany);
     await tick(0);
     await fireEvent.keyDown(document.body, { key: 'Delete' });
-    await waitFor(() => expect(answer).toBeDefined());
-    await new Promise((wait) => setTimeout(wait, 2000));
+    await expectSent(backend.editMany, { ids: [photoId(0)] }, { trash: true });
+    vi.useFakeTimers();
+    // The events of a large edit arrive before its response.
+    backend.setPhotos([photoId(0)], { trashed: true });
+    await vi.advanceTimersByTimeAsync(2000);
     expect(screen.getByTestId('notices').textContent.trim()).toBe('');
-    answer?.();
-    await waitFor(() =>
-      expect(screen.getByTestId('notices').textContent).toContain('Moved 1 photo to the trash.'),
-    );
+    answer();
+    await vi.advanceTimersByTimeAsync(2000);
+    expect(screen.getByTestId('notices').textContent).toContain('Moved 1 photo to the trash.');
     expect(screen.getByTestId('notices').textContent).not.toContain('no longer selected');
   });
 
   it('are found in the trash where they are many', async () => {
-    const backend = new MemoryBackend({ photos: 120 });
-    const { photos } = await backend.search('', { limit: 100 });
+    const backend = scriptedBackend({ photos: 100 });
+    const photos = backend.photos.map(rowOf);
     const grid = new GridState({ dated: true, onWant: () => undefined, load: () => Promise.resolve() });
     const selection = new SelectionState();
     selection.toggle(grid, photos);
@@ -103,7 +99,7 @@ describe('selected photos that another device throws away', () => {
       busy: () => false,
       dropped: (count) => (dropped = count),
     });
-    await backend.editMany({ ids: photos.slice(0, 70).map(({ id }) => id) }, { trash: true });
+    backend.setResults('is:trashed', somePhotos(70));
     vanished.onEvent({ type: 'photos', height: 0, ids: null });
     await waitFor(() => expect(dropped).toBe(70));
     expect(selection.which()).toEqual({ ids: photos.slice(70).map(({ id }) => id) });
@@ -112,8 +108,8 @@ describe('selected photos that another device throws away', () => {
   it('are not counted among all', async () => {
     const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
-    expect(count()).toBe('60');
-    await backend.edit(tile(0).dataset['photoId'] ?? '', { trash: true });
-    await waitFor(() => expect(count()).toBe('59'));
+    expect(count()).toBe('12');
+    backend.setPhotos([photoId(0)], { trashed: true });
+    await waitFor(() => expect(count()).toBe('11'));
   });
 });

@@ -1,10 +1,12 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
 import type { Row } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { anAlbum, DISK_FULL, idsOf, NO_FACETS, photoId, somePhotos } from '../testing/fixtures';
+import { expectSent, holdNext } from '../testing/requests';
 import { GridState } from '../timeline/grid.svelte';
 import { sharedLabelsOf } from './shared-labels';
 import { SelectionState } from './selection.svelte';
@@ -107,17 +109,24 @@ describe('a selection', () => {
 });
 
 describe('the labels that photos have', () => {
-  const library = async () => {
-    const backend = new MemoryBackend({ photos: 60 });
-    const ids = (await backend.search('', { limit: 3 })).photos.map(({ id }) => id);
-    for (const id of ids) await backend.edit(id, { remove_tags: (await backend.photo(id)).tags });
-    await backend.editMany({ ids }, { add_tags: ['all'] });
-    await backend.edit(ids[0] ?? '', { add_tags: ['one'] });
+  const library = () => {
+    const backend = scriptedBackend({ photos: 60 });
+    const ids = [0, 1, 2].map(photoId);
+    backend.setPhotos(ids, { tags: ['all'] });
+    backend.setPhotos([photoId(0)], { tags: ['all', 'one'] });
+    backend.results['tag:all'] = somePhotos(3);
+    backend.facets = {
+      ...NO_FACETS,
+      tags: [
+        { name: 'all', count: 3 },
+        { name: 'one', count: 1 },
+      ],
+    };
     return { backend, ids };
   };
 
   it('are told by the records of a few', async () => {
-    const { backend, ids } = await library();
+    const { backend, ids } = library();
     const subject = { which: { ids }, count: 3, row: null };
     const labels = [
       { name: 'all', count: 3 },
@@ -127,15 +136,15 @@ describe('the labels that photos have', () => {
   });
 
   it('are told by the facets of a query, less those of the excepted', async () => {
-    const { backend, ids } = await library();
+    const { backend, ids } = library();
     const which = { query: 'tag:all', except: ids.slice(0, 1) };
     const held = await sharedLabelsOf(backend, 'tags', { which, count: 2, row: null });
     expect(held).toEqual({ labels: [{ name: 'all', count: 2 }], whole: false });
   });
 
   it('are unknown of many that were selected one by one', async () => {
-    const { backend } = await library();
-    const ids = (await backend.search('', { limit: 60 })).photos.map(({ id }) => id);
+    const { backend } = library();
+    const ids = idsOf(backend.photos);
     const subject = { which: { ids }, count: ids.length, row: null };
     expect(await sharedLabelsOf(backend, 'tags', subject)).toEqual({ labels: [], whole: false });
   });
@@ -143,8 +152,9 @@ describe('the labels that photos have', () => {
 
 let app: App | undefined;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 60, ...options });
+async function open(): Promise<ScriptedBackend> {
+  const backend = scriptedBackend();
+  backend.results[''] = backend.photos;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -157,13 +167,15 @@ afterEach(() => {
   cleanup();
 });
 
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
-
 const count = () => screen.getByTestId('bulk-count').dataset['count'];
 const tile = (index: number) => screen.getAllByTestId('photo-tile')[index] as HTMLElement;
+
+/** Reports that these photos are favourites, and waits until the grid shows it. */
+async function reloadFavorites(backend: ScriptedBackend, ids: string[]): Promise<void> {
+  backend.setPhotos(ids, { favorite: true });
+  const marked = () => screen.queryAllByLabelText(/, a favourite/);
+  await waitFor(() => expect(marked()).toHaveLength(ids.length));
+}
 
 describe('the bar of what is selected', () => {
   it('stands in the header’s place, and Escape puts that back', async () => {
@@ -184,7 +196,7 @@ describe('the bar of what is selected', () => {
     await fireEvent.keyDown(document.body, { key: 'ArrowRight', shiftKey: true });
     await waitFor(() => expect(count()).toBe('2'));
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
-    expect(count()).toBe('60');
+    expect(count()).toBe('12');
   });
 
   it('opens no photo by a click while there is a selection, and does by Enter', async () => {
@@ -208,19 +220,16 @@ describe('the bar of what is selected', () => {
     await fireEvent.input(input, { target: { value: 'zoo' } });
     await fireEvent.keyDown(input, { key: 'Enter' });
     await waitFor(() => expect(screen.queryByTestId('ask-tags')).toBeNull());
-    const tagged = async () => (await backend.search('tag:zoo tag:family', { limit: 1 })).total;
-    await waitFor(async () => expect(await tagged()).toBe(60));
+    expect(backend.editMany).toHaveBeenCalledExactlyOnceWith({ query: '' }, { add_tags: ['family', 'zoo'] });
     await fireEvent.click(await screen.findByTestId('notice-action'));
-    await waitFor(async () => expect(await tagged()).toBe(0));
+    await expectSent(backend.undo);
   });
 
   it('takes tags off them, and gives others, in one edit', async () => {
     const backend = await open();
     const ids = [0, 1].map((index) => tile(index).dataset['photoId'] ?? '');
-    const tags = () => Promise.all(ids.map(async (id) => (await backend.photo(id)).tags.join()));
-    for (const id of ids) await backend.edit(id, { remove_tags: (await backend.photo(id)).tags });
-    await backend.editMany({ ids }, { add_tags: ['lake'] });
-    await backend.edit(ids[1] ?? '', { add_tags: ['boat'] });
+    backend.setPhotos([photoId(0)], { tags: ['lake'] });
+    backend.setPhotos([photoId(1)], { tags: ['boat', 'lake'] });
     for (const index of [0, 1])
       await fireEvent.click(screen.getAllByTestId('tile-tick')[index] as HTMLElement);
     await fireEvent.keyDown(document.body, { key: 't' });
@@ -233,14 +242,19 @@ describe('the bar of what is selected', () => {
     const input = screen.getByTestId('ask-input');
     await fireEvent.input(input, { target: { value: 'summer' } });
     await fireEvent.keyDown(input, { key: 'Enter' });
-    await waitFor(async () => expect(await tags()).toEqual(['lake,summer', 'lake,summer']));
+    await expectSent(backend.editMany, { ids }, { add_tags: ['summer'], remove_tags: ['boat'] });
     await fireEvent.click(await screen.findByTestId('notice-action'));
-    await waitFor(async () => expect(await tags()).toEqual(['lake', 'boat,lake']));
+    await expectSent(backend.undo);
   });
 
   it('takes a tag off all of many by its name', async () => {
     const backend = await open();
-    await backend.editMany({ query: '' }, { add_tags: ['zoo'] });
+    const tags = [
+      { name: 'garden', count: 2 },
+      { name: 'zoo', count: 12 },
+    ];
+    backend.facets = { ...NO_FACETS, tags };
+    backend.labels.mockResolvedValue(tags);
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await fireEvent.keyDown(document.body, { key: 't' });
     // Labels from the facets can be clicked too.
@@ -250,58 +264,57 @@ describe('the bar of what is selected', () => {
     await fireEvent.focus(input);
     await fireEvent.input(input, { target: { value: 'zo' } });
     await fireEvent.keyDown(input, { key: 'Enter' });
-    await waitFor(async () => expect((await backend.search('tag:zoo', { limit: 1 })).total).toBe(0));
+    await expectSent(backend.editMany, { query: '' }, { remove_tags: ['zoo'] });
   });
 
   it('makes all of them favourites by a key, and by the same key again none', async () => {
     const backend = await open();
-    const favorites = async () => (await backend.search('is:favorite', { limit: 1 })).total;
     const press = async () => {
       await fireEvent.keyDown(document.body, { key: 'f' });
       await waitFor(() => expect(app?.actions.changing).toBe(0));
     };
-    expect(await favorites()).toBeLessThan(60);
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await press();
-    expect(await favorites()).toBe(60);
+    await expectSent(backend.editMany, { query: '' }, { favorite: true });
     // Whether or not the page has already reloaded it.
     await press();
-    expect(await favorites()).toBe(0);
+    await expectSent(backend.editMany, { query: '' }, { favorite: false });
     await press();
-    expect(await favorites()).toBe(60);
-    await new Promise((wait) => setTimeout(wait, 1700));
+    await expectSent(backend.editMany, { query: '' }, { favorite: true });
+    await reloadFavorites(backend, idsOf(backend.photos));
     await press();
-    expect(await favorites()).toBe(0);
+    await expectSent(backend.editMany, { query: '' }, { favorite: false });
   });
 
   it('makes favourites of all where some are, one by one', async () => {
     const backend = await open();
     const ids = [0, 1].map((index) => tile(index).dataset['photoId'] ?? '');
-    const favorites = () =>
-      Promise.all(ids.map(async (id) => (await backend.photo(id)).favorite)).then((all) => all.join());
-    await backend.editMany({ ids: ids.slice(0, 1) }, { favorite: true });
-    await backend.editMany({ ids: ids.slice(1) }, { favorite: false });
+    await reloadFavorites(backend, ids.slice(0, 1));
     for (const index of [0, 1])
       await fireEvent.click(screen.getAllByTestId('tile-tick')[index] as HTMLElement);
     await fireEvent.keyDown(document.body, { key: 'f' });
-    await waitFor(async () => expect(await favorites()).toBe('true,true'));
-    await new Promise((wait) => setTimeout(wait, 1700));
+    await expectSent(backend.editMany, { ids }, { favorite: true });
+    await reloadFavorites(backend, ids);
     await fireEvent.keyDown(document.body, { key: 'f' });
-    await waitFor(async () => expect(await favorites()).toBe('false,false'));
+    await expectSent(backend.editMany, { ids }, { favorite: false });
   });
 
   it('puts them into the trash and off the page', async () => {
-    await open();
+    const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'x' });
     await fireEvent.keyDown(document.body, { key: 'Delete' });
-    await waitFor(() => expect(screen.getByTestId('photo-count').dataset['count']).toBe('59'));
+    await expectSent(backend.editMany, { ids: [photoId(0)] }, { trash: true });
+    backend.setPhotos([photoId(0)], { trashed: true });
+    await waitFor(() => expect(screen.getByTestId('photo-count').dataset['count']).toBe('11'));
     expect(screen.queryByTestId('bulk-bar')).toBeNull();
   });
 
   it('puts all of them into the trash, and shows where new ones could come from', async () => {
-    await open();
+    const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await fireEvent.keyDown(document.body, { key: 'Delete' });
+    await expectSent(backend.editMany, { query: '' }, { trash: true });
+    backend.setPhotos(idsOf(backend.photos), { trashed: true });
     expect(await screen.findByTestId('empty-library')).toBeTruthy();
   });
 
@@ -315,12 +328,12 @@ describe('the bar of what is selected', () => {
     await fireEvent.input(screen.getByTestId('ask-input'), { target: { value: 'seaside' } });
     expect(go.disabled).toBe(false);
     await fireEvent.click(go);
-    await waitFor(async () => expect((await backend.photo(id)).tags).toContain('seaside'));
+    await expectSent(backend.editMany, { ids: [id] }, { add_tags: ['seaside'] });
   });
 
   it('says why nothing was changed, and keeps the selection', async () => {
     const backend = await open();
-    backend.editFault = 'The disk is full.';
+    backend.editMany.mockRejectedValue(DISK_FULL);
     await fireEvent.keyDown(document.body, { key: 'x' });
     await fireEvent.keyDown(document.body, { key: '5' });
     expect((await screen.findByTestId('notices')).textContent).toBeDefined();
@@ -334,15 +347,15 @@ describe('the bar of what is selected', () => {
     await fireEvent.keyDown(document.body, { key: 'x' });
     await fireEvent.keyDown(document.body, { key: 't' });
     await fireEvent.input(await screen.findByTestId('ask-input'), { target: { value: 'seaside' } });
-    backend.editFault = 'The disk is full.';
+    backend.editMany.mockRejectedValue(DISK_FULL);
     await fireEvent.click(screen.getByTestId('ask-go'));
     expect((await screen.findByTestId('ask-fault')).textContent).toContain('The disk is full.');
     expect(screen.getByTestId('ask-chosen').textContent).toContain('seaside');
     expect(screen.getByTestId('notices').textContent.trim()).toBe('');
-    backend.editFault = null;
+    backend.editMany.mockReset();
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() => expect(screen.queryByTestId('ask-tags')).toBeNull());
-    expect((await backend.photo(id)).tags).toContain('seaside');
+    await expectSent(backend.editMany, { ids: [id] }, { add_tags: ['seaside'] });
   });
 
   it('are told of a refusal in a notice where the question was closed before it came', async () => {
@@ -350,11 +363,10 @@ describe('the bar of what is selected', () => {
     await fireEvent.keyDown(document.body, { key: 'x' });
     await fireEvent.keyDown(document.body, { key: 't' });
     await fireEvent.input(await screen.findByTestId('ask-input'), { target: { value: 'seaside' } });
-    let refuse: ((why: Error) => void) | undefined;
-    backend.editMany = () => new Promise((_, reject) => (refuse = reject));
+    const refuse = holdNext(backend.editMany.mockRejectedValue(DISK_FULL));
     await fireEvent.click(screen.getByTestId('ask-go'));
     await fireEvent.click(screen.getByRole('button', { name: 'Cancel' }));
-    refuse?.(new Error('The disk is full.'));
+    refuse();
     await waitFor(() => expect(screen.getByTestId('notices').textContent).toContain('The disk is full.'));
   });
 
@@ -368,32 +380,27 @@ describe('the bar of what is selected', () => {
     expect((day as HTMLInputElement).value).toBe((await backend.photo(id)).taken_at.slice(0, 10));
     await fireEvent.input(day, { target: { value: '2011-02-03' } });
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(async () => expect((await backend.photo(id)).taken_at).toMatch(/^2011-02-03T/));
+    await expectSent(backend.editMany, { ids: [id] }, { taken_at: expect.stringMatching(/^2011-02-03T/) });
   });
 });
 
 describe('a slow library', () => {
   it('is asked once, however often the key is pressed, and shows at once that it is at work', async () => {
     const backend = await open();
-    const asked: unknown[] = [];
-    let answer: (() => void) | undefined;
-    const whole = backend.editMany.bind(backend);
-    backend.editMany = async (which, change) => {
-      asked.push(change);
-      await new Promise<void>((done) => (answer = done));
-      return whole(which, change);
-    };
+    const asked = () => backend.editMany.mock.calls.map(([, change]) => change);
+    holdNext(backend.editMany);
+    const answerSecond = holdNext(backend.editMany);
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
     await fireEvent.keyDown(document.body, { key: 'f' });
     await fireEvent.keyDown(document.body, { key: 'f' });
     expect(screen.getByRole('progressbar', { name: /Changing/ })).toBeTruthy();
     await fireEvent.keyDown(document.body, { key: '3' });
-    expect(asked).toEqual([{ favorite: true }, { rating: 3 }]);
-    answer?.();
+    expect(asked()).toEqual([{ favorite: true }, { rating: 3 }]);
+    answerSecond();
     await waitFor(() => expect(app?.actions.changing).toBe(1));
     // The finished action can be repeated.
     await fireEvent.keyDown(document.body, { key: '3' });
-    expect(asked).toHaveLength(3);
+    expect(asked()).toHaveLength(3);
   });
 });
 
@@ -415,17 +422,17 @@ describe('photos that are carried', () => {
     (await albums()).find((album) => album.dataset['album'] === name) as HTMLElement;
 
   it('are let go on an album of the shelf, which offers the last ones first', async () => {
-    localStorage.clear();
-    const backend = await open({ photos: 300 });
+    const backend = await open();
+    const known = [anAlbum('Boat', 9), anAlbum('Summer 2023')];
+    backend.albums.list.mockResolvedValue(known);
+    backend.labels.mockResolvedValue(known);
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
     await fireEvent.click(screen.getAllByTestId('tile-tick')[1] as HTMLElement);
     const ids = [0, 1].map((index) => tile(index).dataset['photoId'] ?? '');
     expect(screen.queryByTestId('shelf')).toBeNull();
     await carryTo(() => named('Summer 2023'));
     expect(screen.queryByTestId('shelf')).toBeNull();
-    await waitFor(async () => {
-      for (const id of ids) expect((await backend.photo(id)).albums).toContain('Summer 2023');
-    });
+    await expectSent(backend.editMany, { ids }, { add_albums: ['Summer 2023'] });
     await carryTo(async () => {
       expect((await albums())[0]?.dataset['album']).toBe('Summer 2023');
       return screen.getByTestId('shelf-new');

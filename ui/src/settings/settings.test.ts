@@ -1,15 +1,21 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
+import type { OwnField } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { deviceId } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 
 let app: App | undefined;
 
-async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 60, ...options });
+const BOX: OwnField = { name: 'Box', type: 'text', count: 5 };
+
+async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
+  const backend = scriptedBackend(options);
+  backend.offeredFields.mockResolvedValue([BOX]);
   app = new App(backend);
   app.show({ name: 'settings' });
   render(Root, { app });
@@ -19,17 +25,10 @@ async function open(options: MemoryOptions = {}): Promise<MemoryBackend> {
 }
 
 afterEach(() => {
-  localStorage.clear();
   delete document.documentElement.dataset['theme'];
   app?.stop();
   cleanup();
 });
-
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 async function type(testid: string, value: string): Promise<void> {
   await fireEvent.input(await screen.findByTestId(testid), { target: { value } });
@@ -45,14 +44,17 @@ describe('the settings of this device', () => {
     expect(field.value).toBe('Study PC');
     expect(screen.queryByTestId('prefs-name-go')).toBeNull();
     await type('prefs-name', ' Attic ');
+    onNext(backend.changeDevice, () =>
+      backend.setStatus({ device: { ...backend.status.device, name: 'Attic' } }),
+    );
     await fireEvent.click(screen.getByTestId('prefs-name-go'));
-    await waitFor(() => expect(backend.others.here.name).toBe('Attic'));
+    await expectSent(backend.changeDevice, deviceId(0), { name: 'Attic' });
     await waitFor(() => expect(field.value).toBe('Attic'));
   });
 
   it('say that a name is too long before it is sent', async () => {
     const backend = await open();
-    const changed = vi.spyOn(backend, 'changeDevice');
+    const changed = backend.changeDevice.mockClear();
     const field = screen.getByTestId<HTMLInputElement>('prefs-name');
     expect(field.maxLength).toBeGreaterThanOrEqual(300);
     await type('prefs-name', 'x'.repeat(300));
@@ -63,12 +65,12 @@ describe('the settings of this device', () => {
 
   it('say that a name waits for other devices, and why one cannot be', async () => {
     const backend = await open({ devices: 2 });
-    backend.others.set(1, { reachable: false });
+    backend.changeDevice.mockResolvedValue('pending');
     await type('prefs-name', 'Attic');
     await fireEvent.click(screen.getByTestId('prefs-name-go'));
     const section = screen.getByTestId('settings-device');
     await waitFor(() => expect(section.textContent).toContain('takes effect once enough devices'));
-    backend.changeDevice = () => Promise.reject(new BackendError('name_taken', 'taken', { status: 409 }));
+    backend.changeDevice.mockRejectedValue(new BackendError('name_taken', 'taken', { status: 409 }));
     await type('prefs-name', 'Kitchen laptop');
     await fireEvent.click(screen.getByTestId('prefs-name-go'));
     expect((await within(section).findByRole('alert')).textContent).toContain('has this name');
@@ -97,11 +99,11 @@ describe("the household's own fields", () => {
     await fireEvent.click(screen.getByTestId('new-field'));
     expect(await faults()).toEqual([]);
     await type('field-name', 'Box');
+    onNext(backend.defineField, () => backend.fields.mockResolvedValue([BOX]));
     await fireEvent.click(screen.getByTestId('field-go'));
     await waitFor(() => expect(fieldNames()).toEqual(['Box']));
-    const count = [...backend.library.newest()].filter(({ fields }) => 'Box' in fields).length;
-    expect(count).toBeGreaterThan(1);
-    expect(screen.getByTestId('own-field').textContent).toContain(`${count} photos`);
+    await expectSent(backend.defineField, expect.objectContaining({ name: 'Box', type: 'text' }), false);
+    expect(screen.getByTestId('own-field').textContent).toContain('5 photos');
 
     await fireEvent.click(screen.getByTestId('field-menu'));
     await fireEvent.click(await screen.findByTestId('field-change'));
@@ -110,39 +112,49 @@ describe("the household's own fields", () => {
     await fireEvent.click(screen.getByTestId('field-go'));
     expect(screen.getByTestId('field-hint').textContent).toContain('at least one choice');
     await type('field-choices', 'attic\ncellar');
+    const changed: OwnField = { name: 'Box', type: 'choice', choices: ['attic', 'cellar'] };
+    onNext(backend.defineField, () => backend.fields.mockResolvedValue([{ ...BOX, ...changed }]));
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('field-go'));
+    await expectSent(backend.defineField, expect.objectContaining(changed), true);
     await waitFor(() => expect(screen.getByTestId('own-field').textContent).toContain('attic, cellar'));
 
     await fireEvent.click(screen.getByTestId('field-menu'));
     await fireEvent.click(await screen.findByTestId('field-remove'));
     expect((await screen.findByTestId('remove-field')).textContent).toContain('values are kept');
+    onNext(backend.removeField, () => backend.fields.mockResolvedValue([]));
     await fireEvent.click(screen.getByTestId('remove-field-go'));
+    await expectSent(backend.removeField, 'Box');
     await screen.findByTestId('fields-empty');
     expect(await faults()).toEqual([]);
   });
 
   it('are offered where imported files brought values of them', async () => {
-    await open();
+    const backend = await open();
+    onNext(backend.defineField, () => {
+      backend.fields.mockResolvedValue([BOX]);
+      backend.offeredFields.mockResolvedValue([]);
+    });
     const offered = await screen.findByTestId('offered-field');
     expect(offered.dataset['field']).toBe('Box');
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('define-field'));
+    await expectSent(backend.defineField, expect.objectContaining({ name: 'Box', type: 'text' }), false);
     await waitFor(() => expect(fieldNames()).toEqual(['Box']));
     expect(screen.queryByTestId('offered-field')).toBeNull();
   });
 
   it('that cannot be are told apart in words', async () => {
     const backend = await open();
-    backend.library.fields.set('Box', { name: 'Box', type: 'text' });
+    backend.fields.mockResolvedValue([BOX]);
     app?.trouble(new BackendError('unreachable', 'gone'));
-    await waitFor(() => expect(fieldNames()).toEqual(['Box']), { timeout: 5000 });
+    await waitFor(() => expect(fieldNames()).toEqual(['Box']));
     await fireEvent.click(screen.getByTestId('new-field'));
     await type('field-name', 'box');
     await fireEvent.click(screen.getByTestId('field-go'));
     expect(screen.getByTestId('field-hint').textContent).toContain('with this name');
     await type('field-name', 'Shelf');
-    backend.defineField = () => Promise.reject(new BackendError('too_many', 'full', { status: 409 }));
+    backend.defineField.mockRejectedValue(new BackendError('too_many', 'full', { status: 409 }));
     await fireEvent.click(screen.getByTestId('field-go'));
     expect((await screen.findByTestId('field-fault')).textContent).toContain('Remove one first');
   });

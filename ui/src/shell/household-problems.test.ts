@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { MemoryHousehold } from '../backend/memory-household';
 import type { Ledger, Member } from '../backend/types';
 import { Texts } from '../i18n/i18n';
+import { aLedger, aMember } from '../testing/fixtures';
 import { news, householdProblems } from './household-problems';
 
 const english = new Texts(['en-GB']);
 
 function ledger(change: Partial<Member>, more: Partial<Ledger> = {}): Ledger {
-  const household = new MemoryHousehold(2, () => undefined);
-  household.set(1, change);
-  return { household: 'The Millers', photos: 12, ...household.seenAt(5, 'ab'), ...more };
+  return aLedger({ members: [aMember(0), aMember(1, change)], ...more });
 }
 
 describe('troubles', () => {

@@ -1,20 +1,41 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
+import { tick } from 'svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App, setApp } from '../app.svelte';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
+import { BackendError } from '../backend/backend';
 import type { DesktopIntegration } from '../backend/shell';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { FINISHED_IMPORT, INTEGRATION, RUNNING_IMPORT } from '../testing/fixtures';
+import { expectSent, onNext } from '../testing/requests';
 import ShellSettings from './ShellSettings.svelte';
 
 let app: App | undefined;
 
+type ScriptedShell = ScriptedBackend['shell'];
+
+const choose = (shell: ScriptedShell, id: string) => shell.showMenu.mock.lastCall?.[1](id);
+const chooseInTray = (shell: ScriptedShell, id: string) => shell.showTray.mock.lastCall?.[1](id);
+
+function setIntegration({ shell }: ScriptedBackend, integration: Partial<DesktopIntegration>): void {
+  shell.integration.mockResolvedValue({ ...INTEGRATION, ...integration });
+  shell.changeIntegration.mockResolvedValue({ ...INTEGRATION, ...integration });
+}
+
+/** Passes files to the running app, as a second start does. */
+function handOver({ shell }: ScriptedBackend, paths: string[], missing: string[] = []): void {
+  shell.takeOpenedFiles.mockResolvedValueOnce({ paths, missing });
+  shell.onOpenedFiles.mock.lastCall?.[0]();
+}
+
 async function open(
-  options: MemoryOptions = {},
+  options: BackendOptions = {},
   integration: Partial<DesktopIntegration> = {},
-): Promise<MemoryBackend> {
-  const backend = new MemoryBackend({ photos: 40, ...options });
-  backend.shell.be(integration);
+): Promise<ScriptedBackend> {
+  const backend = scriptedBackend(options);
+  onNext(backend.native.startHousehold, () => (backend.hasLibrary = true));
+  setIntegration(backend, integration);
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -22,27 +43,23 @@ async function open(
 }
 
 /** The texts in the tray menu. */
-function said({ shell }: MemoryBackend): string[] {
-  return (shell.tray?.lines ?? []).flatMap((line) => (line === 'separator' ? [] : [line.text]));
+function said({ shell }: ScriptedBackend): string[] {
+  return (shell.showTray.mock.lastCall?.[0].lines ?? []).flatMap((line) =>
+    line === 'separator' ? [] : [line.text],
+  );
 }
 
 afterEach(() => {
-  localStorage.clear();
   app?.stop();
   cleanup();
 });
-
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
 
 describe('the menu', () => {
   it('opens pages, also from an open photo', async () => {
     const { shell } = await open();
     await fireEvent.click((await screen.findAllByTestId('photo-tile'))[0] as HTMLElement);
     await screen.findByTestId('viewer');
-    shell.choose('go.household');
+    choose(shell, 'go.household');
     await screen.findByTestId('household');
     expect(screen.queryByTestId('viewer')).toBeNull();
   });
@@ -50,9 +67,9 @@ describe('the menu', () => {
   it('selects in the grid and gives up the selection', async () => {
     const { shell } = await open();
     await screen.findAllByTestId('photo-tile');
-    shell.choose('select.all');
-    await waitFor(() => expect(app?.selection.count).toBe(40));
-    shell.choose('select.none');
+    choose(shell, 'select.all');
+    await waitFor(() => expect(app?.selection.count).toBe(12));
+    choose(shell, 'select.none');
     await waitFor(() => expect(app?.selection.count).toBe(0));
   });
 
@@ -60,9 +77,9 @@ describe('the menu', () => {
     const { shell } = await open();
     await screen.findAllByTestId('photo-tile');
     const before = app?.zoom.scale ?? 0;
-    shell.choose('grid.larger');
+    choose(shell, 'grid.larger');
     expect(app?.zoom.scale).toBeGreaterThan(before);
-    shell.choose('grid.smaller');
+    choose(shell, 'grid.smaller');
     expect(app?.zoom.scale).toBe(before);
   });
 
@@ -72,22 +89,22 @@ describe('the menu', () => {
     const field = screen.getByTestId<HTMLInputElement>('search-input');
     field.focus();
     await fireEvent.input(field, { target: { value: 'tag:sea' } });
-    shell.choose('select.all');
+    choose(shell, 'select.all');
     expect([field.selectionStart, field.selectionEnd]).toEqual([0, 7]);
     expect(app?.selection.count).toBe(0);
   });
 
   it('leaves a dialog alone', async () => {
     const { shell } = await open();
-    shell.choose('keys');
+    choose(shell, 'keys');
     await screen.findByTestId('keys');
-    shell.choose('go.household');
+    choose(shell, 'go.household');
     expect(app?.navigation.page.name).toBe('photos');
   });
 
   it('tells which Kinfolio this is', async () => {
     const { shell } = await open({ library: false });
-    shell.choose('about');
+    choose(shell, 'about');
     expect((await screen.findByTestId('about-version')).textContent.trim()).toBe('Version 0.1.0');
     expect(await faults()).toEqual([]);
   });
@@ -95,7 +112,9 @@ describe('the menu', () => {
   it('offers commands once there is a library', async () => {
     const { shell } = await open({ library: false });
     const undo = () =>
-      shell.menu.flatMap(({ lines }) => lines).find((line) => line !== 'separator' && line.id === 'undo');
+      shell.showMenu.mock.lastCall?.[0]
+        .flatMap(({ lines }) => lines)
+        .find((line) => line !== 'separator' && line.id === 'undo');
     await waitFor(() => expect(undo()).toMatchObject({ enabled: false }));
     await app?.startHousehold('The Millers', 'Study PC');
     await waitFor(() => expect(undo()).toMatchObject({ enabled: true }));
@@ -105,18 +124,18 @@ describe('the menu', () => {
 describe('the window', () => {
   it('is called after the household', async () => {
     const { shell } = await open({ library: false });
-    await waitFor(() => expect(shell.title).toBe('Kinfolio'));
-    await app?.startHousehold('The Müllers', 'Study PC');
-    await waitFor(() => expect(shell.title).toBe('The Müllers – Kinfolio'));
+    await expectSent(shell.setTitle, 'Kinfolio');
+    await app?.startHousehold('The Millers', 'Study PC');
+    await expectSent(shell.setTitle, 'The Millers – Kinfolio');
   });
 
   it('has its own keys, where somebody types too', async () => {
     const { shell } = await open();
     const field = await screen.findByTestId('search-input');
     await fireEvent.keyDown(field, { key: 'F11' });
-    expect(shell.fullscreen).toBe(true);
+    expect(shell.toggleFullscreen).toHaveBeenCalledOnce();
     await fireEvent.keyDown(field, { key: 'w', ctrlKey: true });
-    expect(shell.window).toBe('closed');
+    expect(shell.close).toHaveBeenCalledOnce();
   });
 
   it('has no menu of a browser, but that of text where there is some', async () => {
@@ -141,7 +160,7 @@ describe('the window', () => {
   it('undoes and redoes what is typed, for which the web engine has no key', async () => {
     const backend = await open();
     const typed = vi.spyOn(document, 'execCommand');
-    const undo = vi.spyOn(backend, 'undo');
+    const undo = backend.undo.mockClear();
     const field = await screen.findByTestId('search-input');
     await fireEvent.keyDown(field, { key: 'z', ctrlKey: true });
     await fireEvent.keyDown(field, { key: 'Z', ctrlKey: true, shiftKey: true });
@@ -162,7 +181,8 @@ describe('the window', () => {
       localStorage.setItem('kinfolio.shell.kept', String(kept));
       const { shell } = await open({}, integration);
       await waitFor(() => expect(app?.shell?.integration).not.toBeNull());
-      expect([shell.kept, shell.window]).toEqual([kept, window]);
+      await expectSent(shell.changeIntegration, { keep_in_tray: kept });
+      expect(shell.minimise).toHaveBeenCalledTimes(window === 'minimised' ? 1 : 0);
     });
   }
 });
@@ -171,82 +191,87 @@ describe('the tray', () => {
   it('says how the household stands', async () => {
     const backend = await open({ devices: 3 });
     await waitFor(() => expect(said(backend)[0]).toBe('All 3 devices are up to date'));
-    backend.others.safety = { photos: 7, safe: 0, one_copy: 7, lost: 0 };
-    backend.others.set(1, { reachable: false });
-    backend.others.set(2, { reachable: false });
-    await waitFor(() => expect(said(backend)[0]).toMatch(/7 photos are only on this PC/), {
-      timeout: 40_000,
-    });
+    backend.setStatus({ safety: { photos: 7, safe: 0, one_copy: 7, lost: 0 }, only_here: 7, quorum: false });
+    backend.setDevice(1, { reachable: false });
+    backend.setDevice(2, { reachable: false });
+    await waitFor(() => expect(said(backend)[0]).toMatch(/7 photos are only on this PC/));
   });
 
   it('is not there without a tray', async () => {
     const backend = await open({}, { tray: false });
     await screen.findAllByTestId('photo-tile');
-    expect(backend.shell.tray).toBeNull();
+    expect(backend.shell.showTray).not.toHaveBeenCalled();
   });
 
   it('shows how far an import is, no more often than once a second', async () => {
     const backend = await open();
-    await waitFor(() => expect(backend.shell.tray).not.toBeNull());
-    const before = backend.shell.trayShown;
+    await expectSent(backend.shell.showTray);
+    backend.shell.showTray.mockClear();
     await app?.imports.startPaths(['/home/anna/Pictures']);
-    await waitFor(() => expect(said(backend)[1]).toMatch(/^Importing: \d+ of 40$/), { timeout: 40_000 });
-    await waitFor(() => expect(said(backend)[1]).toBe('Show Kinfolio'), { timeout: 40_000 });
+    for (let processed = 1; processed < 40; processed += 1) {
+      backend.setImport({ ...RUNNING_IMPORT, processed });
+      await tick();
+    }
+    await waitFor(() => expect(said(backend)[1]).toMatch(/^Importing: \d+ of 40$/));
+    backend.setImport(FINISHED_IMPORT);
+    await waitFor(() => expect(said(backend)[1]).toBe('Show Kinfolio'));
     // There was an event for each of 40 files.
-    expect(backend.shell.trayShown - before).toBeLessThan(10);
+    expect(backend.shell.showTray.mock.calls.length).toBeLessThan(10);
   });
 
   it('shows the window and ends the app', async () => {
     const backend = await open();
-    await waitFor(() => expect(backend.shell.tray).not.toBeNull());
-    backend.shell.window = 'minimised';
-    backend.shell.chooseInTray('show');
-    await waitFor(() => expect(backend.shell.window).toBe('shown'));
-    backend.shell.chooseInTray('window.quit');
-    await waitFor(() => expect(backend.shell.window).toBe('ended'));
+    await expectSent(backend.shell.showTray);
+    chooseInTray(backend.shell, 'show');
+    await expectSent(backend.shell.raise);
+    chooseInTray(backend.shell, 'window.quit');
+    await expectSent(backend.shell.quit);
   });
 });
 
 describe('notifications', () => {
-  async function imported(backend: MemoryBackend): Promise<void> {
+  async function imported(backend: ScriptedBackend, id = 'first'): Promise<void> {
+    backend.native.startImport.mockResolvedValue({ ...RUNNING_IMPORT, id });
     await app?.imports.startPaths(['/home/anna/Pictures']);
-    await waitFor(() => expect(app?.imports.job?.state).toBe('done'), { timeout: 40_000 });
-    await waitFor(() => expect(backend.library.total()).toBeGreaterThan(40));
+    await tick();
+    backend.imports.mockResolvedValue([{ ...FINISHED_IMPORT, id }]);
+    backend.setImport({ ...FINISHED_IMPORT, id });
+    await screen.findByTestId('import-receipt');
   }
 
-  const receipt = { title: 'Import finished', body: '32 photos added · 5 duplicates · 3 not imported' };
+  const receipt = ['Import finished', '32 photos added · 5 duplicates · 3 not imported'];
 
   it('tell of an import that is over, once, while the window is in the background', async () => {
     const backend = await open();
-    backend.shell.focused = false;
+    backend.shell.isFocused.mockResolvedValue(false);
     await imported(backend);
-    await waitFor(() => expect(backend.shell.notifications).toEqual([receipt]));
+    await waitFor(() => expect(backend.shell.notify.mock.calls).toEqual([receipt]));
     await app?.imports.resume();
-    expect(backend.shell.notifications).toEqual([receipt]);
+    expect(backend.shell.notify.mock.calls).toEqual([receipt]);
   });
 
   it('tell nothing that the window shows, and nothing that is switched off', async () => {
     const backend = await open({ devices: 2 });
     await imported(backend);
     app?.shell?.setNotices(false);
-    backend.shell.focused = false;
-    backend.others.set(1, { disk_full: true });
-    await imported(backend);
-    await waitFor(() => expect(app?.ledger?.members[1]?.disk_full).toBe(true), { timeout: 40_000 });
-    expect(backend.shell.notifications).toEqual([]);
+    backend.shell.isFocused.mockResolvedValue(false);
+    backend.setDevice(1, { disk_full: true });
+    await imported(backend, 'second');
+    await waitFor(() => expect(app?.ledger?.members[1]?.disk_full).toBe(true));
+    expect(backend.shell.notify.mock.calls).toEqual([]);
   });
 
   it('tell each trouble once, and again when it is back', async () => {
     const backend = await open({ devices: 2 });
-    const titles = () => backend.shell.notifications.map(({ title }) => title);
+    const titles = () => backend.shell.notify.mock.calls.map(([title]) => title);
     const full = async (disk_full: boolean) => {
-      backend.others.set(1, { disk_full });
-      await waitFor(() => expect(app?.ledger?.members[1]?.disk_full).toBe(disk_full), { timeout: 40_000 });
+      backend.setDevice(1, { disk_full });
+      await waitFor(() => expect(app?.ledger?.members[1]?.disk_full).toBe(disk_full));
     };
     await full(true);
     await waitFor(() => expect(titles()).toEqual(['The disk of ⁨Kitchen laptop⁩ is full']));
-    backend.others.set(1, { free_bytes: 12 });
-    await waitFor(() => expect(app?.ledger?.members[1]?.free_bytes).toBe(12), { timeout: 40_000 });
+    backend.setDevice(1, { free_bytes: 12 });
+    await waitFor(() => expect(app?.ledger?.members[1]?.free_bytes).toBe(12));
     expect(titles()).toHaveLength(1);
     await full(false);
     await full(true);
@@ -257,16 +282,19 @@ describe('notifications', () => {
 describe('files that were handed over', () => {
   it('are imported once there is a library', async () => {
     const backend = await open({ library: false });
-    backend.shell.hand({ paths: ['/home/anna/Pictures'], missing: [] });
+    handOver(backend, ['/home/anna/Pictures']);
+    expect(backend.native.startImport).not.toHaveBeenCalled();
     await app?.startHousehold('The Millers', 'Study PC');
-    const receipt = await screen.findByTestId('import-receipt', {}, { timeout: 40_000 });
+    await expectSent(backend.native.startImport, ['/home/anna/Pictures']);
+    backend.setImport(FINISHED_IMPORT);
+    const receipt = await screen.findByTestId('import-receipt');
     expect(receipt.textContent).toContain('32 photos added');
   });
 
   it('are imported while the library is open; what is not there is named', async () => {
     const backend = await open();
     const missing = ['/a.jpg', '/b.jpg', '/c.jpg', '/d.jpg', '/e.jpg'];
-    backend.shell.hand({ paths: ['/home/anna/Pictures'], missing });
+    handOver(backend, ['/home/anna/Pictures'], missing);
     await screen.findByTestId('import-panel');
     expect(app?.notices.map(({ text }) => text)).toEqual([
       '5 items were not imported because they no longer exist: ⁨/a.jpg⁩, ⁨/b.jpg⁩, ⁨/c.jpg⁩, and 2 more',
@@ -275,9 +303,9 @@ describe('files that were handed over', () => {
 });
 
 describe('the settings', () => {
-  async function settings(integration: Partial<DesktopIntegration> = {}): Promise<MemoryBackend> {
-    const backend = new MemoryBackend({ photos: 4 });
-    backend.shell.be(integration);
+  async function settings(integration: Partial<DesktopIntegration> = {}): Promise<ScriptedBackend> {
+    const backend = scriptedBackend({ photos: 4 });
+    setIntegration(backend, integration);
     app = new App(backend);
     app.shell?.start();
     const made = app;
@@ -295,22 +323,24 @@ describe('the settings', () => {
   it('are carried out', async () => {
     const backend = await settings();
     await fireEvent.click(box('Open when you log in'));
-    await waitFor(async () => expect((await backend.shell.integration()).at_login).toBe(true));
+    await expectSent(backend.shell.changeIntegration, { at_login: true });
     await waitFor(() => expect(box('Keep running in the tray').disabled).toBe(false));
     await fireEvent.click(box('Keep running in the tray'));
-    await waitFor(() => expect(backend.shell.kept).toBe(true));
+    await expectSent(backend.shell.changeIntegration, { keep_in_tray: true });
     expect(localStorage.getItem('kinfolio.shell.kept')).toBe('true');
     await waitFor(() => expect(box('Notifications').disabled).toBe(false));
     await fireEvent.click(box('Notifications'));
     expect(app?.shell?.notices).toBe(false);
     await fireEvent.click(box('Show Kinfolio in the file manager’s “Open with” menu'));
-    await waitFor(async () => expect((await backend.shell.integration()).open_with).toBe(true));
+    await expectSent(backend.shell.changeIntegration, { open_with: true });
     expect(await faults()).toEqual([]);
   });
 
   it('show what is so when a change failed', async () => {
     const backend = await settings();
-    backend.shell.fault = '/home/anna/.config/autostart: no space is left';
+    backend.shell.changeIntegration.mockRejectedValue(
+      new BackendError('desktop', '/home/anna/.config/autostart: no space is left'),
+    );
     await fireEvent.click(box('Open when you log in'));
     expect((await screen.findByTestId('shell-fault')).textContent).toContain('no space is left');
     await waitFor(() => expect(box('Open when you log in').checked).toBe(false));

@@ -2,9 +2,11 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/sv
 import axe from 'axe-core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
+import { rowOf } from '../backend/row';
 import type { Row } from '../backend/types';
 import { Root } from '../test-app';
+import { scriptedBackend } from '../testing/backend';
+import { CHAIN, photoId } from '../testing/fixtures';
 import { GridState } from './grid.svelte';
 
 const MONTH = '2024-06';
@@ -111,14 +113,18 @@ describe('a burst on the page', () => {
   let photos: string[];
 
   beforeEach(async () => {
-    const backend = new MemoryBackend({ photos: 60, bursts: true });
+    const backend = scriptedBackend();
+    photos = [2, 3, 4, 5].map(photoId);
+    backend.setPhotos([photoId(4)], { rating: 4 });
+    backend.results['dsc'] = backend.photos;
+    const rows = backend.photos
+      .map(rowOf)
+      .map((row) => (photos.includes(row.id) ? { ...row, burst: photoId(5) } : row));
+    backend.month.mockResolvedValue({ month: MONTH, height: CHAIN.height, rows });
     app = new App(backend);
     render(Root, { app });
     await app.check();
     badge = (await screen.findAllByTestId('burst-badge'))[0] as HTMLElement;
-    const { rows } = await backend.month(MONTH, 0, 2000);
-    const { burst } = rows.find((row) => row.id === badge.dataset['burstOf']) ?? {};
-    photos = rows.filter((row) => burst && row.burst === burst).map((row) => row.id);
   });
 
   afterEach(() => {

@@ -1,10 +1,42 @@
-import { describe, expect, it, vi } from 'vitest';
-import { MemoryBackend } from '../backend/memory';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { rowOf } from '../backend/row';
+import { scriptedBackend } from '../testing/backend';
+import { aPhoto } from '../testing/fixtures';
 import { pace } from './render-budget';
 import { TimelineState } from './timeline.svelte';
 
-async function opened(photos: number): Promise<TimelineState> {
-  const timeline = new TimelineState(new MemoryBackend({ photos }), (error) => {
+const ROW = rowOf(aPhoto(0));
+
+/** Rows are made on request, so that a million photos cost nothing until they are shown. */
+function rowsOf(month: string, count: number, from = 0, limit = count) {
+  return Array.from({ length: Math.min(limit, count - from) }, (_, index) => {
+    const number = from + index;
+    const day = 28 - Math.floor((number / count) * 18);
+    return {
+      ...ROW,
+      id: `${month}/${number}`,
+      taken_at: `${month}-${day}T12:00:00Z`,
+      ratio: number % 3 ? 1.5 : 0.75,
+    };
+  });
+}
+
+beforeEach(() => void vi.useFakeTimers());
+
+async function opened(total: number): Promise<TimelineState> {
+  const count = Math.max(12, total / 200);
+  const months = Array.from({ length: total / count }, (_, back) => ({
+    month: new Date(Date.UTC(2024, 5 - back)).toISOString().slice(0, 7),
+    count,
+  }));
+  const backend = scriptedBackend();
+  backend.timeline.mockResolvedValue({ total, height: 0, months });
+  backend.month.mockImplementation(async (month, from, limit) => ({
+    month,
+    height: 0,
+    rows: rowsOf(month, count, from, limit),
+  }));
+  const timeline = new TimelineState(backend, (error) => {
     throw error;
   });
   timeline.grid.resize(1200, 800);
@@ -15,9 +47,8 @@ async function opened(photos: number): Promise<TimelineState> {
 
 /** Waits until all visible sections have their rows. */
 async function settled(timeline: TimelineState): Promise<void> {
-  for (let i = 0; i < 50 && !timeline.grid.drawn.every((section) => section.loaded); i += 1) {
-    await new Promise((done) => setTimeout(done, 1));
-  }
+  await vi.advanceTimersByTimeAsync(50);
+  expect(timeline.grid.drawn.every((section) => section.loaded)).toBe(true);
 }
 
 describe('the timeline over a million photos', () => {
@@ -59,11 +90,8 @@ describe('the timeline over a million photos', () => {
       return (section?.top ?? NaN) + (tile?.box.top ?? NaN);
     };
     const top = screenTop();
-    const above = timeline.months.slice(0, 20).map((month) => month.month);
-    for (const month of above) {
-      const { rows } = await new MemoryBackend({ photos: 20_000 }).month(month, 0, 2000);
-      timeline.grid.setRows(month, rows);
-    }
+    for (const { month, count } of timeline.months.slice(0, 20))
+      timeline.grid.setRows(month, rowsOf(month, count));
     expect(screenTop()).toBeCloseTo(top, 3);
   });
 });
@@ -94,13 +122,13 @@ describe('a page that is left while its tiles are made', () => {
       grid.setFast(true);
       leave();
       const before = grid.whole.size;
-      await new Promise((done) => setTimeout(done, 100));
+      await vi.advanceTimersByTimeAsync(1000);
       expect(grid.whole.size).toBe(before);
       const again = grid.attach(element);
-      await vi.waitFor(() => {
-        const tiles = grid.drawn.flatMap((section) => section.tiles);
-        expect(tiles.filter(({ row }) => !grid.whole.has(row.id))).toEqual([]);
-      }, 15_000);
+      await vi.advanceTimersByTimeAsync(15_000);
+      const tiles = grid.drawn.flatMap((section) => section.tiles);
+      expect(tiles.filter(({ row }) => !grid.whole.has(row.id))).toEqual([]);
+
       again();
     } finally {
       pace.perFrame = usual;

@@ -1,21 +1,22 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { codeOf } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
+import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { aMember, copiesOn, DISK_FULL, idsOf, somePhotos } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
 import { isLastCopy } from './purging.svelte';
 
 let app: App | undefined;
 
 /** Opens the trash page of a library with `trashed` photos in the trash. */
-async function open(trashed: number, options: MemoryOptions = {}): Promise<[MemoryBackend, string[]]> {
-  const backend = new MemoryBackend({ photos: 60, ...options });
-  const ids = (await backend.search('', { limit: trashed || 1 })).photos
-    .slice(0, trashed)
-    .map(({ id }) => id);
-  if (trashed > 0) await backend.editMany({ ids }, { trash: true });
+async function open(trashed: number, options: BackendOptions = {}): Promise<[ScriptedBackend, string[]]> {
+  const backend = scriptedBackend(options);
+  const ids = idsOf(somePhotos(trashed));
+  backend.setPhotos(ids, { trashed: true });
+  backend.setResults('is:trashed', backend.photos.slice(0, trashed));
   app = new App(backend);
   app.show({ name: 'trash' });
   render(Root, { app });
@@ -29,14 +30,8 @@ afterEach(() => {
   cleanup();
 });
 
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
-
-const inTrash = async (backend: MemoryBackend) =>
-  (await backend.search('is:trashed', { limit: 100 })).photos.map(({ id }) => id);
+const ALL = { query: 'is:trashed' };
+const LAST_COPY = new BackendError('last_copy', 'some have no other good copy', { status: 409 });
 
 describe('the trash', () => {
   it('says what it is while it is empty', async () => {
@@ -47,21 +42,22 @@ describe('the trash', () => {
   });
 
   it('gives all back at once, and takes that back', async () => {
-    const [backend, ids] = await open(5);
+    const [backend] = await open(5);
     expect(screen.getByTestId('trash-note').textContent).toBe('5 photos');
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('trash-restore-all'));
+    await expectSent(backend.editMany, ALL, { trash: false });
+    backend.setResults('is:trashed', []);
     expect(await screen.findByTestId('trash-empty')).toBeTruthy();
-    expect(await inTrash(backend)).toEqual([]);
     await fireEvent.click(await screen.findByTestId('notice-action'));
-    await waitFor(async () => expect(await inTrash(backend)).toEqual(ids));
+    await expectSent(backend.undo);
   });
 
   it('gives selected ones back', async () => {
     const [backend, ids] = await open(5);
     await fireEvent.click(screen.getAllByTestId('tile-tick')[1] as HTMLElement);
     await fireEvent.click(await screen.findByTestId('bulk-restore'));
-    await waitFor(async () => expect(await inTrash(backend)).toEqual(ids.toSpliced(1, 1)));
+    await expectSent(backend.editMany, { ids: ids.slice(1, 2) }, { trash: false });
   });
 
   it('asks about deleting for good what is opened or selected there and deleted again', async () => {
@@ -77,22 +73,22 @@ describe('the trash', () => {
     await screen.findByTestId('info-block');
     await app?.actions.trash();
     expect(await screen.findByTestId('ask-purge')).toBeTruthy();
-    expect(await inTrash(backend)).toHaveLength(3);
+    expect(backend.purge).not.toHaveBeenCalled();
+    expect(backend.editMany).not.toHaveBeenCalled();
   });
 });
 
 describe('deleting for good', () => {
   it('is done once it was confirmed where there are other copies', async () => {
-    const [backend] = await open(12, { devices: 3 });
-    const safe: string[] = [];
-    for (const id of await inTrash(backend)) if (!isLastCopy(await backend.photo(id))) safe.push(id);
+    const [backend, ids] = await open(4, { devices: 3 });
+    const safe = ids.slice(1);
     app?.actions.ask('purge', { which: { ids: safe }, count: safe.length, row: null });
     expect((await screen.findByTestId('ask-purge')).textContent).toContain('can’t undo this');
     expect(document.activeElement).not.toBe(screen.getByTestId('purge-go'));
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('purge-go'));
     await waitFor(() => expect(screen.queryByTestId('ask-purge')).toBeNull());
-    expect(await inTrash(backend)).toHaveLength(12 - safe.length);
+    expect(backend.purge).toHaveBeenCalledExactlyOnceWith({ ids: safe }, []);
     expect(screen.getByTestId('notices').textContent).toContain(`Deleted ${safe.length} originals`);
   });
 
@@ -101,7 +97,7 @@ describe('deleting for good', () => {
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     expect((await screen.findByTestId('ask-purge')).textContent).not.toContain('backup');
     await fireEvent.click(screen.getByTestId('purge-cancel'));
-    await backend.changeHouseholdSettings({ bucket: 'file:///backup' });
+    backend.setBucket('file:///backup');
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await waitFor(() => expect(screen.getByTestId('ask-purge').textContent).toContain('in the backup'));
   });
@@ -111,9 +107,9 @@ describe('deleting for good', () => {
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await screen.findByTestId('ask-purge');
     expect(screen.queryByTestId('purge-away')).toBeNull();
-    backend.others.set(1, { reachable: false });
+    backend.setDevice(1, { reachable: false });
     await app?.check();
-    const { name } = backend.others.at(1);
+    const { name } = aMember(1);
     expect((await screen.findByTestId('purge-away')).textContent).toMatch(
       new RegExp(`${name}.* is offline.*it comes back`, 's'),
     );
@@ -121,45 +117,43 @@ describe('deleting for good', () => {
   });
 
   it('shows of which photos the last copy would go, and wants a word about these', async () => {
-    const [backend, ids] = await open(20, { devices: 3 });
-    const last: string[] = [];
-    for (const id of ids) if (isLastCopy(await backend.photo(id))) last.push(id);
-    expect(last.length).toBeGreaterThan(0);
+    const [backend, ids] = await open(5, { devices: 3 });
+    const last = ids.slice(0, 2);
+    backend.setPhotos(ids.slice(2), { replicas: copiesOn(0, 1) });
+    backend.purge.mockRejectedValueOnce(LAST_COPY);
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await fireEvent.click(await screen.findByTestId('purge-go'));
     const shown = await screen.findAllByTestId('last-copy');
     expect(shown.map((one) => one.dataset['photoId'])).toEqual(last);
-    expect(await inTrash(backend)).toHaveLength(20);
+    expect(backend.purge).toHaveBeenCalledExactlyOnceWith(ALL, []);
     expect(screen.getByTestId('purge-go')).toHaveProperty('disabled', true);
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('purge-agree'));
     await fireEvent.click(screen.getByTestId('purge-go'));
     await waitFor(() => expect(screen.queryByTestId('ask-purge')).toBeNull());
-    expect(await inTrash(backend)).toEqual([]);
+    await expectSent(backend.purge, ALL, last);
   });
 
   it('leaves out what was left out of the selection', async () => {
     const [backend, ids] = await open(4);
-    const [first = ''] = ids;
+    const [first = '', ...rest] = ids;
+    backend.purge.mockRejectedValueOnce(LAST_COPY);
     const which = { query: 'is:trashed', except: [first] };
     app?.actions.ask('purge', { which, count: 3, row: null });
     await fireEvent.click(await screen.findByTestId('purge-go'));
     expect(await screen.findAllByTestId('last-copy')).toHaveLength(3);
     await fireEvent.click(screen.getByTestId('purge-agree'));
     await fireEvent.click(screen.getByTestId('purge-go'));
-    await waitFor(async () => expect(await inTrash(backend)).toEqual([first]));
+    await expectSent(backend.purge, { ids: rest }, rest);
   });
 
   it('asks again about copies that got lost in the meantime', async () => {
-    const [backend, ids] = await open(20, { devices: 3 });
+    const [backend, ids] = await open(5, { devices: 3 });
+    backend.setPhotos(ids.slice(2), { replicas: copiesOn(0, 1) });
+    backend.purge.mockRejectedValue(LAST_COPY);
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await fireEvent.click(await screen.findByTestId('purge-go'));
     const before = (await screen.findAllByTestId('last-copy')).length;
-    const purge = backend.purge.bind(backend);
-    backend.purge = (which, lastCopies) => {
-      backend.purge = purge;
-      return purge(which, lastCopies.slice(1));
-    };
     await fireEvent.click(screen.getByTestId('purge-agree'));
     await fireEvent.click(screen.getByTestId('purge-go'));
     await waitFor(() => expect(screen.getAllByTestId('last-copy').length).toBeGreaterThan(before));
@@ -169,17 +163,10 @@ describe('deleting for good', () => {
 
   it('says why it did not happen', async () => {
     const [backend] = await open(2);
-    backend.editFault = 'The disk is full.';
+    backend.purge.mockRejectedValue(DISK_FULL);
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await fireEvent.click(await screen.findByTestId('purge-go'));
     expect((await screen.findByTestId('purge-fault')).textContent).toContain('The disk is full.');
-    expect(await inTrash(backend)).toHaveLength(2);
-  });
-
-  it('refuses photos that are not in the trash, as the API does', async () => {
-    const [backend] = await open(1);
-    const ids = (await backend.search('', { limit: 1 })).photos.map(({ id }) => id);
-    await expect(backend.purge({ ids }, ids)).rejects.toSatisfy((error) => codeOf(error) === 'not_in_trash');
   });
 });
 

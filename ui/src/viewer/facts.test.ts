@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { invent } from '../backend/memory-photos';
 import { Texts } from '../i18n/i18n';
+import { aPhoto } from '../testing/fixtures';
 import { exposure, numberOf, offset, pixels, position, shutter, typeName } from './facts';
 
 const english = new Texts(['en-GB']);
@@ -8,7 +8,7 @@ const german = new Texts(['de-DE']);
 
 describe('exposure', () => {
   it('names what is known, in the order of the dial', () => {
-    const photo = invent({ month: '2024-06', number: 0, of: 1 });
+    const photo = aPhoto(0);
     photo.exposure = { iso: 12800, f_number: 2.8, exposure_time_s: 1 / 250, focal_length_mm: 35 };
     expect(exposure(photo, english)).toBe('1/250 s · f/2.8 · ISO 12800 · 35 mm');
     expect(exposure(photo, german)).toBe('1/250 s · f/2,8 · ISO 12800 · 35 mm');

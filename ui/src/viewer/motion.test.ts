@@ -1,35 +1,34 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
+import { rowOf } from '../backend/row';
 import type { OtherFile, Photo, Row } from '../backend/types';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { aPhoto } from '../testing/fixtures';
 
 let app: App;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 let row: Row;
 let photo: Photo;
 
 beforeEach(async () => {
-  backend = new MemoryBackend({ photos: 20, devices: 1 });
+  backend = scriptedBackend({ photos: 2 });
   app = new App(backend);
   render(Root, { app });
   await app.check();
   await screen.findAllByTestId('photo-tile');
-  const [month] = (await backend.timeline()).months;
-  const { rows } = await backend.month(month?.month ?? '', 0, 100);
-  row = rows.find(({ kind }) => kind === 'photo') as Row;
-  photo = await backend.photo(row.id);
+  photo = aPhoto(0);
+  row = rowOf(photo);
 });
 
 afterEach(() => {
   app.stop();
   cleanup();
-  vi.restoreAllMocks();
 });
 
 async function open(motion: string | undefined, files: OtherFile[] = []) {
-  vi.spyOn(backend, 'photo').mockResolvedValue({ ...photo, files, motion });
+  backend.photo.mockResolvedValue({ ...photo, files, motion });
   app.viewer.open({ ...row, motion }, app.timeline.grid);
   await screen.findByTestId('info-block');
 }
@@ -70,19 +69,13 @@ describe('the other files of a photo', () => {
   it('are listed, and shown separately on request, except notes', async () => {
     await open(undefined, [file('raw', 'raw'), file('notes', 'notes')]);
     expect(screen.getByTestId('other-files').textContent).toContain('raw.X');
-    const edits = vi
-      .spyOn(backend, 'editMany')
-      .mockResolvedValue({ height: 1, photos: 1, state: 'committed' });
     await fireEvent.click(screen.getByTestId('separate'));
-    expect(edits).toHaveBeenCalledWith({ ids: ['raw'] }, { separate: true });
+    expect(backend.editMany).toHaveBeenCalledWith({ ids: ['raw'] }, { separate: true });
   });
 
   it('stay while an open file is taken away from them', async () => {
     await open(undefined, [file('photo')]);
-    const edits = vi
-      .spyOn(backend, 'editMany')
-      .mockResolvedValue({ height: 1, photos: 1, state: 'committed' });
     await fireEvent.click(screen.getByTestId('separate'));
-    expect(edits).toHaveBeenCalledWith({ ids: [photo.id] }, { separate: true });
+    expect(backend.editMany).toHaveBeenCalledWith({ ids: [photo.id] }, { separate: true });
   });
 });

@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { MemoryBackend } from '../backend/memory';
 import type { Photo } from '../backend/types';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { aPhoto, copiesOn, deviceId, ORIGINAL_UNREACHABLE } from '../testing/fixtures';
+import { holdNext } from '../testing/requests';
 import { OriginalState } from './original.svelte';
 
 describe('an original', () => {
-  let backend: MemoryBackend;
+  let backend: ScriptedBackend;
   let photo: Photo;
   let original: OriginalState;
   const trouble = vi.fn();
 
-  beforeEach(async () => {
-    backend = new MemoryBackend({ photos: 20, devices: 3 });
-    backend.others.elsewhere = () => true;
-    const [row] = (await backend.month((await backend.timeline()).months[0]?.month ?? '', 0, 1)).rows;
-    photo = await backend.photo(row?.id ?? '');
+  beforeEach(() => {
+    backend = scriptedBackend();
+    photo = aPhoto(0, { replicas: copiesOn(1, 2) });
     original = new OriginalState(backend, photo.id, trouble);
     vi.useFakeTimers();
   });
@@ -24,10 +24,7 @@ describe('an original', () => {
     vi.restoreAllMocks();
   });
 
-  const here = () => backend.others.here.id;
-  const away = (reachable: boolean) => {
-    for (const number of [1, 2]) backend.others.set(number, { reachable });
-  };
+  const here = () => deviceId(0);
 
   it('of this device is left to the page, and is spoken of once it takes long', async () => {
     photo.replicas = [{ device: here(), verified_at: null }];
@@ -40,11 +37,13 @@ describe('an original', () => {
   });
 
   it('of another device comes with its progress', async () => {
-    backend.others.carriedMs = 1000;
+    const finish = holdNext(backend.original);
     original.want(photo, here());
+    backend.original.mock.lastCall?.[2](0.5);
     await vi.advanceTimersByTimeAsync(510);
     expect(original.state).toEqual({ is: 'fetching', share: 0.5, slow: true });
-    await vi.advanceTimersByTimeAsync(500);
+    finish();
+    await vi.advanceTimersByTimeAsync(0);
     expect(original.state).toMatchObject({ is: 'loading', url: expect.stringMatching(/^blob:/) as string });
     original.onDrawn();
     expect(original.state.is).toBe('shown');
@@ -61,24 +60,20 @@ describe('an original', () => {
   });
 
   it('is given up when the viewer is closed, and its bytes with it', async () => {
-    backend.others.carriedMs = 1000;
-    const signals: AbortSignal[] = [];
-    const carry = backend.original.bind(backend);
-    backend.original = (id, signal, onProgress) => {
-      signals.push(signal);
-      return carry(id, signal, onProgress);
-    };
+    backend.original.mockImplementationOnce(
+      (_id, signal) => new Promise((_, reject) => (signal.onabort = () => reject(signal.reason))),
+    );
     original.want(photo, here());
     await vi.advanceTimersByTimeAsync(300);
     original.stop();
-    expect(signals.map((signal) => signal.aborted)).toEqual([true]);
+    expect(backend.original.mock.calls.map(([, signal]) => signal.aborted)).toEqual([true]);
     await vi.advanceTimersByTimeAsync(5000);
     expect(original.state.is).toBe('fetching');
 
     const revoked = vi.spyOn(URL, 'revokeObjectURL');
     original = new OriginalState(backend, photo.id, trouble);
     original.want(photo, here());
-    await vi.advanceTimersByTimeAsync(1010);
+    await vi.advanceTimersByTimeAsync(0);
     const { state } = original;
     expect(state.is).toBe('loading');
     original.stop();
@@ -86,14 +81,14 @@ describe('an original', () => {
   });
 
   it('that nobody within reach holds says so, and comes when somebody is', async () => {
-    away(false);
+    backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
     original.want(photo, here());
     await vi.advanceTimersByTimeAsync(0);
     expect(original.state).toMatchObject({ is: 'failed', code: 'original_unreachable' });
     original.retry();
     await vi.advanceTimersByTimeAsync(0);
     expect(original.state.is).toBe('failed');
-    away(true);
+    backend.original.mockReset();
     original.retry();
     await vi.advanceTimersByTimeAsync(0);
     expect(original.state.is).toBe('loading');
@@ -101,7 +96,7 @@ describe('an original', () => {
 
   it('that the page could not load is asked for, to learn why', async () => {
     photo.replicas = [{ device: here(), verified_at: null }];
-    away(false);
+    backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
     original.want(photo, here());
     original.onUndrawn();
     await vi.advanceTimersByTimeAsync(0);

@@ -1,8 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MemoryBackend } from '../backend/memory';
-import { invent } from '../backend/memory-photos';
 import type { Ledger, Photo } from '../backend/types';
 import { Texts } from '../i18n/i18n';
+import { aLedger, aMember, aPhoto } from '../testing/fixtures';
 import { originalFault, sourceNames } from './facts';
 import { holders, nameOf, withinReach } from './replicas';
 
@@ -15,12 +14,11 @@ describe('who holds an original', () => {
   const heldBy = (...devices: string[]) =>
     (photo.replicas = devices.map((device) => ({ device, verified_at: null })));
 
-  beforeEach(async () => {
-    const backend = new MemoryBackend({ photos: 1, devices: 3 });
-    backend.others.at(2).name = 'Attic server';
-    backend.others.set(1, { reachable: false });
-    ledger = await backend.ledger();
-    photo = invent({ month: '2024-06', number: 0, of: 1 });
+  beforeEach(() => {
+    ledger = aLedger({
+      members: [aMember(0), aMember(1, { reachable: false }), aMember(2, { name: 'Attic server' })],
+    });
+    photo = aPhoto(0);
   });
 
   it('is this device first, the others by name, the bucket last', () => {

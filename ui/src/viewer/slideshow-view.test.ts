@@ -2,15 +2,15 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/sv
 import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
 import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 
 let app: App;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 
 /** Opens the viewer with the newest photo. */
 async function open() {
-  backend = new MemoryBackend({ photos: 60 });
+  backend = scriptedBackend({ photos: 4 });
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -22,8 +22,6 @@ async function open() {
 afterEach(() => {
   app.stop();
   cleanup();
-  vi.restoreAllMocks();
-  localStorage.clear();
 });
 
 const openId = () => screen.getByTestId('viewer').dataset['photoId'] ?? '';
@@ -49,7 +47,8 @@ describe('the slideshow', () => {
     await key('Escape');
     await waitFor(() => expect(screen.queryByTestId('slideshow')).toBeNull());
     expect(openId()).toBe(second);
-    expect((await backend.photo(openId())).favorite).toBe(false);
+    expect(backend.edit).not.toHaveBeenCalled();
+    expect(backend.editMany).not.toHaveBeenCalled();
     await waitFor(() => expect(document.activeElement).toBe(screen.getByTestId('viewer')));
   });
 
@@ -64,7 +63,7 @@ describe('the slideshow', () => {
     expect(picture.getAttribute('src')).toBe('data:,original');
     await fireEvent.error(picture);
     const id = app.viewer.slideshow?.row.id ?? '';
-    expect(screen.getByTestId('slide-image').getAttribute('src')).toBe(backend.thumbnailUrl(id));
+    expect(screen.getByTestId('slide-image').getAttribute('src')).toBe(backend.thumbnailUrl(id, 1080));
     await fireEvent.error(screen.getByTestId('slide-image'));
     expect(await screen.findByText('This photo could not be displayed.')).toBeTruthy();
   });

@@ -1,9 +1,12 @@
 import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
-import { MemoryBackend } from '../backend/memory';
+import type { Photo } from '../backend/types';
 import { Root } from '../test-app';
 import { offers } from '../design/offers';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { DISK_FULL } from '../testing/fixtures';
+import { expectSent, holdNext, onNext } from '../testing/requests';
 
 describe('offers', () => {
   const known = ['greece', 'holiday', 'holiday/greece', 'green garden'].map((name, index) => ({
@@ -26,11 +29,12 @@ describe('offers', () => {
 });
 
 describe('tags in the viewer', () => {
-  let backend: MemoryBackend;
+  let backend: ScriptedBackend;
   let app: App;
 
   beforeEach(async () => {
-    backend = new MemoryBackend({ photos: 40 });
+    backend = scriptedBackend({ photos: 2 });
+    backend.labels.mockResolvedValue([{ name: 'garden', count: 3 }]);
     app = new App(backend);
     render(Root, { app });
     await app.check();
@@ -43,6 +47,9 @@ describe('tags in the viewer', () => {
   const chips = () => screen.queryAllByTestId('tag-chip').map((chip) => chip.dataset['tag']);
   const openId = () => screen.getByTestId('viewer').dataset['photoId'] ?? '';
 
+  const afterEdit = (fields: Partial<Photo>) =>
+    onNext(backend.edit, () => backend.setPhotos([openId()], fields));
+
   async function type(text: string) {
     const input = screen.getByTestId('tag-input');
     await fireEvent.focus(input);
@@ -52,34 +59,35 @@ describe('tags in the viewer', () => {
 
   it('are made by typing and Enter, shown at once and stored', async () => {
     const input = await type('grandma’s 80th');
+    holdNext(backend.edit);
     await fireEvent.keyDown(input, { key: 'Enter' });
     expect(chips()).toContain('grandma’s 80th');
-    await waitFor(async () => expect((await backend.photo(openId())).tags).toContain('grandma’s 80th'));
+    await expectSent(backend.edit, openId(), { add_tags: ['grandma’s 80th'] });
     expect(screen.getByTestId('tag-input')).toHaveProperty('value', '');
   });
 
   it('are found among those that exist', async () => {
-    const known =
-      (await backend.labels('tags')).map((tag) => tag.name).find((name) => !chips().includes(name)) ?? '';
+    const known = 'garden';
     await type(known.slice(0, 4));
     const options = await screen.findAllByTestId('tag-option');
     await fireEvent.click(options.find((option) => option.textContent.startsWith(known)) as HTMLElement);
-    await waitFor(async () => expect((await backend.photo(openId())).tags).toContain(known));
+    await expectSent(backend.edit, openId(), { add_tags: [known] });
   });
 
   it('are removed by their button', async () => {
-    await fireEvent.keyDown(await type('mistake'), { key: 'Enter' });
-    await waitFor(async () => expect((await backend.photo(openId())).tags).toContain('mistake'));
+    backend.setPhotos([openId()], { tags: ['mistake'] });
+    await screen.findByTestId('tag-chip');
+    afterEdit({ tags: [] });
     const chip = screen
       .getAllByTestId('tag-chip')
       .find((candidate) => candidate.dataset['tag'] === 'mistake');
     await fireEvent.click(within(chip as HTMLElement).getByRole('button'));
-    await waitFor(async () => expect((await backend.photo(openId())).tags).not.toContain('mistake'));
+    await expectSent(backend.edit, openId(), { remove_tags: ['mistake'] });
     expect(chips()).not.toContain('mistake');
   });
 
   it('go back when the library refuses, and say why', async () => {
-    backend.editFault = 'The disk is full.';
+    backend.edit.mockRejectedValue(DISK_FULL);
     const before = chips();
     await fireEvent.keyDown(await type('lost'), { key: 'Enter' });
     expect(await screen.findByText(/lost.*The disk is full\./)).toBeTruthy();
@@ -90,13 +98,14 @@ describe('tags in the viewer', () => {
     const caption = screen.getByTestId('caption-input');
     await fireEvent.focus(caption);
     await fireEvent.input(caption, { target: { value: 'On the way to the lake' } });
+    afterEdit({ caption: 'On the way to the lake' });
     await fireEvent.blur(caption);
     await waitFor(() => expect(screen.getByTestId('caption-state').dataset['state']).toBe('saved'));
-    expect((await backend.photo(openId())).caption).toBe('On the way to the lake');
+    await expectSent(backend.edit, openId(), { caption: 'On the way to the lake' });
   });
 
   it('keep what was typed as a caption when it cannot be saved, and Escape brings back the old one', async () => {
-    backend.editFault = 'The disk is full.';
+    backend.edit.mockRejectedValue(DISK_FULL);
     const caption = screen.getByTestId<HTMLTextAreaElement>('caption-input');
     await fireEvent.focus(caption);
     await fireEvent.input(caption, { target: { value: 'gone' } });
@@ -118,9 +127,10 @@ describe('tags in the viewer', () => {
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     expect(screen.getByTestId('caption-state').textContent).toContain('is not responding');
     expect(caption.value).toBe('On the way back');
+    afterEdit({ caption: 'On the way back' });
     backend.unreachable = false;
     await waitFor(() => expect(screen.getByTestId('caption-state').dataset['state']).toBe('saved'));
-    expect((await backend.photo(openId())).caption).toBe('On the way back');
+    await expectSent(backend.edit, openId(), { caption: 'On the way back' });
     expect(caption.value).toBe('On the way back');
   });
 });

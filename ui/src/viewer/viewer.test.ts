@@ -1,39 +1,36 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import axe from 'axe-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
-import { MemoryBackend, type MemoryOptions } from '../backend/memory';
-import type { Kind, OwnField } from '../backend/types';
+import { rowOf } from '../backend/row';
+import type { Change, Photo } from '../backend/types';
 import { Root } from '../test-app';
+import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
+import { aPhoto, copiesOn, deviceId, DISK_FULL, ORIGINAL_UNREACHABLE, photoId } from '../testing/fixtures';
+import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App;
-let backend: MemoryBackend;
+let backend: ScriptedBackend;
 
-/** Opens the viewer with the first photo of this kind. */
-async function open(options: MemoryOptions = {}, kind: Kind = 'photo', fields: OwnField[] = []) {
-  backend = new MemoryBackend({ photos: 60, devices: 3, ...options });
-  backend.others.elsewhere = () => false;
-  for (const field of fields) await backend.defineField(field);
+const VIDEO: Partial<Photo> = { kind: 'video', name: 'MOV_1000.MOV', mime: 'video/quicktime' };
+
+/** Opens the viewer with the first photo. `prepare` scripts answers before that. */
+async function open(options: BackendOptions = {}, photo: Partial<Photo> = {}, prepare?: () => unknown) {
+  backend = scriptedBackend({ photos: 3, devices: 3, ...options });
+  backend.setPhotos([photoId(0)], { replicas: copiesOn(1, 0), ...photo });
+  prepare?.();
   app = new App(backend);
   render(Root, { app });
   await app.check();
   await screen.findAllByTestId('photo-tile');
-  for (const { month } of (await backend.timeline()).months) {
-    await app.timeline.load();
-    const row = (await backend.month(month, 0, 2000)).rows.find((one) => one.kind === kind);
-    if (!row) continue;
-    app.viewer.open(row, app.timeline.grid);
-    break;
-  }
+  app.viewer.open(rowOf(aPhoto(0, photo)), app.timeline.grid);
   await screen.findByTestId('viewer');
 }
 
 afterEach(() => {
   app.stop();
   cleanup();
-  vi.restoreAllMocks();
-  localStorage.clear();
 });
 
 async function faults(testid = 'viewer'): Promise<string[]> {
@@ -44,7 +41,10 @@ async function faults(testid = 'viewer'): Promise<string[]> {
 }
 
 const openId = () => screen.getByTestId('viewer').dataset['photoId'] ?? '';
-const stored = () => backend.photo(openId());
+const afterEdit = (fields: Partial<Photo>) =>
+  onNext(backend.edit, () => backend.setPhotos([photoId(0)], fields));
+const expectEdit = (change: Change) => expectSent(backend.edit, photoId(0), change);
+const expectTrash = (id: string, trash: boolean) => expectSent(backend.editMany, { ids: [id] }, { trash });
 const key = (name: string, target: Element = document.body) => fireEvent.keyDown(target, { key: name });
 const pressed = (testid: string) => screen.getByTestId(testid).getAttribute('aria-pressed');
 const source = () => screen.queryByTestId('viewer-video')?.getAttribute('src');
@@ -53,21 +53,23 @@ const shown = () => screen.findByTestId('info-block');
 describe('keys in the viewer', () => {
   it('make it a favourite and rate it at once, wherever the focus is', async () => {
     await open();
+    const changes = [{ favorite: true }, { rating: 4 }, { rating: 0 }, { favorite: false }];
+    changes.forEach(afterEdit);
     await key('f');
     expect(pressed('viewer-favorite')).toBe('true');
     await key('4');
     expect(screen.getByTestId('viewer-rating').textContent).toContain('4');
-    await waitFor(async () => expect(await stored()).toMatchObject({ favorite: true, rating: 4 }));
+    await expectEdit({ rating: 4 });
     await key('0');
     await key('f');
-    await waitFor(async () => expect(await stored()).toMatchObject({ favorite: false, rating: 0 }));
+    await waitFor(() => expect(backend.edit.mock.calls).toEqual(changes.map((change) => [openId(), change])));
     expect(pressed('viewer-favorite')).toBe('false');
   });
 
   it('go back with a reason when the library refuses, with the panel and without', async () => {
     await open();
     await shown();
-    backend.editFault = 'The disk is full.';
+    backend.edit.mockRejectedValue(DISK_FULL);
     await key('5');
     expect(await screen.findByText('The rating was not saved: The disk is full.')).toBeTruthy();
     expect(screen.getByTestId('rating').dataset['rating']).toBe('0');
@@ -109,9 +111,7 @@ describe('keys in the viewer', () => {
   it('lead to the tag box of a photo that is still on its way', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
-    let arrive = () => undefined as unknown;
-    const whole = backend.photo.bind(backend);
-    backend.photo = (id) => new Promise((done) => (arrive = () => done(whole(id))));
+    const arrive = holdNext(backend.photo);
     await key('ArrowRight');
     await key('t');
     expect(screen.getByTestId('info-loading')).toBeTruthy();
@@ -136,35 +136,37 @@ describe('keys in the viewer', () => {
     const next = app.viewer.next?.id;
     await key('Delete');
     await waitFor(() => expect(openId()).toBe(next));
-    expect((await backend.photo(id)).trashed).toBe(true);
+    await expectTrash(id, true);
     await fireEvent.click(await screen.findByTestId('notice-action'));
-    await waitFor(async () => expect((await backend.photo(id)).trashed).toBe(false));
+    await expectSent(backend.undo);
   });
 });
 
 describe('a photo in the trash', () => {
   it('is restored where others are thrown away, and goes for good when that is agreed to', async () => {
     await open();
-    await backend.edit(openId(), { trash: true });
+    backend.setPhotos([openId()], { trashed: true });
     const id = openId();
     const restore = await screen.findByTestId('viewer-restore');
     expect(screen.queryByTestId('viewer-trash')).toBeNull();
     await key('Delete');
     expect(await screen.findByTestId('ask-purge')).toBeTruthy();
-    expect(await backend.photo(id)).toMatchObject({ trashed: true, purged: false });
+    expect(backend.purge).not.toHaveBeenCalled();
     app.actions.dismiss();
     await fireEvent.click(restore);
-    await waitFor(async () => expect((await backend.photo(id)).trashed).toBe(false));
+    await expectTrash(id, false);
   });
 });
 
 describe('the information panel', () => {
   it('has a name for every control, and so has the viewer without it', async () => {
-    await open({}, 'photo', [
-      { name: 'Box', type: 'text' },
-      { name: 'Condition', type: 'choice', choices: ['good', 'worn'] },
-      { name: 'Scanned', type: 'date' },
-    ]);
+    await open({}, { tags: ['garden'], albums: ['Summer'], people: ['Ben'] }, () =>
+      backend.fields.mockResolvedValue([
+        { name: 'Box', type: 'text' },
+        { name: 'Condition', type: 'choice', choices: ['good', 'worn'] },
+        { name: 'Scanned', type: 'date' },
+      ]),
+    );
     await shown();
     await waitFor(() => expect(screen.getAllByTestId('own-field')).toHaveLength(3));
     await fireEvent.click(screen.getByTestId('person-add'));
@@ -178,11 +180,12 @@ describe('the information panel', () => {
   it('rates by its stars, and takes the rating away by the star that it is', async () => {
     await open();
     await shown();
+    afterEdit({ rating: 3 });
     await fireEvent.click(screen.getByTestId('rating-3'));
     expect(screen.getByTestId('rating').dataset['rating']).toBe('3');
-    await waitFor(async () => expect((await stored()).rating).toBe(3));
+    await expectEdit({ rating: 3 });
     await fireEvent.click(screen.getByTestId('rating-3'));
-    await waitFor(async () => expect((await stored()).rating).toBe(0));
+    await expectEdit({ rating: 0 });
     const before = openId();
     await key('ArrowRight', screen.getByTestId('rating-3'));
     expect(openId()).toBe(before);
@@ -198,49 +201,54 @@ describe('the information panel', () => {
       await fireEvent.click(screen.getByTestId(`${name}-add`));
       const input = await screen.findByTestId(`${name}-input`);
       await fireEvent.input(input, { target: { value: what } });
+      afterEdit({ [list]: [what] });
       await fireEvent.keyDown(input, { key: 'Enter' });
-      await waitFor(async () => expect((await stored())[list]).toContain(what));
+      await expectEdit({ [`add_${list}`]: [what] });
       const label = name === 'album' ? `Remove from the album ${what}` : `Remove ${what}`;
       await fireEvent.click(screen.getByRole('button', { name: label }));
-      await waitFor(async () => expect((await stored())[list]).not.toContain(what));
+      await expectEdit({ [`remove_${list}`]: [what] });
     }
   });
 
   it('asks for the date, beginning with the one that was set last', async () => {
     await open();
-    await backend.edit(openId(), { taken_at: '2001-02-03T04:05:06+01:00' });
+    backend.setPhotos([openId()], { taken_at: '2001-02-03T04:05:06+01:00' });
     await waitFor(() => expect(screen.getByTestId('info-date').textContent).toContain('February 3, 2001'));
     await fireEvent.click(screen.getByTestId('info-date-edit'));
     expect(await screen.findByTestId('ask-day')).toHaveProperty('value', '2001-02-03');
   });
 
   it('edits the household’s own fields, and says at the field what was wrong', async () => {
-    await open({}, 'photo', [{ name: 'Price', type: 'number' }]);
+    await open({}, {}, () => backend.fields.mockResolvedValue([{ name: 'Price', type: 'number' }]));
     await shown();
     const field = await screen.findByTestId<HTMLInputElement>('own-field');
     const write = async (text: string) => {
       await fireEvent.input(field, { target: { value: text } });
       await fireEvent.blur(field);
     };
+    backend.edit.mockRejectedValueOnce(
+      new BackendError('bad_change', '“much” is no number', { status: 422 }),
+    );
     await write('much');
     await waitFor(() => expect(field.getAttribute('aria-invalid')).toBe('true'));
     expect(document.getElementById(field.getAttribute('aria-describedby') ?? '')?.textContent).toMatch(
       /^Not saved: enter a number$/,
     );
     expect(field.value).toBe('much');
+    afterEdit({ fields: { Price: '12.50' } });
     await write('12,50');
-    await waitFor(async () => expect((await stored()).fields).toEqual({ Price: '12.50' }));
+    await expectEdit({ fields: { Price: '12.50' } });
     expect(field.getAttribute('aria-invalid')).toBeNull();
     await waitFor(() => expect(field.value).toBe('12.50'));
     await write('');
-    await waitFor(async () => expect((await stored()).fields).toEqual({}));
+    await expectEdit({ fields: { Price: null } });
   });
 
   it('keeps the fields that have been defined since', async () => {
     await open();
     await shown();
     expect(screen.queryByTestId('own-field')).toBeNull();
-    await backend.defineField({ name: 'Box', type: 'text' });
+    backend.fields.mockResolvedValue([{ name: 'Box', type: 'text' }]);
     app.viewer.onReturn();
     expect((await screen.findByTestId('own-field')).dataset['field']).toBe('Box');
   });
@@ -257,23 +265,14 @@ describe('where it is', () => {
   });
 
   it('says that it comes here, and that there is but one copy', async () => {
-    await open();
-    const whole = backend.photo.bind(backend);
-    backend.photo = async (id) => {
-      const photo = await whole(id);
-      return { ...photo, replicas: [{ device: backend.others.at(1).id, verified_at: null }] };
-    };
-    await app.viewer.record?.load();
+    await open({}, { replicas: [{ device: deviceId(1), verified_at: null }] });
     expect((await screen.findByTestId('where-away')).textContent).toMatch(/Study PC.*Downloaded when/s);
     expect(screen.getByTestId('where-copy').textContent).toMatch(/Kitchen laptop.*not checked yet/s);
     expect(screen.getByTestId('where-lone').textContent).toMatch(/only one copy/);
   });
 
   it('promises nothing of an original that nobody has any more', async () => {
-    await open();
-    const whole = backend.photo.bind(backend);
-    backend.photo = async (id) => ({ ...(await whole(id)), replicas: [] });
-    await app.viewer.record?.load();
+    await open({}, { replicas: [] });
     expect((await screen.findByTestId('where-lone')).textContent).toMatch(/missing on all devices.*Import/s);
     expect(screen.queryByTestId('where-away')).toBeNull();
   });
@@ -283,8 +282,9 @@ describe('an original on another device', () => {
   it('is told on the stage when it is out of reach, and comes when the device is back', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
-    backend.others.elsewhere = () => true;
-    for (const number of [1, 2]) backend.others.set(number, { reachable: false });
+    backend.setPhotos([photoId(1)], { replicas: copiesOn(1) });
+    backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
+    for (const number of [1, 2]) backend.setDevice(number, { reachable: false });
     await key('ArrowRight');
     await fireEvent.load(await screen.findByTestId('viewer-image'));
     const pill = await screen.findByTestId('original-failed');
@@ -292,7 +292,8 @@ describe('an original on another device', () => {
     expect(pill.textContent).toMatch(/last seen just now.* offline\.\s+You are looking at the preview\./);
     expect((await screen.findAllByTestId('where-seen'))[0]?.textContent).toBe('Last seen just now');
     expect(await faults()).toEqual([]);
-    for (const number of [1, 2]) backend.others.set(number, { reachable: true });
+    backend.original.mockReset();
+    for (const number of [1, 2]) backend.setDevice(number, { reachable: true });
     await waitFor(() => expect(app.viewer.original?.state.is).toBe('loading'));
     const original = document.querySelector('img.original');
     expect(original?.getAttribute('src')).toMatch(/^blob:/);
@@ -307,21 +308,21 @@ describe('trouble in the viewer', () => {
     await open();
     await shown();
     const id = openId();
-    await backend.edit(id, { trash: true });
+    backend.setPhotos([id], { trashed: true });
     expect((await screen.findByTestId('viewer-trashed')).textContent).toContain('moved to the trash');
     expect(openId()).toBe(id);
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('viewer-trashed-restore'));
-    await waitFor(async () => expect((await backend.photo(id)).trashed).toBe(false));
+    await expectTrash(id, false);
   });
 
   it('of a photo that was deleted for good meanwhile is said, without a way back', async () => {
     await open();
     await shown();
     const id = openId();
-    await backend.edit(id, { trash: true });
+    backend.setPhotos([id], { trashed: true });
     await screen.findByTestId('viewer-restore');
-    await backend.purge({ ids: [id] }, [id]);
+    backend.setPhotos([id], { purged: true });
     expect((await screen.findByTestId('viewer-gone')).textContent).toContain('deleted on all devices');
     expect(openId()).toBe(id);
     for (const testid of [
@@ -337,13 +338,11 @@ describe('trouble in the viewer', () => {
 
   it('of a photo that the library does not know is said, and over when it does', async () => {
     await open();
-    const whole = backend.photo.bind(backend);
-    backend.photo = () =>
-      Promise.reject(new BackendError('photo_unknown', 'No such photo.', { status: 404 }));
+    backend.photo.mockRejectedValue(new BackendError('photo_unknown', 'No such photo.', { status: 404 }));
     await app.viewer.record?.load();
     expect(await screen.findByTestId('viewer-gone')).toBeTruthy();
-    backend.photo = whole;
-    await backend.edit(openId(), { rating: 1 });
+    backend.photo.mockReset();
+    backend.setPhotos([openId()], { rating: 1 });
     await waitFor(() => expect(screen.queryByTestId('viewer-gone')).toBeNull());
   });
 
@@ -357,7 +356,7 @@ describe('trouble in the viewer', () => {
     await fireEvent.error(screen.getByTestId('viewer-image'));
     expect(await screen.findByTestId('viewer-unshown')).toBeTruthy();
     backend.unreachable = false;
-    await waitFor(() => expect(screen.queryByTestId('info-block')).toBeTruthy(), { timeout: 4000 });
+    await waitFor(() => expect(screen.queryByTestId('info-block')).toBeTruthy());
     expect(await screen.findByTestId('viewer-image')).toBeTruthy();
     expect(screen.queryByTestId('offline-banner')).toBeNull();
   });
@@ -365,19 +364,18 @@ describe('trouble in the viewer', () => {
   it('of an answer that fails is tried again by a button', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
-    const whole = backend.photo.bind(backend);
-    backend.photo = () => Promise.reject(new BackendError('internal', 'It broke.', { status: 500 }));
+    backend.photo.mockRejectedValue(new BackendError('internal', 'It broke.', { status: 500 }));
     await key('ArrowRight');
     expect(await screen.findByText('This photo could not be loaded: It broke.')).toBeTruthy();
-    backend.photo = whole;
+    backend.photo.mockReset();
     await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     await shown();
   });
 
   it('of a video that cannot be played is said, with its original to save', async () => {
-    await open({ desktop: false }, 'video');
+    await open({ desktop: false }, VIDEO);
     await fireEvent.error(await screen.findByTestId('viewer-video'));
-    await waitFor(() => expect(source()).toContain('#converted'));
+    await waitFor(() => expect(source()).toContain('/converted'));
     for (let tries = 0; tries < 3; tries++) await fireEvent.error(await screen.findByTestId('viewer-video'));
     const fault = await screen.findByTestId('video-fault');
     expect(fault.textContent).toContain('This type of video cannot be played here.');
@@ -385,43 +383,42 @@ describe('trouble in the viewer', () => {
     expect(save.getAttribute('href')).toBe(backend.originalUrl(openId()));
     expect(save.getAttribute('download')).toMatch(/\.MOV$/);
     expect(await faults()).toEqual([]);
-    backend.unreachableOriginals = new Set([openId()]);
+    backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
     await fireEvent.click(save);
-    await waitFor(() => expect(screen.getByTestId('notices').textContent).toContain('online'));
+    await waitFor(() => expect(screen.getByTestId('notices').textContent).toMatch(/Kitchen laptop.*offline/));
   });
 
   it('of a video without a preview does not keep it from playing', async () => {
-    await open({ latency: 200 }, 'video');
+    let arrive: (() => void) | undefined;
+    await open({}, VIDEO, () => (arrive = holdNext(backend.photo)));
     await fireEvent.error(screen.getByTestId('viewer-image'));
+    arrive?.();
     await fireEvent.click(await screen.findByTestId('video-play'));
     const video = await screen.findByTestId('viewer-video');
     expect(video.getAttribute('src')).toBe(`http://127.0.0.1:1/${openId()}`);
   });
 
   it('of the address for a video is told, and over when there is one', async () => {
-    await open({}, 'video');
-    const { desktop } = backend;
-    if (!desktop) throw new Error('not a window');
-    const whole = desktop.openVideo;
-    desktop.openVideo = () =>
-      Promise.reject(new BackendError('desktop', 'No port is free.', { status: 500 }));
+    await open({}, VIDEO);
+    backend.native.openVideo.mockRejectedValueOnce(
+      new BackendError('desktop', 'No port is free.', { status: 500 }),
+    );
     await fireEvent.click(await screen.findByTestId('video-play'));
     expect((await screen.findByTestId('video-fault')).textContent).toContain('No port is free.');
-    desktop.openVideo = whole;
     await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     expect(await screen.findByTestId('viewer-video')).toBeTruthy();
   });
 
   it('of a video out of reach is over when its device is back', async () => {
-    await open({ desktop: false }, 'video');
+    await open({ desktop: false }, VIDEO);
     await screen.findByTestId('viewer-video');
-    backend.others.elsewhere = () => true;
-    for (const number of [1, 2]) backend.others.set(number, { reachable: false });
+    backend.setPhotos([openId()], { replicas: copiesOn(1, 2) });
+    for (const number of [1, 2]) backend.setDevice(number, { reachable: false });
     await app.viewer.record?.load();
     await app.check();
     await fireEvent.error(screen.getByTestId('viewer-video'));
     expect((await screen.findByTestId('video-fault')).dataset['fault']).toBe('away');
-    for (const number of [1, 2]) backend.others.set(number, { reachable: true });
+    for (const number of [1, 2]) backend.setDevice(number, { reachable: true });
     await app.check();
     expect(await screen.findByTestId('viewer-video')).toBeTruthy();
   });
@@ -429,38 +426,41 @@ describe('trouble in the viewer', () => {
 
 describe('a video in the window', () => {
   it('has an address from when it is played until it is closed', async () => {
-    await open({}, 'video');
+    await open({}, VIDEO);
     const play = await screen.findByTestId('video-play');
     expect(await faults()).toEqual([]);
-    expect([...backend.videos.playing]).toEqual([]);
+    expect(backend.native.openVideo).not.toHaveBeenCalled();
     await fireEvent.click(play);
     await screen.findByTestId('viewer-video');
-    expect([...backend.videos.playing.values()]).toEqual([openId()]);
+    expect(backend.native.openVideo).toHaveBeenCalledExactlyOnceWith(openId(), false, false);
+    expect(backend.native.closeVideo).not.toHaveBeenCalled();
     await key('Escape');
-    await waitFor(() => expect([...backend.videos.playing]).toEqual([]));
+    await expectSent(backend.native.closeVideo, 1);
   });
 
   it('that is closed before its address is open leaves none', async () => {
-    await open({}, 'video');
+    await open({}, VIDEO);
     const play = await screen.findByTestId('video-play');
-    void fireEvent.click(play);
+    const answer = holdNext(backend.native.openVideo);
+    await fireEvent.click(play);
     await key('Escape');
     await waitFor(() => expect(screen.queryByTestId('viewer')).toBeNull());
-    await waitFor(() => expect([...backend.videos.playing]).toEqual([]));
+    answer();
+    await expectSent(backend.native.closeVideo, 1);
   });
 });
 
 describe('a video that the browser does not play', () => {
   it('plays while it is converted, and continues at the same place when that is finished', async () => {
-    await open({ desktop: false }, 'video');
+    await open({ desktop: false }, VIDEO);
     const original = await screen.findByTestId('viewer-video');
-    backend.videos.conversion = 'converting';
+    backend.prepareVideo.mockResolvedValue('converting');
     await fireEvent.error(original);
     await waitFor(() => expect(source()).toBe(backend.videoUrl(openId())));
     expect(screen.getByTestId('video-converting').textContent).toContain('being converted');
     const before = screen.getByTestId<HTMLVideoElement>('viewer-video');
     before.currentTime = 7;
-    backend.videos.conversion = 'ready';
+    backend.prepareVideo.mockResolvedValue('ready');
     await waitFor(() => expect(screen.queryByTestId('video-converting')).toBeNull());
     const after = screen.getByTestId<HTMLVideoElement>('viewer-video');
     expect(after).not.toBe(before);
@@ -470,13 +470,15 @@ describe('a video that the browser does not play', () => {
   });
 
   it('says why it cannot be converted, and tries again', async () => {
-    await open({}, 'video');
+    await open({}, VIDEO);
     await fireEvent.click(await screen.findByTestId('video-play'));
-    backend.videos.conversion = new BackendError('ffmpeg_missing', 'Install ffmpeg.', { status: 409 });
+    backend.prepareVideo.mockRejectedValue(
+      new BackendError('ffmpeg_missing', 'Install ffmpeg.', { status: 409 }),
+    );
     await fireEvent.error(await screen.findByTestId('viewer-video'));
     expect((await screen.findByTestId('video-fault')).textContent).toContain('Install ffmpeg.');
-    expect([...backend.videos.playing]).toEqual([]);
-    backend.videos.conversion = 'ready';
+    await expectSent(backend.native.closeVideo, 1);
+    backend.prepareVideo.mockResolvedValue('ready');
     await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     await waitFor(() => expect(source()).toBe(`http://127.0.0.1:1/${openId()}/converted`));
   });
