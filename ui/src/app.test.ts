@@ -37,8 +37,8 @@ async function faults(): Promise<string[]> {
   return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
 }
 
-describe('a library that takes long', () => {
-  it('shows how far opening is', async () => {
+describe('a slow library', () => {
+  it('shows the progress of opening', async () => {
     const backend = scriptedBackend();
     backend.native.opening.mockResolvedValue(0.4);
     app = new App(backend);
@@ -48,7 +48,7 @@ describe('a library that takes long', () => {
     await waitFor(() => expect(screen.queryByTestId('opening-progress')).toBeNull());
   });
 
-  it('shows how far a large change is, until it ends', async () => {
+  it('shows the progress of a large change until it ends', async () => {
     const backend = await open();
     backend.status.changing = { done: 400_000, of: 1_000_000 };
     backend.emit({ type: 'changing' });
@@ -59,7 +59,7 @@ describe('a library that takes long', () => {
     await waitFor(() => expect(screen.queryByTestId('change-progress')).toBeNull());
   });
 
-  it('shows how far the search is', async () => {
+  it('shows the progress of the search index', async () => {
     const backend = await open();
     backend.status.indexing = { done: 300, of: 1200 };
     backend.search.mockReturnValue(new Promise(() => {}));
@@ -124,7 +124,7 @@ describe('the library', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('has names that begin with what stands on a tile, also where there is no picture', async () => {
+  it('starts the accessible name of a tile with its visible text, also without a picture', async () => {
     const backend = await open();
     const letter = aPhoto(12, { kind: 'file', name: 'Letter 7.pdf', mime: 'application/pdf', thumbhash: '' });
     backend.photos.push(letter);
@@ -141,14 +141,14 @@ describe('the library', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('has names that say what is on record of a photo', async () => {
+  it('includes the metadata of a photo in its accessible name', async () => {
     const backend = await open();
     const [tile] = await screen.findAllByTestId('photo-tile');
     backend.setPhotos([photoId(0)], { favorite: true, rating: 4 });
     await waitFor(() => expect(tile?.getAttribute('aria-label')).toMatch(/^\w+, .*, a favourite, 4 stars$/));
   });
 
-  it('is walked through by keys', async () => {
+  it('can be navigated by keyboard', async () => {
     await open();
     const tiles = await screen.findAllByTestId('photo-tile');
     const id = (index: number) => tiles[index]?.dataset['photoId'];
@@ -169,7 +169,7 @@ describe('the library', () => {
     await waitFor(() => expect((document.activeElement as HTMLElement).dataset['photoId']).toBe(id(2)));
   });
 
-  it('is searched, and found again when the box is cleared', async () => {
+  it('shows search results, and all photos again when the box is cleared', async () => {
     const backend = await open();
     backend.results['canon people:anna'] = badQuery(6);
     await fireEvent.keyDown(document.body, { key: '/' });
@@ -196,7 +196,7 @@ describe('Back', () => {
     return screen.findAllByTestId('photo-tile');
   };
 
-  it('leaves what is selected, as every way to another page does', async () => {
+  it('clears the selection, like any navigation', async () => {
     await cameFromAlbums();
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
     expect(screen.getByTestId('bulk-bar')).toBeTruthy();
@@ -206,7 +206,7 @@ describe('Back', () => {
     expect(app?.selection.count).toBe(0);
   });
 
-  it('leaves a dialog', async () => {
+  it('closes a dialog', async () => {
     await cameFromAlbums();
     (app as App).keysShown = true;
     await waitFor(() => expect(document.querySelector('dialog')).toBeTruthy());
@@ -268,7 +268,7 @@ describe('Back', () => {
     expect(await screen.findByTestId('organise')).toBeTruthy();
   });
 
-  it('leads to the photo from whose viewer one went to another page', async () => {
+  it('returns to the viewer after a link in it was followed', async () => {
     const [tile] = await cameFromAlbums();
     await fireEvent.click(tile as HTMLElement);
     await screen.findByTestId('viewer');
@@ -278,7 +278,7 @@ describe('Back', () => {
     expect((await screen.findByTestId('viewer')).dataset['photoId']).toBe(tile?.dataset['photoId']);
   });
 
-  it('knows a page that was gone to in the moment that a photo was closed', async () => {
+  it('handles navigation that coincides with closing a photo', async () => {
     const [tile] = await cameFromAlbums();
     await fireEvent.click(tile as HTMLElement);
     app?.viewer.close();
@@ -332,8 +332,8 @@ describe('a reload', () => {
   });
 });
 
-describe('an address that leads nowhere', () => {
-  it('becomes that of the page which is shown, from the start and when it is typed', async () => {
+describe('an unknown URL', () => {
+  it('is replaced by that of the shown page, on load and when typed', async () => {
     history.replaceState(null, '', '#/nix');
     await open();
     expect(location.hash).toBe('#/photos');
@@ -348,7 +348,7 @@ describe('an address that leads nowhere', () => {
   });
 });
 
-describe('names of hundreds of letters', () => {
+describe('very long names', () => {
   it('can be read in full where there is no room for them', async () => {
     await open();
     const name = 'Sommerferien '.repeat(24).trim();
@@ -357,8 +357,8 @@ describe('names of hundreds of letters', () => {
   });
 });
 
-describe('trouble', () => {
-  it('of a backend that stops answering is said, and over by itself when it answers again', async () => {
+describe('error handling', () => {
+  it('reports an unreachable backend and recovers automatically', async () => {
     const backend = await open();
     await screen.findAllByTestId('photo-tile');
     backend.unreachable = true;
@@ -369,7 +369,7 @@ describe('trouble', () => {
     await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull());
   });
 
-  it('of a backend that starts again leaves what is selected and typed, and shows what changed meanwhile', async () => {
+  it('keeps selection and input across a backend restart, and shows what changed', async () => {
     const backend = await open();
     const tiles = await screen.findAllByTestId('photo-tile');
     const gone = tiles[4]?.dataset['photoId'] ?? '';
@@ -390,7 +390,7 @@ describe('trouble', () => {
     expect(screen.getByTestId('ask-input')).toHaveProperty('value', 'half a wo');
   });
 
-  it('of a photo that vanished is said in the viewer', async () => {
+  it('reports a missing photo in the viewer', async () => {
     const backend = await open();
     backend.photo.mockRejectedValue(new BackendError('not_found', 'No such photo.', { status: 404 }));
     const [tile] = await screen.findAllByTestId('photo-tile');
@@ -398,7 +398,7 @@ describe('trouble', () => {
     expect((await screen.findByTestId('viewer-gone')).textContent).toContain('no longer in the library');
   });
 
-  it('of a session that ended leads to the sign-in, and back', async () => {
+  it('shows the sign-in when the session ends, and returns afterwards', async () => {
     const backend = await open({ desktop: false });
     backend.ledger.mockRejectedValue(new BackendError('unauthorized', 'Sign in.', { status: 401 }));
     await app?.check();

@@ -26,7 +26,7 @@ afterEach(() => {
   history.replaceState(null, '', '/');
 });
 
-describe('the settings about access', () => {
+describe('the access settings', () => {
   it('show a new token once, and say that only this PC accepts it', async () => {
     const backend = scriptedBackend({ photos: 0 });
     const token = {
@@ -67,7 +67,7 @@ describe('the settings about access', () => {
     await expectSent(backend.access.setPassword, 'long enough');
   });
 
-  it('offer others than admins only to sign in and out', async () => {
+  it('offer non-admins only sign-in and sign-out', async () => {
     const backend = scriptedBackend({ photos: 0, desktop: false });
     backend.access.session.mockResolvedValue({ scope: 'edit', signed_in: true, has_password: false });
     const expires_at = new Date(Date.now() + 300_000).toISOString();

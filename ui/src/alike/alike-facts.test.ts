@@ -12,7 +12,7 @@ const photo = (more: Partial<Facts> = {}): Facts => ({
   ...more,
 });
 
-describe('what tells photos apart', () => {
+describe('differences between similar photos', () => {
   const cases: [string, Facts[], Partial<Record<keyof ReturnType<typeof standings>[0], string[]>>][] = [
     ['nothing', [photo(), photo()], { pixels: ['same', 'same'], taken: ['same', 'same'] }],
     ['pixels', [photo(), photo({ width: 2000 })], { pixels: ['most', 'differs'], size: ['same', 'same'] }],
@@ -59,12 +59,12 @@ describe('groups that are hidden', () => {
     expect(keyOf(['a', 'b', 'c'])).not.toBe(keyOf(['a', 'b']));
   });
 
-  it('are read from what was kept, and from nonsense as none', () => {
+  it('are loaded from storage, ignoring invalid data', () => {
     for (const text of [null, '', '{', '{"a":1}', '7']) expect(parsed(text)).toEqual([]);
     expect(parsed('["a",1,"b"]')).toEqual(['a', 'b']);
   });
 
-  it('are forgotten from the oldest on', () => {
+  it('are dropped oldest first', () => {
     let keys: string[] = [];
     for (let number = 0; number < HIDDEN_MAX + 10; number += 1) keys = withKey(keys, `group ${number}`);
     expect(keys).toHaveLength(HIDDEN_MAX);

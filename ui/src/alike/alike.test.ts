@@ -56,7 +56,7 @@ const plans = (group: ReturnType<typeof within>): [string, string | undefined][]
     .map((one: HTMLElement) => [one.dataset['photoId'] ?? '', one.dataset['plan']]);
 
 describe('photos that look alike', () => {
-  it('are there or not, and it says so', async () => {
+  it('have an empty state', async () => {
     await open(0);
     expect((await screen.findByTestId('alike-empty')).textContent).toContain('No look-alikes');
     expect(await faults()).toEqual([]);
@@ -76,7 +76,7 @@ describe('photos that look alike', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('become one: the others go to the trash but for what is left out, and that is taken back', async () => {
+  it('are merged by trashing all but the best and the excluded, with undo', async () => {
     const backend = await open();
     const group = await first();
     const before = groups().length;
@@ -94,14 +94,14 @@ describe('photos that look alike', () => {
     await waitFor(() => expect(groups()).toHaveLength(before));
   });
 
-  it('cannot become one where every other is left out', async () => {
+  it('cannot be merged if all others are excluded', async () => {
     await open();
     const group = await first();
     for (const box of group.getAllByTestId('alike-leave')) await fireEvent.click(box);
     expect(group.getByTestId('alike-keep')).toHaveProperty('disabled', true);
   });
 
-  it('that are not the same are hidden on this device, until that is taken back', async () => {
+  it('can be hidden on this device, with undo', async () => {
     const backend = await open();
     const group = await first();
     const before = groups().length;
@@ -118,7 +118,7 @@ describe('photos that look alike', () => {
     expect(plans(await first())).not.toEqual(shown);
   });
 
-  it('come back with Ctrl+Z as long as the notice offers it, and edits are taken back after that', async () => {
+  it('are unhidden by Ctrl+Z while the notice shows; later it undoes edits', async () => {
     const backend = await open();
     const undo = backend.undo.mockClear();
     const group = await first();
@@ -136,7 +136,7 @@ describe('photos that look alike', () => {
     expect(groups()).toHaveLength(before - 1);
   });
 
-  it('say why they did not become one', async () => {
+  it('show the error if merging fails', async () => {
     const backend = await open();
     const group = await first();
     backend.keepBest.mockRejectedValue(DISK_FULL);
@@ -144,7 +144,7 @@ describe('photos that look alike', () => {
     expect((await group.findByTestId('alike-fault')).textContent).toContain('The disk is full.');
   });
 
-  it('come page by page, all of them', async () => {
+  it('are loaded in pages', async () => {
     const backend = await open(26);
     await waitFor(() => expect(groups()).toHaveLength(26));
     expect(Math.max(...backend.alike.mock.calls.map(([, limit]) => limit))).toBeLessThanOrEqual(12);

@@ -13,8 +13,8 @@ beforeEach(() => {
   vi.mocked(pictureDir).mockResolvedValue('/home/anna/Bilder');
 });
 
-describe('the choosers of the desktop', () => {
-  it('open at the pictures, and then where something was chosen last', async () => {
+describe('desktop file dialogs', () => {
+  it('open in the pictures folder, then in the last used folder', async () => {
     vi.mocked(open).mockResolvedValueOnce(null);
     expect(await chooseFolder('Folder')).toBeNull();
     expect(begun()).toBe('/home/anna/Bilder');
@@ -29,7 +29,7 @@ describe('the choosers of the desktop', () => {
     expect(begun()).toBe('/photos/');
   });
 
-  it('open all the same where there is no folder for pictures', async () => {
+  it('open even without a pictures folder', async () => {
     vi.mocked(pictureDir).mockRejectedValue(new Error('unknown path'));
     vi.mocked(open).mockResolvedValueOnce(null);
     await chooseFolder('Folder');

@@ -28,24 +28,24 @@ describe('an original over HTTP', () => {
     return { shares, size: blob.size, type: blob.type };
   }
 
-  it('comes piece by piece, with its share and its type', async () => {
+  it('is streamed with progress and MIME type', async () => {
     answer([bytes(1, 2, 3), bytes(4)], { 'content-length': '4', 'content-type': 'image/jpeg' });
     expect(await fetched()).toEqual({ shares: [0.75, 1], size: 4, type: 'image/jpeg' });
   });
 
-  it('of unknown size comes without a share', async () => {
+  it('reports no progress if its size is unknown', async () => {
     answer([bytes(1), bytes(2)]);
     expect(await fetched()).toMatchObject({ shares: [], size: 2 });
   });
 
-  it('that breaks off, or ends too early, is none', async () => {
+  it('fails if it is interrupted or truncated', async () => {
     answer([bytes(1), new TypeError('network error')], { 'content-length': '4' });
     await expect(fetched()).rejects.toMatchObject({ code: 'broken_off' });
     answer([bytes(1)], { 'content-length': '4' });
     await expect(fetched()).rejects.toMatchObject({ code: 'broken_off' });
   });
 
-  it('that is out of reach is a problem with its code', async () => {
+  it('fails with the error code if it is unreachable', async () => {
     const problem = { code: 'original_unreachable', detail: 'It is on no device within reach.' };
     vi.stubGlobal('fetch', () => Promise.resolve(new Response(JSON.stringify(problem), { status: 503 })));
     await expect(fetched()).rejects.toEqual(
@@ -53,18 +53,18 @@ describe('an original over HTTP', () => {
     );
   });
 
-  it('that was given up is told apart from one that failed', async () => {
+  it('distinguishes cancellation from failure', async () => {
     answer([bytes(1), new DOMException('given up', 'AbortError')]);
     await expect(fetched()).rejects.toMatchObject({ name: 'AbortError' });
   });
 });
 
-describe('a call that nobody answers', () => {
+describe('an unanswered request', () => {
   afterEach(() => vi.unstubAllGlobals());
 
   const call = () => new HttpClient().ledger();
 
-  it('is told in words of our own, be it the browser or a gateway that says so', async () => {
+  it('gets our own message for both network and gateway errors', async () => {
     const told = { code: 'unreachable', message: 'Kinfolio is not responding' };
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
     await expect(call()).rejects.toMatchObject(told);

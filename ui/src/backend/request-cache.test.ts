@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { RequestCache } from './request-cache.svelte';
 
-describe('answers that are asked for one by one', () => {
-  it('are stale from the start if something changed while they were on their way', async () => {
+describe('cached answers', () => {
+  it('are stale if something changed during the request', async () => {
     const way: ((value: string) => void)[] = [];
     const asked = new RequestCache(
       () => new Promise<string>((done) => way.push(done)),

@@ -23,12 +23,12 @@ async function pressed(keys: [key: string, at: number][]): Promise<void> {
   }
 }
 
-it('takes a key in the first moment of the page for what it is', async () => {
+it('handles a single key right after the page has loaded', async () => {
   await pressed([['?', 300]]);
   expect(await screen.findByTestId('keys')).toBeTruthy();
 });
 
-it('takes two keys for one command when the second comes soon', async () => {
+it('treats two quick keys as one shortcut', async () => {
   await pressed([
     ['g', 300],
     ['m', 900],
@@ -36,7 +36,7 @@ it('takes two keys for one command when the second comes soon', async () => {
   expect(app.navigation.page.name).toBe('map');
 });
 
-it('takes the second key before the selected photos do', async () => {
+it('prefers a two-key shortcut to a shortcut of the selection', async () => {
   await pressed([]);
   const [tile] = await screen.findAllByTestId('photo-tile');
   tile?.focus();
@@ -45,7 +45,7 @@ it('takes the second key before the selected photos do', async () => {
   expect(app.navigation.page.name).toBe('trash');
 });
 
-it('takes them for two when it comes late', async () => {
+it('treats two keys separately if the second is late', async () => {
   await pressed([
     ['g', 300],
     ['m', 2000],

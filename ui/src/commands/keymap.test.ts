@@ -31,7 +31,7 @@ describe('keys', () => {
     expect(all.filter((key, index) => all.indexOf(key) !== index)).toEqual([]);
   });
 
-  it('are letters where somebody writes', () => {
+  it('are not shortcuts in text fields', () => {
     const input = document.createElement('input');
     expect(isTyping(input)).toBe(true);
     input.type = 'checkbox';

@@ -24,11 +24,11 @@ afterEach(() => {
 
 const tile = (index: number) => screen.getAllByTestId('photo-tile')[index] as HTMLElement;
 
-describe('the keyboard', () => {
+describe('keyboard focus', () => {
   const onPhoto = () => (document.activeElement as HTMLElement).dataset['photoId'];
   const idOf = (index: number) => tile(index).dataset['photoId'] ?? '';
 
-  it('is on the photo that took the place of one in the trash, and on the last where that was at the end', async () => {
+  it('moves to the next photo after trashing one, or to the last photo', async () => {
     const backend = await open(5);
     for (const number of [1, 4])
       onNext(backend.editMany, () => backend.setPhotos([photoId(number)], { trashed: true }));
@@ -50,7 +50,7 @@ describe('the keyboard', () => {
     expect(idOf(0)).toBe(first);
   });
 
-  it('stays on the page of the trash when its photos come back, one or all', async () => {
+  it('stays on the trash page after restoring one or all photos', async () => {
     const backend = await open(12);
     const trashed = somePhotos(3);
     backend.setResults('is:trashed', trashed);

@@ -54,7 +54,7 @@ afterEach(() => {
 });
 
 describe('a page that could not be loaded', () => {
-  it('says so where it would be, and is tried again', async () => {
+  it('shows an error in its place, with a retry', async () => {
     await open();
     restore = failing('settings', 2);
     app.show({ name: 'settings' });
@@ -67,7 +67,7 @@ describe('a page that could not be loaded', () => {
     expect(await screen.findByTestId('settings')).toBeTruthy();
   });
 
-  it('because Kinfolio is another one by now asks for a reload', async () => {
+  it('asks for a reload if the version has changed', async () => {
     await open();
     restore = failing('settings', 1);
     page = '<script type="module" src="/assets/index-later.js"></script>';
@@ -78,7 +78,7 @@ describe('a page that could not be loaded', () => {
     expect(screen.queryByTestId('lazy-retry')).toBeNull();
   });
 
-  it('because nobody answers comes by itself once somebody does', async () => {
+  it('loads automatically once the backend is reachable', async () => {
     await open();
     restore = failing('settings', 1);
     page = null;
@@ -104,8 +104,8 @@ describe('a viewer that could not be loaded', () => {
   });
 });
 
-describe('a Kinfolio that comes back', () => {
-  it('as another version says that the page is to be reloaded', async () => {
+describe('reconnecting', () => {
+  it('asks for a reload if the version has changed', async () => {
     await open();
     backend.unreachable = true;
     await app.timeline.load();
@@ -114,14 +114,14 @@ describe('a Kinfolio that comes back', () => {
     await waitFor(() => expect(screen.getByTestId('notices').textContent).toContain('has been updated'));
   });
 
-  it('as the same one says nothing', async () => {
+  it('shows nothing if the version is the same', async () => {
     await open();
     expect(await outdated()).toBe(false);
   });
 });
 
-describe('rooms', () => {
-  it('are loaded in their order while there is nothing else to do, up to one that cannot be', async () => {
+describe('lazy pages', () => {
+  it('are preloaded in order when idle, until one fails', async () => {
     await open();
     const loaded: string[] = [];
     const room = (name: string, fails = false) =>

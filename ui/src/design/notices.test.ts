@@ -12,7 +12,7 @@ afterEach(() => {
 });
 
 describe('notices', () => {
-  it('lie in the topmost dialog while one is open, and take no focus', async () => {
+  it('appear in the topmost dialog and do not take focus', async () => {
     app = new App(scriptedBackend());
     render(Root, { app });
     await app.check();

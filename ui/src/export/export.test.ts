@@ -34,7 +34,7 @@ afterEach(() => {
 const state = () => screen.getByTestId('export-state').dataset['state'];
 
 describe('exporting on the desktop', () => {
-  it('writes what is selected, and says of which photo there was nothing to write', async () => {
+  it('exports the selection and lists the photos that failed', async () => {
     const backend = await asked();
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('ask-go'));
@@ -84,7 +84,7 @@ describe('exporting on the desktop', () => {
     });
   });
 
-  it('stops when somebody says so', async () => {
+  it('can be cancelled', async () => {
     const backend = await asked();
     await fireEvent.click(screen.getByTestId('ask-go'));
     await fireEvent.click(await screen.findByTestId('export-cancel'));
@@ -117,7 +117,7 @@ describe('exporting in a browser', () => {
     expect(screen.queryByTestId('ask-export')).toBeNull();
   });
 
-  it('says so, too, when the dialog is gone by then', async () => {
+  it('reports failures after the dialog was closed', async () => {
     vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false, photos: 2 });
     backend.original.mockResolvedValueOnce(new Blob()).mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
@@ -130,7 +130,7 @@ describe('exporting in a browser', () => {
     expect(await screen.findByTestId('export-failed')).toBeTruthy();
   });
 
-  it('ends with the first one that nobody answers for', async () => {
+  it('stops when the backend is unreachable', async () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false, photos: 3 });
     backend.original.mockRejectedValue(new BackendError('unreachable', 'Nothing answers.'));
@@ -140,7 +140,7 @@ describe('exporting in a browser', () => {
     expect(screen.getByTestId('export-state').textContent).toContain('Nothing answers.');
   });
 
-  it('names the command that exports more than it takes', async () => {
+  it('shows the export command if there are too many photos', async () => {
     await asked({ desktop: false, photos: DOWNLOADS_MAX + 1 });
     expect(screen.getByTestId<HTMLDetailsElement>('export-elsewhere').open).toBe(false);
     await fireEvent.click(screen.getByTestId('ask-go'));
@@ -159,7 +159,7 @@ describe('the command that exports', () => {
     [{ ids: ['ab', 'cd'] }, 'ab cd '],
   ];
   for (const [which, photos] of cases) {
-    it(`of ${JSON.stringify(which)} is one that a shell takes as it is meant`, () =>
+    it(`of ${JSON.stringify(which)} is quoted for the shell`, () =>
       expect(exportCommand(which)).toBe(`kinfolio export ${photos}--to ~/kinfolio-export`));
   }
 });

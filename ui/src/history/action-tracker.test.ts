@@ -34,7 +34,7 @@ const undos = () =>
   screen.queryAllByTestId('notice-action').filter(({ textContent }) => !textContent.includes('Redo'));
 
 describe('the undo of a notice', () => {
-  it('takes back what the notice tells of', async () => {
+  it('undoes the action of the notice', async () => {
     await tag(2, 'sea');
     await waitFor(() => expect(undos()).toHaveLength(1));
     await fireEvent.click(undos()[0] as HTMLElement);
@@ -89,7 +89,7 @@ describe('the undo of a notice', () => {
 });
 
 describe('an undo of what came with an update', () => {
-  it('says so first, and does it only when told', async () => {
+  it('asks for confirmation', async () => {
     await tag(2, 'sea');
     backend.undoing.mockResolvedValue({ ...UNDO_PREVIEW, photos: 2, reread: true });
     await app.undo();
@@ -102,7 +102,7 @@ describe('an undo of what came with an update', () => {
 });
 
 describe('an undo that brings back photos whose originals are gone', () => {
-  it('says so first, and does it only when told', async () => {
+  it('asks for confirmation', async () => {
     const name = 'DSC_1000.JPG';
     backend.undoing.mockResolvedValue({ ...UNDO_PREVIEW, photos: 3, gone: 1, gone_names: [name] });
     await app.undo();

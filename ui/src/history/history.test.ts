@@ -9,10 +9,10 @@ import { COMMITTED, deviceId, UNDONE } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
 import { changeLine, undoneLine } from './change-texts';
 
-describe('what an undo came to', () => {
+describe('the message after an undo', () => {
   const done: Undone = { undone: 2, skipped: 0, what: 'changed', state: 'committed', height: 9 };
 
-  it('is told with the change, and with what others have changed since', () => {
+  it('names the change, and later changes by others', () => {
     const change = { add_tags: ['beach', 'sea'] };
     expect(undoneLine({ ...done, change })).toBe('Undone: tag change on 2 photos.');
     expect(undoneLine({ ...done, change, undone: 1, skipped: 3, state: 'pending' })).toBe(
@@ -34,7 +34,7 @@ describe('what an undo came to', () => {
     expect(undoneLine({ ...done, what: 'added' })).toBe('Import undone: 2 photos moved to the trash.');
   });
 
-  it('is told by where the photos are now, if they were moved to the trash or out of it', () => {
+  it('says whether photos moved into or out of the trash', () => {
     const line = (trash: boolean) => undoneLine({ ...done, undone: 11, change: { trash } });
     expect(line(true)).toBe('Undone: 11 photos restored from the trash.');
     expect(line(false)).toBe('Undone: 11 photos moved back to the trash.');
@@ -120,7 +120,7 @@ describe('in the viewer', () => {
     expect(await screen.findByText('There is nothing to undo.')).toBeTruthy();
   });
 
-  it('Ctrl+Z in a field is the field’s own', async () => {
+  it('Ctrl+Z in a text field does not undo an edit of the library', async () => {
     await ctrlZ(screen.getByTestId('caption-input'));
     await ctrlZ(screen.getByTestId('tag-input'));
     expect(backend.undoing).not.toHaveBeenCalled();
@@ -146,7 +146,7 @@ describe('in the viewer', () => {
     await expectSent(backend.edit, id, { caption: 'Yours' });
   });
 
-  it('a conflict about a field of the household’s own is settled as its change wants it', async () => {
+  it('a conflict in a custom field is resolved with an edit of that field', async () => {
     const id = openId();
     setConflict('fields.Box', 'Attic', 'Cellar');
     expect((await screen.findByTestId('conflict')).textContent).toContain('Two values for Box');

@@ -41,7 +41,7 @@ describe('edits in conflict', () => {
     await waitFor(() => expect(app?.search.found.total).toBe(2));
   });
 
-  it('are counted beside the name of the page, wherever one is', async () => {
+  it('are counted in the navigation on every page', async () => {
     await open(() => disagree(2));
     app?.show({ name: 'photos' });
     expect((await screen.findByTestId('conflicts-badge')).textContent).toBe('2');
@@ -51,14 +51,14 @@ describe('edits in conflict', () => {
     await waitFor(() => expect(screen.getByTestId('conflicts-badge').textContent).toBe('3'));
   });
 
-  it('are not spoken of while there are none', async () => {
+  it('are not mentioned if there are none', async () => {
     await open();
     await waitFor(() => expect(app?.conflicts.count).toBe(0));
     expect(screen.queryByTestId('household-conflicts')).toBeNull();
     expect(screen.queryByTestId('conflicts-badge')).toBeNull();
   });
 
-  it('that come while the page is open are counted soon, once for many', async () => {
+  it('are recounted once for a burst of changes', async () => {
     await open();
     const searched = backend.search.mockClear();
     disagree(3);

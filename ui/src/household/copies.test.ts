@@ -24,7 +24,7 @@ const all = { placement: 'all' };
 const none = { placement: 'on-demand' };
 
 describe('originals on one device only', () => {
-  it('threaten once one of the last two that keep all keeps fewer', () => {
+  it('become a risk if one of the last two full devices keeps fewer', () => {
     const second = (devices: Partial<Member>[], bucket?: string) => {
       const ledger = ledgerOf(devices, bucket);
       return ledger.members.map((member) => isSecondCopy(member, ledger));

@@ -16,7 +16,7 @@ function member(id: string, more: Partial<Member> = {}): Member {
 }
 
 describe('devices', () => {
-  it('stand in an order that does not change when they come and go', () => {
+  it('keep their order when they go online or offline', () => {
     const members = [member('b'), member('here', { name: 'zz' }), member('a', { reachable: false })];
     expect(inOrder(members, 'here').map((one) => one.id)).toEqual(['here', 'a', 'b']);
   });
@@ -36,7 +36,7 @@ describe('devices', () => {
     ]);
   });
 
-  it('keep a voter among them', () => {
+  it('must include a voter', () => {
     const members = [member('a'), member('b', { role: 'observer' })];
     expect(members.map((one) => isLastVoter(one, members))).toEqual([true, false]);
     expect(isLastVoter(member('a'), [member('a')])).toBe(true);
@@ -100,7 +100,7 @@ describe('a clock that is off', () => {
     [-660, '11 minutes behind', '11 Minuten nach'],
   ];
   for (const [seconds, english, german] of cases) {
-    it(`by ${seconds} seconds is told`, () => {
+    it(`by ${seconds} seconds is reported`, () => {
       const off = member('a', { clock_ahead_seconds: seconds });
       const told = (locale: string) => clock(off, new Texts([locale]));
       if (english === null || german === null) {

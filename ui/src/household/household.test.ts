@@ -48,8 +48,8 @@ function turnOff(backend: ScriptedBackend): void {
   backend.setDevice(1, { reachable: false });
 }
 
-describe('the first names', () => {
-  it('can be typed too long, are said to be, and are not sent', async () => {
+describe('names at the first start', () => {
+  it('show an error and are not sent if they are too long', async () => {
     await open({ library: false });
     for (const label of ['Household name', 'Device name']) {
       const field = await screen.findByLabelText<HTMLInputElement>(label);
@@ -171,7 +171,7 @@ describe('joining', () => {
     });
   }
 
-  it('asks nobody about what is no invitation', async () => {
+  it('sends no request for an invalid invitation', async () => {
     const backend = await open({ library: false });
     await join('https://example.org');
     expect(backend.native.joinHousehold).not.toHaveBeenCalled();
@@ -179,8 +179,8 @@ describe('joining', () => {
   });
 });
 
-describe('the ledger line', () => {
-  it('follows the devices', async () => {
+describe('the status line', () => {
+  it('updates when devices change', async () => {
     const backend = await open({ devices: 3 });
     const line = await screen.findByTestId('ledger-line');
     expect(line.textContent).toMatch(/All 3 devices are up to date/);
@@ -201,7 +201,7 @@ describe('the household', () => {
     expect(await screen.findByTestId('timeline')).toBeTruthy();
   });
 
-  it('says of what it shows that nobody vouches for it, while nobody answers', async () => {
+  it('marks its data as stale while the backend is unreachable', async () => {
     const backend = await openHousehold({ devices: 3 });
     const state = screen.getByTestId('household-state');
     expect(state.dataset['tone']).toBe('good');
@@ -273,7 +273,7 @@ describe('the household', () => {
     expect((await within(card(1)).findByRole('status')).textContent).toContain('takes effect once');
   });
 
-  it('says what removing means before it does', async () => {
+  it('explains the consequences before removing a device', async () => {
     const backend = await openHousehold({ devices: 3 });
     backend.setDevice(1, { reachable: false, height: CHAIN.height - 5, sole_originals: 37 });
     await waitFor(() => expect(card(1).dataset['presence']).toBe('away'));
@@ -339,7 +339,7 @@ describe('an invitation', () => {
     return backend;
   }
 
-  it('is text and a picture that cannot do anything', async () => {
+  it('is shown as text and as an inert image', async () => {
     await invite();
     expect(screen.getByTestId<HTMLTextAreaElement>('invitation-text').value).toMatch(/^kinfolio1/);
     const picture = screen.getByAltText('The invitation as a QR code');
@@ -389,7 +389,7 @@ describe('an invitation', () => {
     expect((await screen.findByTestId('remove-device')).textContent).toContain('Garden laptop');
   });
 
-  it('turns away a newcomer whose words differ', async () => {
+  it('rejects a new device whose check words differ', async () => {
     const backend = await invite();
     report(backend, aNewcomer('asking'));
     await fireEvent.click(await enabled('invite-differ'));
@@ -423,7 +423,7 @@ describe('an invitation', () => {
     );
   });
 
-  it('is told of when another page is open', async () => {
+  it('is reported while another page is open', async () => {
     const backend = await invite();
     await fireEvent.click(screen.getByRole('button', { name: 'Close' }));
     await fireEvent.click(screen.getByTestId('page-albums'));

@@ -19,7 +19,7 @@ describe('a pasted invitation', () => {
     it(`is found in ${JSON.stringify(text)}`, () => expect(pasted(text)).toBe(expected));
   }
 
-  it('is told from other texts', () => {
+  it('is distinguished from other text', () => {
     expect(looksLikeOne(pasted('KINFOLIO1QYQK'))).toBe(true);
     expect(looksLikeOne(pasted('https://example.org/kinfolio'))).toBe(false);
   });
@@ -44,8 +44,8 @@ describe('the time that is left', () => {
   }
 });
 
-describe('what became of an invitation', () => {
-  it('is what the library says, except that time may be over already', () => {
+describe('the state of an invitation', () => {
+  it('comes from the library, unless it has expired', () => {
     expect(stage(null, 1)).toBe('open');
     expect(stage({ state: 'open' }, 0)).toBe('expired');
     expect(stage({ state: 'joining' }, 0)).toBe('joining');
@@ -59,7 +59,7 @@ describe('what became of an invitation', () => {
   });
 });
 
-it('a picture stays a picture, whatever stands in it', () => {
+it('an SVG is embedded as an inert image', () => {
   const url = pictureUrl('<svg onload="x()"><path d="M0 0#é"/></svg>');
   expect(url).toMatch(/^data:image\/svg\+xml;charset=utf-8,[^<>"#\s]*$/);
 });

@@ -43,7 +43,7 @@ afterEach(() => {
 });
 
 describe('a lost majority', () => {
-  it('is gone on without once the household was named', async () => {
+  it('is recovered from after typing the household name', async () => {
     const backend = await openRecover();
     const page = screen.getByTestId('recover');
     expect(screen.getAllByTestId('recover-missed').map((one) => one.textContent)[1]).toMatch(
@@ -65,7 +65,7 @@ describe('a lost majority', () => {
     await waitFor(() => expect(screen.queryByTestId('recover-open')).toBeNull());
   });
 
-  it('that is none any more says so and changes nothing', async () => {
+  it('changes nothing if the majority has returned, and says so', async () => {
     const backend = await openRecover();
     backend.recover.mockRejectedValue(
       new BackendError('quorum', 'enough devices are within reach', { status: 409 }),
@@ -76,7 +76,7 @@ describe('a lost majority', () => {
     expect(fault.textContent).toContain('Nothing was changed: enough devices are within reach');
   });
 
-  it('is not spoken of while a majority is there', async () => {
+  it('is not mentioned while there is a majority', async () => {
     await open(true);
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);
     await app?.check();

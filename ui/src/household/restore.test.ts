@@ -41,8 +41,8 @@ afterEach(() => {
   cleanup();
 });
 
-describe('bringing everything back', () => {
-  it('shows how far it is, what was not taken, and then the library', async () => {
+describe('restoring a household', () => {
+  it('shows progress, what was skipped, and then the library', async () => {
     const backend = await openRestore();
     expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
     expect(await faults()).toEqual([]);
@@ -81,7 +81,7 @@ describe('bringing everything back', () => {
     expect(screen.getByLabelText<HTMLInputElement>('Backup folder').value).toBe('s3://home');
   });
 
-  it('that a page before this one began goes on being shown, to its end', async () => {
+  it('keeps showing a restore that began before the page was loaded', async () => {
     const backend = await openRestore();
     backend.native.restoring.mockResolvedValue({ running: true, blocks: 3 });
     await fireEvent.click(screen.getByTestId('door-start'));
@@ -114,7 +114,7 @@ describe('bringing everything back', () => {
     });
   }
 
-  it('asks nobody about what is no key', async () => {
+  it('sends no request for an invalid key', async () => {
     const backend = await openRestore();
     await restore('kinfolio1 an invitation');
     expect(backend.native.restoreHousehold).not.toHaveBeenCalled();
@@ -133,7 +133,7 @@ describe('bringing everything back', () => {
   });
 });
 
-describe('the door to join', () => {
+describe('the join form', () => {
   it('begins with the invitation', async () => {
     await openRestore();
     await fireEvent.click(screen.getByTestId('door-join'));

@@ -35,7 +35,7 @@ async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<
 }
 
 describe('photos that are not safe', () => {
-  it('have their remedy even while others are lost', async () => {
+  it('get advice even if other photos are lost', async () => {
     await open(counts(7, 2));
     expect(text('household-state')).toContain('2 originals are missing');
     expect(text('household-risk')).toContain('7 photos are only on this PC');
@@ -70,7 +70,7 @@ describe('photos that are not safe', () => {
 });
 
 describe('the card of the backup', () => {
-  it('does not reassure on the disk of the library', async () => {
+  it('warns if the backup is on the same disk as the library', async () => {
     await open(counts(12), { on_library_disk: true });
     expect(text('bucket-card')).not.toContain('Up to date');
     expect(text('bucket-same-disk')).toContain('you lose both');
@@ -82,7 +82,7 @@ describe('the card of the backup', () => {
     expect(text('bucket-ledger')).not.toContain('up to date');
   });
 
-  it('tells of changes that it lacks, without a URL', async () => {
+  it('reports missing changes, without a URL', async () => {
     await open(counts(0), { changes_behind: 3, blocks_behind: 1, trouble: 'the backup file:///usb is full' });
     expect(text('bucket-ledger')).toContain('not backed up yet');
     expect(text('bucket-card')).toContain('The backup /usb is full');

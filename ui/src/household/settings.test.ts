@@ -59,7 +59,7 @@ async function submitBucket(address: string): Promise<void> {
   await fireEvent.click(screen.getByTestId('bucket-save'));
 }
 
-describe('a card', () => {
+describe('a device card', () => {
   it('says what waits on a device, what it holds and how much room it has', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { pending: 14, originals: 1203, free_bytes: 2_100_000_000 });
@@ -71,7 +71,7 @@ describe('a card', () => {
     expect(cards[1]?.getByTestId('device-free').textContent).toBe('2.1 GB');
   });
 
-  it('says so of a device whose disk is full, and of a clock that is off', async () => {
+  it('reports a full disk and a wrong clock', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { disk_full: true, clock_ahead_seconds: 365 * 86_400 });
     await app?.check();
@@ -91,7 +91,7 @@ describe('a card', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('says so where a device has told nothing yet', async () => {
+  it('says if a device has not reported yet', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { originals: null, free_bytes: null });
     await app?.check();
@@ -148,7 +148,7 @@ describe('the bucket', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('that holds data of the other kind is refused beside the tick', async () => {
+  it('shows an encryption mismatch beside the checkbox', async () => {
     await openHousehold();
     await setBucket('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
@@ -165,7 +165,7 @@ describe('the bucket', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('with an address that is none is refused beside the field', async () => {
+  it('shows an error beside an invalid address', async () => {
     await openHousehold();
     backend.changeHouseholdSettings.mockRejectedValue(
       new BackendError('bad_setting', 'begin it with file:///, az:// or s3://'),
@@ -187,7 +187,7 @@ describe('the bucket', () => {
     expect(screen.getByLabelText<HTMLInputElement>('Backup folder').value).toBe('s3://away');
   });
 
-  it('is given up without anything being deleted', async () => {
+  it('is removed without deleting data', async () => {
     await openHousehold();
     await setBucket('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
@@ -279,8 +279,8 @@ describe('the place of the backup', () => {
   });
 });
 
-describe('disks that take turns', () => {
-  it('are told, and a further one joins by a word', async () => {
+describe('rotating backup disks', () => {
+  it('are listed, and another is added on confirmation', async () => {
     await openHousehold();
     const first = { disk: 'first', here: true, originals: 1204, seen_at: '2026-03-12T08:00:00Z' };
     await setBucket('file:///media/backup', { blocks: 4, blocks_behind: 0, disks: [first] });
@@ -306,7 +306,7 @@ describe('disks that take turns', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('are not written over where they are another household’s', async () => {
+  it('are not overwritten if they belong to another household', async () => {
     await openHousehold();
     await setBucket('file:///media/backup', { refused: 'other_household' });
     await fireEvent.click(await screen.findByTestId('bucket-done'));
@@ -339,8 +339,8 @@ describe("the bucket's vote", () => {
   });
 });
 
-describe('the time between two checks', () => {
-  it('is chosen, and in force at once', async () => {
+describe('time settings', () => {
+  it('apply a new check interval at once', async () => {
     await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('scrub-every');
     expect(select.selectedOptions[0]?.textContent).toMatch(/Every .*30 days/);
@@ -348,7 +348,7 @@ describe('the time between two checks', () => {
     await waitFor(() => expect(select.value).toBe('7d'));
   });
 
-  it('stays what it is when it cannot be changed', async () => {
+  it('keep the old interval if the change fails', async () => {
     await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('scrub-every');
     backend.changeHouseholdSettings.mockRejectedValue(
@@ -361,7 +361,7 @@ describe('the time between two checks', () => {
     expect(select.value).toBe('30d');
   });
 
-  it('after which a silent device stops counting is chosen as well, or never', async () => {
+  it('set when a silent device stops counting, or never', async () => {
     await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('prune-after');
     expect(select.selectedOptions[0]?.textContent).toMatch(/After .*30 days/);
@@ -370,7 +370,7 @@ describe('the time between two checks', () => {
     expect(screen.getByTestId<HTMLSelectElement>('scrub-every').value).toBe('30d');
   });
 
-  it('and the time zone at home, or none', async () => {
+  it('set or clear the home time zone', async () => {
     await openHousehold();
     const select = screen.getByTestId<HTMLSelectElement>('time-zone');
     expect(select.selectedOptions[0]?.textContent).toBe('That of each device');
@@ -380,7 +380,7 @@ describe('the time between two checks', () => {
     await chooseSetting(select, '', { time_zone: null });
   });
 
-  it('is said in words, whatever was agreed upon elsewhere', () => {
+  it('show any interval in words', () => {
     const words = new Texts(['en']);
     expect(['30d', '12h', '1d', '90s'].map((span) => interval(span, words))).toEqual([
       '30 days',
@@ -403,7 +403,7 @@ describe('the recovery key', () => {
     await fireEvent.click(screen.getByTestId('key-show'));
   }
 
-  it('is shown once it was said what it is, and saved where one likes', async () => {
+  it('is shown after an explanation, and can be saved', async () => {
     await show();
     const key = await screen.findByTestId('recovery-key');
     expect(key.dataset['key']).toMatch(/^kinfolio-key1.{59}$/);
@@ -426,14 +426,14 @@ describe('the recovery key', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('is grouped so that nothing of it is lost', () => {
+  it('is split into groups without losing characters', () => {
     const key = `kinfolio-key1${'qpzry9x8gf2tvdw0s3jn54khce6mua7l'.repeat(2).slice(0, 59)}`;
     expect(grouped(key)[0]).toBe('kinfolio-key1');
     expect(grouped(key).join('')).toBe(key);
     expect(grouped('something else').join('')).toBe('something else');
   });
 
-  it('gets a file name that every disk takes', () => {
+  it('gets a portable file name', () => {
     expect(fileName('Key', 'A/B: "C"\u0007')).toBe('Key A B C.txt');
     expect(fileName('Key', 'x'.repeat(300))).toHaveLength(104);
   });

@@ -55,7 +55,7 @@ function said(given: Ledger, words = english): [Tone, string] {
   return [tone, sentence.replace(/[\u2068\u2069]/g, '')];
 }
 
-describe('the ledger line', () => {
+describe('the status line', () => {
   const behind: Device = { height: 1200, tip: '00' };
   const observer: Device = { role: 'observer' };
   const cases: [string, Ledger, Tone, string][] = [
@@ -174,7 +174,7 @@ describe('the ledger line', () => {
     expect(statusText(given, english, 1201).sentence).toContain('is catching up');
   });
 
-  it('says what to do where something is to be done', () => {
+  it('gives advice if action is needed', () => {
     expect(statusText(ledger([on, on]), english).advice).toBeNull();
     for (const standing of ['healing', 'superseded', 'removed', 'forked'])
       expect(statusText(ledger([on], { standing }), english).advice).toMatch(/.{40}/);
@@ -247,7 +247,7 @@ describe('while the other PC is off', () => {
 });
 
 describe('heights', () => {
-  it('are answered as of five seconds ago, the first one at once', () => {
+  it('are reported with a delay of five seconds, except the first', () => {
     const heights = new Heights();
     const noted: [height: number, at: number, settled: number][] = [
       [10, 0, 10],
@@ -261,7 +261,7 @@ describe('heights', () => {
   });
 });
 
-describe('a ledger at rest', () => {
+describe('detects an idle ledger', () => {
   const cases: [string, Ledger, boolean][] = [
     ['agrees', ledger([on, on]), true],
     ['does not wait for those away', ledger([on, on, { ...off, height: 3 }]), true],

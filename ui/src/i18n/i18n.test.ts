@@ -82,15 +82,15 @@ describe('the catalogues', () => {
   });
 });
 
-describe('what the library says', () => {
+describe('a message of the library', () => {
   const values = (text: string) => (text.match(/\{\w+\}/g) ?? []).sort();
 
-  it('has the same values in every wording', () => {
+  it('has the same parameters in every language', () => {
     for (const [text, wording] of [...Object.entries(libraryMessages), ...Object.entries(reworded)])
       expect(values(wording)).toEqual(values(text));
   });
 
-  it('is said in German and English', async () => {
+  it('exists in German and English', async () => {
     await loadTexts('de');
     const said = { sentence: 'the range {given} runs backwards', values: { given: '{field}' } } as const;
     expect(new Texts(['de']).messages([said], 'x')).toBe(
@@ -117,20 +117,20 @@ describe('texts', () => {
   const english = new Texts(['en-GB']);
   const german = new Texts(['de-DE', 'en']);
 
-  it('come in the first language asked for that there is', () => {
+  it('use the first supported language', () => {
     expect(chooseLanguage(['fr-FR', 'de-AT', 'en'])).toBe('de');
     expect(chooseLanguage(['fr'])).toBe('en');
     expect(chooseLanguage([])).toBe('en');
   });
 
-  it('count', () => {
+  it('have plural forms', () => {
     expect(english.t('app.photos', { count: 1 })).toBe('1 photo');
     expect(english.t('app.photos', { count: 0 })).toBe('0 photos');
     expect(english.t('app.photos', { count: 1204 })).toBe('1,204 photos');
     expect(german.t('app.photos', { count: 1204 })).toBe('1.204 Fotos');
   });
 
-  it('show what a person wrote as they wrote it', () => {
+  it('insert user text unchanged', () => {
     expect(english.t('info.tags.create', { tag: '{count} $& <b>' })).toBe('Create “{count} $& <b>”');
   });
 });

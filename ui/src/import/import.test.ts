@@ -118,7 +118,7 @@ describe('the panel', () => {
     cleanup();
   });
 
-  it('speaks of files that were not read whole once it can name them', async () => {
+  it('mentions partly read files once their names are known', async () => {
     const app = await shown();
     const job = { ...RUNNING_IMPORT, id: 'elsewhere', added: 3, warned_count: 3 };
     app.imports.onEvent({ type: 'import', ...job });
@@ -136,7 +136,7 @@ describe('an import whose card was taken out', () => {
   const text = '/media/CARD is not there any more';
   const note = { text, said: { sentence: text, values: {} } } as unknown as Note;
 
-  it('says so, makes room for others, and can be given up', async () => {
+  it('reports it, lets other imports run, and can be cancelled', async () => {
     const backend = scriptCancellation(scriptedBackend({ photos: 10 }));
     const app = new App(backend);
     render(Root, { app });
@@ -162,7 +162,7 @@ describe('an import whose card was taken out', () => {
     cleanup();
   });
 
-  it('is not given up from a browser, which is told where', async () => {
+  it('cannot be cancelled in a browser, which says where it can', async () => {
     const backend = scriptedBackend({ photos: 10, desktop: false });
     const app = new App(backend);
     render(Root, { app });
@@ -281,7 +281,7 @@ describe('uploading from a browser', () => {
     ]);
   });
 
-  it('waits while nobody answers, and sends all files of an import as one', async () => {
+  it('waits while the backend is unreachable, and sends all files as one import', async () => {
     const backend = scriptedBackend({ desktop: false });
     const { imports } = make(backend);
     backend.upload.mockRejectedValueOnce(UNREACHABLE);

@@ -45,13 +45,13 @@ function job(change: Partial<ImportJob>): ImportJob {
 }
 
 describe('speed', () => {
-  it('is that of the last seconds', () => {
+  it('is measured over the last seconds', () => {
     expect(speed(steady(200, 4, 100))).toBeCloseTo(20);
     const slower = addSample(steady(1000, 10, 5), { at: 14_000, processed: 41 });
     expect(speed(slower)).toBeCloseTo(0.1);
   });
 
-  it('is not guessed from too little', () => {
+  it('is unknown with too few samples', () => {
     expect(speed([])).toBeNull();
     expect(speed(steady(100, 5, 3))).toBeNull();
     expect(secondsLeft(steady(100, 5, 3), 90)).toBeNull();
@@ -93,14 +93,14 @@ describe('several imports', () => {
     expect(share(both ?? job({}))).toBe(0.5);
   });
 
-  it('end with the sadder end', () => {
+  it('end with the worst state', () => {
     expect(combine([job({ state: 'done' }), job({ state: 'failed' })])?.state).toBe('failed');
     expect(combine([job({ state: 'cancelled' }), job({ state: 'done' })])?.state).toBe('cancelled');
     expect(combine([])).toBeNull();
   });
 });
 
-describe('what is told first', () => {
+describe('the first tab of the receipt', () => {
   const cases: [string, Partial<ImportJob>, Tab][] = [
     ['while it runs', { state: 'running', added: 0, rejected_count: 3 }, 'added'],
     ['where photos were added', { state: 'done', added: 1, rejected_count: 3 }, 'added'],

@@ -25,8 +25,8 @@ vi.mock('./atlas', () => ({
 
 const names = (base: Base, zoom: number) => base.at(zoom)?.labels.map(({ name }) => name);
 
-describe('the world behind a map', () => {
-  it('is fetched once, the fine shapes only for a near look', async () => {
+describe('the base map', () => {
+  it('is fetched once, with fine shapes only at high zoom', async () => {
     asked.details = [];
     const base = new Base();
     expect(base.at(2)).toBeNull();
@@ -40,7 +40,7 @@ describe('the world behind a map', () => {
     expect(names(base, 2)).toEqual(['coarse']);
   });
 
-  it('keeps both levels where the one comes while the other is on its way', async () => {
+  it('keeps both levels of detail if their requests overlap', async () => {
     asked.details = [];
     const base = new Base();
     let go = () => {};
@@ -55,7 +55,7 @@ describe('the world behind a map', () => {
     expect(names(base, 9)).toEqual(['fine']);
   });
 
-  it('goes on with the coarse shapes where the fine ones do not come', async () => {
+  it('falls back to coarse shapes if the fine ones fail to load', async () => {
     asked.failing = ['fine'];
     const base = new Base();
     await base.need(9);
@@ -66,7 +66,7 @@ describe('the world behind a map', () => {
     expect(names(base, 9)).toEqual(['fine']);
   });
 
-  it('has towns for a nearer look or a search, read once', async () => {
+  it('loads towns once, for high zoom or a search', async () => {
     asked.towns = 0;
     const base = new Base();
     await base.need(2);
@@ -77,7 +77,7 @@ describe('the world behind a map', () => {
     expect(asked.towns).toBe(1);
   });
 
-  it('reads them again for the next search, and goes on without them', async () => {
+  it('works if towns fail to load, and retries for the next search', async () => {
     asked.failing = ['towns'];
     const base = new Base();
     await base.need(6);

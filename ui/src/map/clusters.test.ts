@@ -10,25 +10,25 @@ const cluster = (id: string, count: number, lat: number, lon: number): Cluster =
   bbox: [lat - 0.1, lon - 0.1, lat + 0.1, lon + 0.1],
 });
 
-describe('groups', () => {
+describe('clusters', () => {
   it('are larger the more photos they have, up to a size', () => {
     const sizes = [1, 10, 100, 1000, 1_000_000].map(sizeOf);
     expect(sizes).toEqual([...sizes].sort((a, b) => a - b));
     expect(sizeOf(1_000_000)).toBe(sizeOf(1_000_000_000));
   });
 
-  it('are one where they would cover each other, with the box of both and each of them', () => {
+  it('merge if they overlap, keeping their bounds and members', () => {
     const [group, ...others] = gathered([cluster('a', 9, 48, 16), cluster('b', 3, 48.5, 16.5)], 4);
     expect(others).toEqual([]);
     expect(group).toMatchObject({ id: 'a', count: 12, bounds: [47.9, 15.9, 48.6, 16.6] });
     expect(group?.parts).toHaveLength(2);
   });
 
-  it('are two again nearer by', () => {
+  it('split at higher zoom', () => {
     expect(gathered([cluster('a', 9, 48, 16), cluster('b', 3, 48.2, 16.2)], 12)).toHaveLength(2);
   });
 
-  it('are one across the date line', () => {
+  it('merge across the date line', () => {
     const [group, ...others] = gathered([cluster('a', 9, 0, 179.8), cluster('b', 3, 0, -179.8)], 4);
     expect(others).toEqual([]);
     expect(group?.bounds.map((degrees) => Number(degrees.toFixed(3)))).toEqual([-0.1, 179.7, 0.1, -179.7]);

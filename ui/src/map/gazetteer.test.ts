@@ -12,7 +12,7 @@ const read = (...lines: string[]) => new Towns(gazetteer(lines.join('\n')).buffe
 const names = (towns: Towns) => Array.from({ length: towns.count }, (_, town) => towns.name(town));
 
 describe('towns in a file', () => {
-  it('come the most important first', () => {
+  it('are sorted by importance', () => {
     const towns = read(
       line('Village', 'PPL', 900),
       line('Town', 'PPL', 90_000),
@@ -23,7 +23,7 @@ describe('towns in a file', () => {
     expect(names(towns)).toEqual(['Capital', 'Town', 'Quarter', 'Village']);
   });
 
-  it('are what they were', () => {
+  it('survive a round trip', () => {
     const towns = read(
       line('Wien', 'PPLC', 1_700_000, 'VIE,Vienna,wei ye na,Вена'),
       line('Weiler', 'PPL', 3, 'W'),
@@ -47,7 +47,7 @@ describe('towns in a file', () => {
     expect(otherNames('Munich', others)).toEqual(['Monaco di Baviera', 'München']);
   });
 
-  it('are written where none covers a more important one', () => {
+  it('are labelled only if they cover no more important town', () => {
     const towns = readTowns();
     for (const zoom of [4, 6, 8]) {
       const seen = names(towns)

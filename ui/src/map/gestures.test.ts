@@ -39,7 +39,7 @@ const near = (at: Point, expected: readonly number[]) =>
   positionAt(viewport.view, at).forEach((value, axis) => expect(value).toBeCloseTo(expected[axis] ?? NaN, 6));
 
 describe('two fingers', () => {
-  it('keep the places that they lie on, whichever of them moves', () => {
+  it('stay on their map positions, whichever moves', () => {
     press(1, { x: 300, y: 300 });
     press(2, { x: 500, y: 300 });
     const [left, right] = [300, 500].map((x) => positionAt(viewport.view, { x, y: 300 }));

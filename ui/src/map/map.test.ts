@@ -117,7 +117,7 @@ describe('the map', () => {
     );
   });
 
-  it('looks nearer with Enter on a cluster, with keys and with buttons', async () => {
+  it('zooms in with Enter on a cluster, with keys and with buttons', async () => {
     await open();
     const zoom = () => app.map.viewport.view.zoom;
     const [first] = await clusters();
@@ -179,14 +179,14 @@ describe('the map', () => {
     expect(toPosition(app.map.viewport.view)[1]).toBeCloseTo(151.21, 2);
   });
 
-  it('opens one place where nothing nearer would show more', async () => {
+  it('opens a cluster that zooming would not split', async () => {
     await open(ONE_SPOT);
     const [first] = await clusters();
     await key('Enter', first as HTMLElement);
     expect(await screen.findByTestId('map-side')).toBeTruthy();
   });
 
-  it('is where it was left, on this device', async () => {
+  it('remembers its view on this device', async () => {
     await open();
     await clusters();
     app.map.viewport.centre([-16.8, 179.9], 7);
@@ -212,7 +212,7 @@ describe('the map', () => {
     expect(searched(backend, sides)).toEqual([true, true]);
   });
 
-  it('follows the library', async () => {
+  it('updates when the library changes', async () => {
     const backend = await open();
     const before = total(await clusters());
     setClusters(backend, [...EUROPE, cluster(5, 42, 20)]);
@@ -221,7 +221,7 @@ describe('the map', () => {
   });
 });
 
-describe('a box', () => {
+describe('an area selection', () => {
   function draw(shift: boolean) {
     const map = screen.getByTestId('map');
     const at = (x: number, y: number) => ({ clientX: x, clientY: y, button: 0, shiftKey: shift });
@@ -249,7 +249,7 @@ describe('a box', () => {
     expect(app.search.text).toBe(side.dataset['query']);
   });
 
-  it('is all that is seen with Enter; Escape wants none after all', async () => {
+  it('selects the visible area with Enter, and is cancelled by Escape', async () => {
     const backend = await open();
     setFound(backend, 10);
     await clusters();
@@ -299,7 +299,7 @@ describe('photos without a place', () => {
     await fireEvent.pointerUp(window, { clientX: 600, clientY: 400 });
   }
 
-  it('are let go on the map, where they then are', async () => {
+  it('get the position where they are dropped', async () => {
     const backend = await open();
     await carry(2);
     expect(await screen.findByTestId('map-dropped')).toBeTruthy();
@@ -311,7 +311,7 @@ describe('photos without a place', () => {
     await waitFor(() => expect(count(screen.getByTestId('map-side-count'))).toBe(UNPLACED - 2));
   });
 
-  it('need not be selected to be carried one by one', async () => {
+  it('can be dragged singly without being selected', async () => {
     const backend = await open();
     await carry(0);
     expect(await screen.findByTestId('map-dropped')).toBeTruthy();
@@ -319,7 +319,7 @@ describe('photos without a place', () => {
     expect(app.selection.count).toBe(0);
   });
 
-  it('stay where they were when that fails, and the pin goes', async () => {
+  it('stay unplaced if the edit fails, and the pin is removed', async () => {
     const backend = await open();
     backend.editMany.mockRejectedValue(DISK_FULL);
     await carry(2);
@@ -328,7 +328,7 @@ describe('photos without a place', () => {
     await waitFor(() => expect(screen.queryByTestId('map-dropped')).toBeNull());
   });
 
-  it('are all there are at first: the map says what to do', async () => {
+  it('get a hint if no photo has a place', async () => {
     await open([]);
     expect((await screen.findByTestId('map-empty')).textContent).toContain('No photos on the map yet');
     expect(await faults()).toEqual([]);
@@ -337,15 +337,15 @@ describe('photos without a place', () => {
     expect(screen.queryByTestId('map-empty')).toBeNull();
   });
 
-  it('can be none', async () => {
+  it('have an empty state', async () => {
     setFound(await open(), 0);
     await fireEvent.click(screen.getByTestId('map-unplaced'));
     expect((await screen.findByTestId('map-side-empty')).textContent).toContain('All photos have a place');
   });
 });
 
-describe('trouble', () => {
-  it('of a library that does not answer is over by itself', async () => {
+describe('error handling', () => {
+  it('recovers automatically from an unreachable backend', async () => {
     const backend = await open();
     const before = total(await clusters());
     backend.unreachable = true;
@@ -357,7 +357,7 @@ describe('trouble', () => {
     await waitFor(async () => expect(total(await clusters())).toBe(before + 1));
   });
 
-  it('of the library itself is said, and tried again', async () => {
+  it('shows an error of the library, with a retry', async () => {
     const backend = await open();
     await clusters();
     backend.map.mockRejectedValue(new BackendError('internal', 'The index is gone.', { status: 500 }));
@@ -369,7 +369,7 @@ describe('trouble', () => {
     await waitFor(() => expect(screen.queryByTestId('map-fault')).toBeNull());
   });
 
-  it('of the photos at the side is said there', async () => {
+  it('shows an error of the side panel there', async () => {
     const backend = await open();
     const [first] = await clusters();
     backend.search.mockRejectedValue(new BackendError('internal', 'The index is gone.', { status: 500 }));

@@ -65,7 +65,7 @@ describe('names of towns', () => {
     placeNames({ countries: [], towns, discs }, seen, letters);
   const named = (found: Name[], text: string) => found.find((name) => name.text === text);
 
-  it('come as one looks nearer', () => {
+  it('appear when zooming in', () => {
     expect(names(at(38, 23.7, 3))).toEqual([]);
     expect(named(names(at(38, 23.7, 6)), 'Athens')).toMatchObject({ dot: true, dy: 0 });
     expect(named(names(at(38, 23.7, 6)), 'Chalkída')).toBeUndefined();
@@ -103,7 +103,7 @@ describe('names of towns', () => {
     }
   });
 
-  it('stand below photos that cover the town, once one is near enough to say that they are there', () => {
+  it('move below photos that cover the town at high zoom', () => {
     const photos = { at: toWorld([48.2, 16.37]), radius: 30 };
     const vienna = named(names(at(48.2, 16, 9), [photos]), 'Vienna');
     expect(vienna).toMatchObject({ dot: false, dx: 0 });

@@ -10,8 +10,8 @@ const ATLAS: Atlas = {
   labels: [{ code: '276', name: 'Ünïty “Land” 🗺', at: { x: 0.5, y: 0.25 }, width: 0.1, area: 0.01 }],
 };
 
-describe('a world in a file', () => {
-  it('is what it was, but for two metres', async () => {
+describe('the packed world', () => {
+  it('survives a round trip to within two metres', async () => {
     const read = await unpack(pack(ATLAS), () => undefined);
     expect(read.labels).toEqual(ATLAS.labels);
     for (const kind of ['land', 'borders', 'lakes', 'rivers'] as const) {
@@ -25,7 +25,7 @@ describe('a world in a file', () => {
     }
   });
 
-  it('is read by and by', async () => {
+  it('is read incrementally', async () => {
     let pauses = 0;
     const read = await unpack(pack(ATLAS), () => {
       pauses += 1;
@@ -35,7 +35,7 @@ describe('a world in a file', () => {
     expect(read.land).toHaveLength(2);
   });
 
-  it('may lie anywhere in what was read', async () => {
+  it('can be read at any buffer offset', async () => {
     const packed = pack(ATLAS);
     const within = new Uint8Array(packed.length + 7);
     within.set(packed, 7);

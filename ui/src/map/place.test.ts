@@ -51,7 +51,7 @@ afterEach(() => {
 const field = () => screen.getByTestId('ask-position') as HTMLInputElement;
 const type = (value: string) => fireEvent.input(field(), { target: { value } });
 
-describe('the question where photos were taken', () => {
+describe('the location dialog', () => {
   it('has a name for every control', async () => {
     await ask((_, index) => index < 2, 2);
     expect(screen.getByText('Where were these 2 photos taken?')).toBeTruthy();
@@ -59,7 +59,7 @@ describe('the question where photos were taken', () => {
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
   });
 
-  it('begins where the one photo was, and takes its position away', async () => {
+  it('starts at the position of a single photo, and can remove it', async () => {
     const { backend, photos } = await ask(({ position }) => Boolean(position));
     const [lat = 0, lon = 0] = photos[0]?.position ?? [];
     await waitFor(() => expect(field().value).toBe(`${lat.toFixed(5)}, ${lon.toFixed(5)}`));
@@ -104,7 +104,7 @@ describe('the question where photos were taken', () => {
     );
   });
 
-  it('takes a position that is typed, and says in words what is none', async () => {
+  it('accepts typed coordinates and explains invalid ones', async () => {
     const { backend, photos } = await ask(({ position }) => !position);
     const go = screen.getByTestId('ask-go') as HTMLButtonElement;
     expect(go.disabled).toBe(true);
@@ -138,7 +138,7 @@ describe('the question where photos were taken', () => {
     expect((screen.getByTestId('ask-go') as HTMLButtonElement).disabled).toBe(false);
   });
 
-  it('is answered by the keyboard alone', async () => {
+  it('works with the keyboard alone', async () => {
     const { backend, photos, dialog } = await ask(({ position }) => !position);
     const map = within(dialog).getByTestId('map');
     map.focus();
@@ -162,7 +162,7 @@ describe('the question where photos were taken', () => {
     await expectSent(backend.editMany, { ids: idsOf(photos) }, { position: expect.any(Array) });
   });
 
-  it('is not answered by the buttons on the map, nor by Enter through one of them', async () => {
+  it('is not submitted by the map buttons, by click or Enter', async () => {
     const { dialog } = await ask(({ position }) => !position);
     await type('48.8584, 2.2945');
     const buttons = [...dialog.querySelectorAll<HTMLButtonElement>('form button')];

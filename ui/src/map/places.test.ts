@@ -17,7 +17,7 @@ const atlas = projected(world, waters);
 
 const find = (typed: string) => placesLike(typed, atlas, townSearch, 7);
 
-describe('places by what is typed', () => {
+describe('place search results', () => {
   const cases: [string, string, string][] = [
     ['Italy', 'Italy', 'Country'],
     ['ital', 'Italy', 'Country'],
@@ -31,13 +31,13 @@ describe('places by what is typed', () => {
   for (const [typed, name, where] of cases)
     it(typed, () => expect(find(typed)[0]).toMatchObject({ name, where }));
 
-  it('are offered as countries, too, before half of the name is there', () => {
+  it('include countries for a short prefix', () => {
     expect(find('par')).toHaveLength(7);
     expect(find('par').at(-1)?.name).toBe('Paraguay');
     expect(find('').concat(find(' , '))).toEqual([]);
   });
 
-  it('are looked at as a whole where they are countries', () => {
+  it('show the whole of a country', () => {
     // From Sicily to the Alps.
     expect(find('italy')[0]?.bounds?.map(Math.round)).toEqual([38, 7, 47, 18]);
     expect(find('chile')[0]?.bounds?.map(Math.round)).toEqual([-54, -76, -18, -67]);

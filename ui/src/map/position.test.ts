@@ -63,9 +63,9 @@ describe('a position that is typed', () => {
     ['48° 1′ 60″ N, 2° E', 'place.fault.minutes'],
   ];
   for (const [text, fault] of wrong)
-    it(`is none: ${text}`, () => expect(parsePosition(text)).toEqual({ fault }));
+    it(`is rejected: ${text}`, () => expect(parsePosition(text)).toEqual({ fault }));
 
-  it('is written as it is read', () => {
+  it('is formatted so that it parses again', () => {
     expect(parsePosition(writePosition([-0.5, 179.123456]))).toEqual({ position: [-0.5, 179.12346] });
   });
 });

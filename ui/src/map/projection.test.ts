@@ -48,7 +48,7 @@ describe('Mercator', () => {
       near([at.x, at.y], [x, y]);
     });
 
-  it('leads back', () => {
+  it('is invertible', () => {
     for (const position of [
       [48.8584, 2.2945],
       [-33.8568, 151.2153],
@@ -71,13 +71,13 @@ describe('a view', () => {
     expect(held({ ...view(0, 0, 5), x: 3.25 }).x).toBeCloseTo(0.25);
   });
 
-  it('follows the hand', () => {
+  it('pans with the pointer', () => {
     const before = view(48, 16, 6);
     const held = positionAt(before, { x: 100, y: 200 });
     near(positionAt(panned(before, 50, -30), { x: 150, y: 170 }), held);
   });
 
-  it('follows the hand over the date line', () => {
+  it('pans across the date line', () => {
     const [, lon] = positionAt(panned(view(0, 179.9, 6), -100, 0), { x: 400, y: 300 });
     expect(lon).toBeLessThan(-175);
   });
@@ -103,7 +103,7 @@ describe('a view', () => {
   });
 });
 
-describe('what is seen', () => {
+describe('the visible area', () => {
   it('is a box', () => {
     const [south, west, north, east] = boundsOf(view(0, 10, 8));
     near([west, east], [10 - (400 / worldSize(8)) * 360, 10 + (400 / worldSize(8)) * 360]);
@@ -160,7 +160,7 @@ describe('places on the screen', () => {
     expect(Math.round((east?.x ?? 0) - (west?.x ?? 0))).toBe(Math.round(worldSize(6) / 360));
   });
 
-  it('are none where they are not seen', () => {
+  it('are omitted outside the view', () => {
     expect(onScreen(view(0, 0, 8), toWorld([0, 40]))).toEqual([]);
     expect(onScreen(view(0, 0, 8), toWorld([60, 0]))).toEqual([]);
     expect(onScreen(view(0, 0, 8), toWorld([0, 0.3]), 50)).toHaveLength(1);

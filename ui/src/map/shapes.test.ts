@@ -64,7 +64,7 @@ describe('lines', () => {
     expect(drawn(cutLines, [line], frame)).toBe('M10,10 L40,10 M40,50 L10,50');
   });
 
-  it('stay within numbers that a canvas can count, however near one looks', () => {
+  it('keep coordinates in the range of a canvas at any zoom', () => {
     const scale = 256 * 2 ** 20;
     const frame = { left: 0.5, right: 0.5 + 1000 / scale, top: 0.25, bottom: 0.25 + 800 / scale, scale };
     const far =

@@ -16,7 +16,7 @@ describe('the letters of a name', () => {
   ];
   for (const [name, letters] of cases) it(name.trim(), () => expect(plain(name)).toBe(letters));
 
-  it('are the same where an e stands for dots', () => {
+  it('match when an umlaut is written with e', () => {
     expect(withoutDots(plain('Lueneburg'))).toBe(plain('Lüneburg'));
   });
 });

@@ -9,7 +9,7 @@ beforeAll(async () => {
   townSearch = await TownSearch.of(readTowns(german), () => undefined);
 });
 
-describe('towns by what is typed', () => {
+describe('town search results', () => {
   const cases: [string, string][] = [
     ['münch', 'München, Germany'],
     ['munch', 'München, Germany'],
@@ -32,7 +32,7 @@ describe('towns by what is typed', () => {
       expect(`${answer?.name}, ${answer?.country}`).toBe(first);
     });
 
-  it('are at most as many as wanted, and none for nothing', () => {
+  it('respect the limit, and are empty for an empty query', () => {
     expect(townSearch.find('s', 5)).toHaveLength(5);
     for (const typed of ['', '  ', ',', 'qqqq', 'paris, qq']) expect(townSearch.find(typed, 5)).toEqual([]);
   });

@@ -106,7 +106,7 @@ describe('the page of albums and tags', () => {
     await waitFor(() => expect(app?.search.found.total).toBe(first?.count));
   });
 
-  it('makes an album and opens it, and opens the one that there is', async () => {
+  it('creates and opens an album, or opens the existing one', async () => {
     const backend = await open({ name: 'albums' });
     await fireEvent.click(await screen.findByTestId('new-album'));
     expect(await faults()).toEqual([]);
@@ -125,7 +125,7 @@ describe('the page of albums and tags', () => {
     expect(made).not.toHaveBeenCalled();
   });
 
-  it('says what is wrong with the name of a tag, and makes none of it', async () => {
+  it('rejects an invalid tag name with a reason', async () => {
     const backend = await open({ name: 'albums' });
     await fireEvent.click(await screen.findByTestId('new-tag'));
     await typeName('boat//engine');
@@ -140,7 +140,7 @@ describe('the page of albums and tags', () => {
     await waitFor(() => expect(line('boat/engine')).toBeTruthy());
   });
 
-  it('makes one of two albums when that is confirmed, and takes it back', async () => {
+  it('merges two albums after confirmation, with undo', async () => {
     const backend = await open({ name: 'albums' });
     const [first, second] = ALBUMS;
     onNext(backend.renameLabel, () => setAlbums(backend, ALBUMS.slice(1)));
@@ -190,7 +190,7 @@ describe('the page of albums and tags', () => {
     await cardOf('From the kitchen');
   });
 
-  it('is found in, with many of them, and has a part of them on the page', async () => {
+  it('filters many labels and renders only some of them', async () => {
     const backend = await open({ name: 'albums' });
     const trips = Array.from({ length: 200 }, (_, number) => `Trip ${number}`);
     setAlbums(backend, ALBUMS, [...trips, '𝄞'.repeat(150)]);
@@ -211,8 +211,8 @@ describe('the page of albums and tags', () => {
   });
 });
 
-describe('looking at many queries', () => {
-  it('asks for four at a time, drops what is not seen any more, and keeps what it knows', async () => {
+describe('previews of many queries', () => {
+  it('are requested four at a time, dropped when hidden, and cached', async () => {
     const backend = scriptedBackend();
     const glances = new QueryPreviews(backend, () => undefined);
     let now = 0;
@@ -269,7 +269,7 @@ describe('the page of one label', () => {
     expect((await screen.findAllByTestId('photo-tile')).length).toBeGreaterThan(0);
   });
 
-  it('says so of one that is gone, and takes what was selected along', async () => {
+  it('reports a removed label and clears the selection', async () => {
     await open({ name: 'album', label: 'Summer 2024' });
     await screen.findAllByTestId('photo-tile');
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);

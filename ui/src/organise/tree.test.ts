@@ -53,7 +53,7 @@ describe('a tag', () => {
     ['a/b/c', ['a', 'a/b'], 'c'],
   ];
   for (const [path, parents, name] of cases) {
-    it(`${path} stands where it stands`, () => {
+    it(`${path} is split into its parts`, () => {
       expect(above(path)).toEqual(parents);
       expect(lastPart(path)).toBe(name);
     });

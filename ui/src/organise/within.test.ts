@@ -55,7 +55,7 @@ it('an edit that changes nothing offers no undo', async () => {
   expect(screen.queryByTestId('notice-action')).toBeNull();
 });
 
-it('an undo after a new order does not take back an older change without a word', async () => {
+it('an undo after reordering does not silently undo an older change', async () => {
   const { backend } = await openAlbum();
   await app.organise.arrange('All', { order: 'name' });
   await app.undo();

@@ -57,7 +57,7 @@ describe('a chip', () => {
     });
   }
 
-  it('of what is left out says so', () => {
+  it('shows that its term is negated', () => {
     const chip = chipOf('-tag:x', english);
     expect(chip.not).toBe(true);
     expect(nameOf(chip, english)).toBe('Tag: not x');

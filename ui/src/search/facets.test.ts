@@ -7,14 +7,14 @@ const counted = [
 ];
 
 describe('the entries of a facet', () => {
-  it('are what was counted', () => {
+  it('show the counted values', () => {
     expect(entriesOf('tag', counted, ['album:garden', 'camera:"x"'])).toEqual([
       { name: 'Garden', count: 12, says: null },
       { name: 'school', count: 4, says: null },
     ]);
   });
 
-  it('begin with what the query says, found or not', () => {
+  it('start with the values in the query, even without matches', () => {
     expect(entriesOf('tag', counted, ['-tag:"sea side"', 'tag:SCHOOL'])).toEqual([
       { name: 'sea side', count: null, says: 'without' },
       { name: 'school', count: 4, says: 'with' },
@@ -22,7 +22,7 @@ describe('the entries of a facet', () => {
     ]);
   });
 
-  it('know years, and leave other times alone', () => {
+  it('recognise years and ignore other dates', () => {
     const years = [{ name: '2019', count: 3 }];
     expect(entriesOf('taken', years, ['taken:>2015', 'taken:2019-07'])).toEqual([
       { name: '2019', count: 3, says: null },

@@ -106,7 +106,7 @@ describe('facets', () => {
     expect(years()).toBeGreaterThan(6);
   });
 
-  it('can be put away', async () => {
+  it('can be hidden', async () => {
     await open();
     await search('dsc');
     const toggle = screen.getByTestId('filters-toggle');
@@ -167,7 +167,7 @@ describe('saved searches', () => {
     await fireEvent.click(screen.getByTestId('save-search-go'));
   }
 
-  it('are not asked about any more once the search is over', async () => {
+  it('are not reloaded after the search has ended', async () => {
     await open();
     await search('tag:garden');
     await fireEvent.click(screen.getByTestId('search-save'));
@@ -240,7 +240,7 @@ describe('saved searches', () => {
     expect(names()).toEqual([]);
   });
 
-  it('of other devices come along', async () => {
+  it('appear when another device saves them', async () => {
     const backend = await open();
     backend.searches.mockResolvedValue([{ name: 'From the kitchen', query: 'is:video' }]);
     backend.emitChange([]);

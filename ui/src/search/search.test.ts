@@ -17,7 +17,7 @@ function make() {
 }
 
 describe('searching as you type', () => {
-  it('asks once for a burst of letters and shows what came back', async () => {
+  it('debounces typing and shows the results', async () => {
     const { backend, search } = make();
     const asked = backend.search.mockClear();
     for (const text of ['n', 'ni', 'nik', 'niko', 'nikon']) search.type(text);
@@ -27,7 +27,7 @@ describe('searching as you type', () => {
     expect(search.found.grid.drawn[0]?.tiles.length).toBeGreaterThan(5);
   });
 
-  it('forgets an answer that came too late', async () => {
+  it('ignores a stale answer', async () => {
     const { backend, search } = make();
     const release = holdNext(backend.search);
     search.text = 'nikon';

@@ -119,7 +119,7 @@ describe('chips', () => {
     expect(box().value).toBe('sea');
   });
 
-  it('come from a whole query that somebody else puts there', async () => {
+  it('are created from a query set from outside', async () => {
     await open();
     app.search.type('in:48,16,49,17 sea');
     await waitFor(() => expect(chips()).toEqual(['in:48,16,49,17']));
@@ -194,7 +194,7 @@ describe('suggestions', () => {
     expect(offered()).toEqual(['tag:xabia']);
   });
 
-  it('are put away by Escape, which then clears', async () => {
+  it('are closed by Escape; a second Escape clears the box', async () => {
     await open();
     await type('ga');
     await waitFor(() => expect(offered()).toContain('tag:garden'));
@@ -229,7 +229,7 @@ describe('suggestions', () => {
 });
 
 describe('recent searches', () => {
-  it('are at most eight, each once, and outlast the window', async () => {
+  it('are limited to eight, unique and persisted', async () => {
     await open();
     for (let year = 2010; year < 2020; year += 1) app.search.recent.add(`taken:${year}`);
     app.search.recent.add('taken:2015');
@@ -239,8 +239,8 @@ describe('recent searches', () => {
   });
 });
 
-describe('what is typed', () => {
-  it('shows what is finished of it until the rest is', async () => {
+describe('typed text', () => {
+  it('searches only the complete terms while one is unfinished', async () => {
     await open();
     await type('tag:garden album:"Summer');
     await waitFor(() => expect(app.search.found.answered).toBe('tag:garden'));
@@ -250,7 +250,7 @@ describe('what is typed', () => {
     expect(box().value).toBe('album:"Summer');
   });
 
-  it('is not called wrong while it is the beginning of a value, until Enter says that it is all', async () => {
+  it('shows no error for a partial value until Enter', async () => {
     const backend = await open();
     const searched = backend.search.mockClear();
     await type('garden has:conf');
@@ -271,7 +271,7 @@ describe('what is typed', () => {
     expect(asked.mock.calls.map(([query]) => query)).toEqual(['dsc']);
   });
 
-  it('leads to the first photo that is found when Enter says that it is all, and not before', async () => {
+  it('moves focus to the first result only on Enter', async () => {
     await open();
     await type('canon');
     await waitFor(() => expect(app.search.found.answered).toBe('canon'));

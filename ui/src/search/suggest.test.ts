@@ -42,7 +42,7 @@ describe('fields', () => {
     expect(fieldOffers('near', english)[0]?.note).toContain('10km');
   });
 
-  it('have the values that there are', () => {
+  it('offer their possible values', () => {
     const of = (field: string, text: string) =>
       valueOffers({ field, text, from: 0, to: 0 }, english).map(({ query }) => query);
     expect(of('has', '')).toContain('has:gps');
@@ -77,20 +77,20 @@ describe('suggestions of the library', () => {
     expect(of('album', 'gre').map(({ query }) => query)).toEqual(['album:"Greece"']);
   });
 
-  it('leave out what stands there already', () => {
+  it('omit terms that are already in the query', () => {
     expect(of('album', 'greece')).toEqual([]);
   });
 });
 
 describe('a search', () => {
-  it('is read in the words of its chips', () => {
+  it('is described by the labels of its chips', () => {
     expect(readable('tag:garden rating:>=4 sea', english)).toBe('garden · 4 stars or more · sea');
     expect(readable('-tag:garden', german)).toBe('nicht garden');
     expect(readable('tag:a OR tag:b', english)).toBe('a OR b');
     expect(readable('red sand', english)).toBe('red sand');
   });
 
-  it('is loosened by each of its parts, as long as something is left', () => {
+  it('is broadened by dropping each term, unless it is the only one', () => {
     expect(partsOf(['tag:x', '-is:video'], 'sea sand')).toEqual([
       { part: 'tag:x', query: '-is:video sea sand' },
       { part: '-is:video', query: 'tag:x sea sand' },

@@ -12,7 +12,7 @@ import {
   written,
 } from './tokens';
 
-describe('a query taken apart', () => {
+describe('a tokenised query', () => {
   const cases: [string, string][] = [
     ['', ''],
     ['beach', 'word'],
@@ -74,7 +74,7 @@ describe('a query taken apart', () => {
     }
   });
 
-  it('says of each part whether something is missing', () => {
+  it('marks incomplete tokens', () => {
     const unfinished = ['tag:', 'tag:"a b', '"a', 'tag:a(b)', 'tag:a"b"'];
     for (const query of unfinished) expect([query, tokenise(query)[0]?.whole]).toEqual([query, false]);
     for (const query of ['tag:x', 'tag:"a b"', '"a"'])
@@ -110,7 +110,7 @@ describe('a whole query in the box', () => {
     });
   }
 
-  it('says the same once it is joined again', () => {
+  it('keeps its meaning when joined again', () => {
     for (const [query] of cases) {
       const { chips, typed } = split(query);
       const again = split(joined(chips, typed));
@@ -149,7 +149,7 @@ describe('a term that is being typed', () => {
   }
 });
 
-describe('what is only begun', () => {
+describe('an unfinished term', () => {
   const cases: [string, string][] = [
     ['sea', 'sea'],
     ['sea ', 'sea '],
@@ -185,7 +185,7 @@ describe('what is only begun', () => {
   }
 });
 
-describe('the same search', () => {
+describe('query normalisation', () => {
   const cases: [string, string][] = [
     ['  tag:x   beach', 'tag:x beach'],
     // A word is complete only if a space follows.
@@ -201,7 +201,7 @@ describe('the same search', () => {
 });
 
 describe('terms', () => {
-  it('are read and written as they are meant', () => {
+  it('are parsed and formatted', () => {
     const cases: [string, ReturnType<typeof termOf>, string][] = [
       ['tag:Holiday', { not: false, field: 'tag', value: 'Holiday' }, 'tag:Holiday'],
       ['-TAG:"a b"', { not: true, field: 'tag', value: 'a b' }, '-tag:"a b"'],
@@ -219,7 +219,7 @@ describe('terms', () => {
     for (const text of ['x', 'tag:', 'tag:x y', '"tag:x"', '(tag:x)']) expect(termOf(text)).toBeNull();
   });
 
-  it('are of the same thing in any spelling', () => {
+  it('are equal regardless of spelling', () => {
     const of = (text: string) => termOf(text) as NonNullable<ReturnType<typeof termOf>>;
     expect(sameThing(of('tag:Garden'), of('-tag:"garden"'))).toBe(true);
     expect(sameThing(of('tag:garden'), of('album:garden'))).toBe(false);
@@ -227,7 +227,7 @@ describe('terms', () => {
 });
 
 describe('words', () => {
-  it('are what a photo can match better or worse', () => {
+  it('make a query rankable', () => {
     for (const query of ['beach', 'tag:x -"a b"', '(is:video OR sea)']) expect(hasWords(query)).toBe(true);
     for (const query of ['', 'tag:x', '-(tag:x OR is:video)']) expect(hasWords(query)).toBe(false);
   });

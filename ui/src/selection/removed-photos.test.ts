@@ -29,10 +29,10 @@ afterEach(() => {
 const tile = (index: number) => screen.getAllByTestId('photo-tile')[index] as HTMLElement;
 const count = () => screen.getByTestId('bulk-count').dataset['count'];
 
-describe('selected photos that another device throws away', () => {
+describe('selected photos that another device trashes', () => {
   const tick = (index: number) => fireEvent.click(screen.getAllByTestId('tile-tick')[index] as HTMLElement);
 
-  it('are no longer selected, and that is said', async () => {
+  it('are deselected, with a notice', async () => {
     const backend = await open();
     await tick(0);
     await tick(1);
@@ -44,7 +44,7 @@ describe('selected photos that another device throws away', () => {
     expect(count()).toBe('1');
   });
 
-  it('are no longer what a question is about', async () => {
+  it('are removed from an open dialog', async () => {
     const backend = await open();
     await tick(0);
     await tick(1);
@@ -58,7 +58,7 @@ describe('selected photos that another device throws away', () => {
     await expectSent(backend.editMany, { ids: [kept] }, { add_albums: ['Our boat'] });
   });
 
-  it('end a question with a word when none of them is left', async () => {
+  it('close the dialog with a notice if none is left', async () => {
     const backend = await open();
     await tick(0);
     await fireEvent.keyDown(document.body, { key: 'd' });
@@ -69,7 +69,7 @@ describe('selected photos that another device throws away', () => {
     expect(screen.getByTestId('notices').textContent).not.toContain('no longer selected');
   });
 
-  it('are nobody else’s doing while they are thrown away from here', async () => {
+  it('are not reported if this device is trashing them', async () => {
     const backend = await open();
     const answer = holdNext(backend.editMany);
     await tick(0);
@@ -86,7 +86,7 @@ describe('selected photos that another device throws away', () => {
     expect(screen.getByTestId('notices').textContent).not.toContain('no longer selected');
   });
 
-  it('are found in the trash where they are many', async () => {
+  it('are looked up in the trash if there are many', async () => {
     const backend = scriptedBackend({ photos: 100 });
     const photos = backend.photos.map(rowOf);
     const grid = new GridState({ dated: true, onWant: () => undefined, load: () => Promise.resolve() });
@@ -105,7 +105,7 @@ describe('selected photos that another device throws away', () => {
     expect(selection.which()).toEqual({ ids: photos.slice(70).map(({ id }) => id) });
   });
 
-  it('are not counted among all', async () => {
+  it('are not counted by Select all', async () => {
     const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     expect(count()).toBe('12');

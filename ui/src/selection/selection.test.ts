@@ -49,7 +49,7 @@ describe('a selection', () => {
     expect(selection.which()).toEqual({ ids: ['p5'] });
   });
 
-  it('takes a day, and gives it back', () => {
+  it('selects and deselects a day', () => {
     const { grid, rows, selection } = gridOf(30);
     const day = grid.photosOn(MONTH, `${MONTH}-27`);
     expect(day.map(({ id }) => id)).toEqual(rows.slice(10, 20).map(({ id }) => id));
@@ -60,7 +60,7 @@ describe('a selection', () => {
     expect(selection.count).toBe(0);
   });
 
-  it('reaches from the last one to another, both ways, and shows so before', async () => {
+  it('extends to a range in both directions, with a preview', async () => {
     const { grid, rows, selection } = gridOf(30);
     selection.toggle(grid, rows.slice(20, 21));
     await selection.previewTo(grid, rows[16] as Row);
@@ -73,7 +73,7 @@ describe('a selection', () => {
     expect(selection.count).toBe(5);
   });
 
-  it('is of everything but for a few', () => {
+  it('can be everything with exceptions', () => {
     const { grid, rows, selection } = gridOf(30);
     selection.selectAll(grid, 'tag:x', 900);
     expect(selection.count).toBe(900);
@@ -86,7 +86,7 @@ describe('a selection', () => {
     expect(selection.which()).toEqual({ query: 'tag:x', except: ['p1'] });
   });
 
-  it('begins again in another grid', () => {
+  it('is reset in another grid', () => {
     const { grid, rows, selection } = gridOf(10);
     const other = gridOf(10).grid;
     selection.toggle(grid, rows.slice(0, 3));
@@ -125,7 +125,7 @@ describe('the labels that photos have', () => {
     return { backend, ids };
   };
 
-  it('are told by the records of a few', async () => {
+  it('come from the records for a few photos', async () => {
     const { backend, ids } = library();
     const subject = { which: { ids }, count: 3, row: null };
     const labels = [
@@ -135,7 +135,7 @@ describe('the labels that photos have', () => {
     expect(await sharedLabelsOf(backend, 'tags', subject)).toEqual({ labels, whole: true });
   });
 
-  it('are told by the facets of a query, less those of the excepted', async () => {
+  it('come from the facets for a query, minus the exceptions', async () => {
     const { backend, ids } = library();
     const which = { query: 'tag:all', except: ids.slice(0, 1) };
     const held = await sharedLabelsOf(backend, 'tags', { which, count: 2, row: null });
@@ -177,8 +177,8 @@ async function reloadFavorites(backend: ScriptedBackend, ids: string[]): Promise
   await waitFor(() => expect(marked()).toHaveLength(ids.length));
 }
 
-describe('the bar of what is selected', () => {
-  it('stands in the header’s place, and Escape puts that back', async () => {
+describe('the selection bar', () => {
+  it('replaces the header until Escape', async () => {
     await open();
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
     expect(count()).toBe('1');
@@ -189,7 +189,7 @@ describe('the bar of what is selected', () => {
     expect(screen.getByTestId('search-input')).toBeTruthy();
   });
 
-  it('is filled by keys: one, its neighbours, all', async () => {
+  it('selects one photo, its neighbours or all by keyboard', async () => {
     await open();
     await fireEvent.keyDown(document.body, { key: 'x' });
     expect(count()).toBe('1');
@@ -267,7 +267,7 @@ describe('the bar of what is selected', () => {
     await expectSent(backend.editMany, { query: '' }, { remove_tags: ['zoo'] });
   });
 
-  it('makes all of them favourites by a key, and by the same key again none', async () => {
+  it('toggles favourites with a key', async () => {
     const backend = await open();
     const press = async () => {
       await fireEvent.keyDown(document.body, { key: 'f' });
@@ -318,7 +318,7 @@ describe('the bar of what is selected', () => {
     expect(await screen.findByTestId('empty-library')).toBeTruthy();
   });
 
-  it('are tagged with what was typed, by the button as by Enter', async () => {
+  it('applies a typed tag with the button or Enter', async () => {
     const backend = await open();
     const id = tile(0).dataset['photoId'] ?? '';
     await fireEvent.keyDown(document.body, { key: 'x' });
@@ -341,7 +341,7 @@ describe('the bar of what is selected', () => {
     expect(count()).toBe('1');
   });
 
-  it('are asked about until it is done: a question that was refused keeps what was typed, and says why', async () => {
+  it('keeps the dialog and its input after a failure, and shows the error', async () => {
     const backend = await open();
     const id = tile(0).dataset['photoId'] ?? '';
     await fireEvent.keyDown(document.body, { key: 'x' });
@@ -358,7 +358,7 @@ describe('the bar of what is selected', () => {
     await expectSent(backend.editMany, { ids: [id] }, { add_tags: ['seaside'] });
   });
 
-  it('are told of a refusal in a notice where the question was closed before it came', async () => {
+  it('shows a failure in a notice if the dialog was already closed', async () => {
     const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'x' });
     await fireEvent.keyDown(document.body, { key: 't' });
@@ -370,7 +370,7 @@ describe('the bar of what is selected', () => {
     await waitFor(() => expect(screen.getByTestId('notices').textContent).toContain('The disk is full.'));
   });
 
-  it('sets the date of one photo from what it says by now', async () => {
+  it('starts the date dialog of one photo with its current date', async () => {
     const backend = await open();
     const id = tile(0).dataset['photoId'] ?? '';
     await fireEvent.click(tile(0), { detail: 1 });
@@ -385,7 +385,7 @@ describe('the bar of what is selected', () => {
 });
 
 describe('a slow library', () => {
-  it('is asked once, however often the key is pressed, and shows at once that it is at work', async () => {
+  it('gets one request for repeated keys, and shows as busy at once', async () => {
     const backend = await open();
     const asked = () => backend.editMany.mock.calls.map(([, change]) => change);
     holdNext(backend.editMany);
@@ -404,7 +404,7 @@ describe('a slow library', () => {
   });
 });
 
-describe('photos that are carried', () => {
+describe('dragged photos', () => {
   /** Drags the first photo to the target and drops it there. */
   async function carryTo(target: () => HTMLElement | Promise<HTMLElement>) {
     const at = { clientX: 100, clientY: 100, button: 0 };
@@ -421,7 +421,7 @@ describe('photos that are carried', () => {
   const named = async (name: string) =>
     (await albums()).find((album) => album.dataset['album'] === name) as HTMLElement;
 
-  it('are let go on an album of the shelf, which offers the last ones first', async () => {
+  it('can be dropped on an album, with recent albums first', async () => {
     const backend = await open();
     const known = [anAlbum('Boat', 9), anAlbum('Summer 2023')];
     backend.albums.list.mockResolvedValue(known);

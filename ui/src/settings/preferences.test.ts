@@ -43,7 +43,7 @@ describe('a preference', () => {
     });
   }
 
-  it('for the dark colours the page, and is remembered until the system decides again', () => {
+  it('for the dark theme is applied, and stored until reset to the system theme', () => {
     const preferences = new Preferences();
     preferences.chooseTheme('dark');
     expect(document.documentElement.dataset['theme']).toBe('dark');
@@ -55,7 +55,7 @@ describe('a preference', () => {
     expect(new Preferences().theme).toBe('system');
   });
 
-  it('for a language begins the page again, once', () => {
+  it('for a language reloads the page once', () => {
     let reloads = 0;
     const preferences = new Preferences(() => (reloads += 1));
     preferences.chooseLanguage('de');
@@ -85,7 +85,7 @@ describe('a field of the household', () => {
       expect(fieldFault(field, known)).toBe(fault));
   }
 
-  it('has its choices one a line', () => {
+  it('has one choice per line', () => {
     expect(choicesOf('  slide \n\nnegative\r\n  ')).toEqual(['slide', 'negative']);
   });
 });

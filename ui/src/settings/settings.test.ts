@@ -37,7 +37,7 @@ async function type(testid: string, value: string): Promise<void> {
 const fieldNames = () => screen.getAllByTestId('own-field').map((one) => one.dataset['field']);
 
 describe('the settings of this device', () => {
-  it('have its name, which the household is told', async () => {
+  it('rename the device', async () => {
     const backend = await open();
     expect(await faults()).toEqual([]);
     const field = screen.getByTestId<HTMLInputElement>('prefs-name');
@@ -63,7 +63,7 @@ describe('the settings of this device', () => {
     expect(changed).not.toHaveBeenCalled();
   });
 
-  it('say that a name waits for other devices, and why one cannot be', async () => {
+  it('report a pending or failed rename', async () => {
     const backend = await open({ devices: 2 });
     backend.changeDevice.mockResolvedValue('pending');
     await type('prefs-name', 'Attic');
@@ -76,7 +76,7 @@ describe('the settings of this device', () => {
     expect((await within(section).findByRole('alert')).textContent).toContain('has this name');
   });
 
-  it('colour the page', async () => {
+  it('change the theme', async () => {
     await open();
     await fireEvent.click(screen.getByTestId('theme-dark'));
     expect(document.documentElement.dataset['theme']).toBe('dark');
@@ -144,7 +144,7 @@ describe("the household's own fields", () => {
     expect(screen.queryByTestId('offered-field')).toBeNull();
   });
 
-  it('that cannot be are told apart in words', async () => {
+  it('show a specific error if they are invalid', async () => {
     const backend = await open();
     backend.fields.mockResolvedValue([BOX]);
     app?.trouble(new BackendError('unreachable', 'gone'));
@@ -161,7 +161,7 @@ describe("the household's own fields", () => {
 });
 
 describe('the rest of the settings', () => {
-  it('leads to the household and the keys, and says whose data it shows', async () => {
+  it('links to the household and the shortcuts, and credits data sources', async () => {
     await open();
     expect(screen.getByTestId('settings-about').textContent).toMatch(/Natural Earth.*GeoNames.*ODbL/s);
     await fireEvent.click(screen.getByTestId('settings-keys'));

@@ -10,7 +10,7 @@ function ledger(change: Partial<Member>, more: Partial<Ledger> = {}): Ledger {
   return aLedger({ members: [aMember(0), aMember(1, change)], ...more });
 }
 
-describe('troubles', () => {
+describe('household problems', () => {
   const cases: [string, Ledger, [string, RegExp][]][] = [
     ['none', ledger({}), []],
     [
@@ -57,11 +57,11 @@ describe('troubles', () => {
   });
 });
 
-describe('news', () => {
+describe('new problems', () => {
   const full = { key: 'full', title: '', body: '' };
   const off = { key: 'clock', title: '', body: '' };
 
-  it('are told once, and again after they were over', () => {
+  it('are reported once, and again if they recur', () => {
     const steps: [(typeof full)[], string[]][] = [
       [[full], ['full']],
       [[full], []],

@@ -55,7 +55,7 @@ describe('the menu', () => {
     ]);
   });
 
-  it('offers the window only before there is a library', () => {
+  it('offers only window commands before there is a library', () => {
     const on = written(english, false).filter((line) => line.startsWith('  ') && !line.endsWith('(off)'));
     expect(on.filter((line) => line !== '  –')).toEqual([
       '  Close window [Ctrl+W]',
@@ -65,7 +65,7 @@ describe('the menu', () => {
     ]);
   });
 
-  it('has a letter of its own for each group', () => {
+  it('has a unique mnemonic for each group', () => {
     for (const language of ['en', 'de']) {
       const letters = menu(new Texts([language]), true).map(({ text }) => /&(.)/.exec(text)?.[1]);
       expect(new Set(letters).size).toBe(4);
@@ -88,7 +88,7 @@ describe('accelerators', () => {
   ];
   for (const [command, key] of cases) it(`of ${command}`, () => expect(acceleratorOf(command)).toBe(key));
 
-  it('are none that writing needs', () => {
+  it('do not conflict with typing', () => {
     const all = KEYMAP.flatMap(({ id }) => acceleratorOf(id) ?? []);
     expect(all.filter((key) => !/^(Ctrl\+.+|F\d+)$/.test(key))).toEqual([]);
   });

@@ -83,7 +83,7 @@ describe('the menu', () => {
     expect(app?.zoom.scale).toBe(before);
   });
 
-  it('is about the text where somebody types', async () => {
+  it('acts on the text while a text field has focus', async () => {
     const { shell } = await open();
     await screen.findAllByTestId('photo-tile');
     const field = screen.getByTestId<HTMLInputElement>('search-input');
@@ -102,7 +102,7 @@ describe('the menu', () => {
     expect(app?.navigation.page.name).toBe('photos');
   });
 
-  it('tells which Kinfolio this is', async () => {
+  it('shows the version', async () => {
     const { shell } = await open({ library: false });
     choose(shell, 'about');
     expect((await screen.findByTestId('about-version')).textContent.trim()).toBe('Version 0.1.0');
@@ -122,14 +122,14 @@ describe('the menu', () => {
 });
 
 describe('the window', () => {
-  it('is called after the household', async () => {
+  it('has the household name as its title', async () => {
     const { shell } = await open({ library: false });
     await expectSent(shell.setTitle, 'Kinfolio');
     await app?.startHousehold('The Millers', 'Study PC');
     await expectSent(shell.setTitle, 'The Millers – Kinfolio');
   });
 
-  it('has its own keys, where somebody types too', async () => {
+  it('handles window shortcuts in text fields too', async () => {
     const { shell } = await open();
     const field = await screen.findByTestId('search-input');
     await fireEvent.keyDown(field, { key: 'F11' });
@@ -138,7 +138,7 @@ describe('the window', () => {
     expect(shell.close).toHaveBeenCalledOnce();
   });
 
-  it('has no menu of a browser, but that of text where there is some', async () => {
+  it('suppresses the context menu except on text', async () => {
     await open();
     const [tile] = await screen.findAllByTestId('photo-tile');
     // `fireEvent` returns false for a prevented event.
@@ -151,7 +151,7 @@ describe('the window', () => {
     expect(await fireEvent.contextMenu(tile as HTMLElement)).toBe(false);
   });
 
-  it('leaves the browser its menu where there is no window', async () => {
+  it('keeps the context menu in a browser', async () => {
     await open({ desktop: false });
     const [tile] = await screen.findAllByTestId('photo-tile');
     expect(await fireEvent.contextMenu(tile as HTMLElement)).toBe(true);
@@ -188,7 +188,7 @@ describe('the window', () => {
 });
 
 describe('the tray', () => {
-  it('says how the household stands', async () => {
+  it('shows the household status', async () => {
     const backend = await open({ devices: 3 });
     await waitFor(() => expect(said(backend)[0]).toBe('All 3 devices are up to date'));
     backend.setStatus({ safety: { photos: 7, safe: 0, one_copy: 7, lost: 0 }, only_here: 7, quorum: false });
@@ -197,7 +197,7 @@ describe('the tray', () => {
     await waitFor(() => expect(said(backend)[0]).toMatch(/7 photos are only on this PC/));
   });
 
-  it('is not there without a tray', async () => {
+  it('is not shown if the system has no tray', async () => {
     const backend = await open({}, { tray: false });
     await screen.findAllByTestId('photo-tile');
     expect(backend.shell.showTray).not.toHaveBeenCalled();
@@ -241,7 +241,7 @@ describe('notifications', () => {
 
   const receipt = ['Import finished', '32 photos added · 5 duplicates · 3 not imported'];
 
-  it('tell of an import that is over, once, while the window is in the background', async () => {
+  it('report a finished import once, while the window is in the background', async () => {
     const backend = await open();
     backend.shell.isFocused.mockResolvedValue(false);
     await imported(backend);
@@ -250,7 +250,7 @@ describe('notifications', () => {
     expect(backend.shell.notify.mock.calls).toEqual([receipt]);
   });
 
-  it('tell nothing that the window shows, and nothing that is switched off', async () => {
+  it('are not sent if the window has focus or they are switched off', async () => {
     const backend = await open({ devices: 2 });
     await imported(backend);
     app?.shell?.setNotices(false);
@@ -261,7 +261,7 @@ describe('notifications', () => {
     expect(backend.shell.notify.mock.calls).toEqual([]);
   });
 
-  it('tell each trouble once, and again when it is back', async () => {
+  it('report each problem once, and again if it recurs', async () => {
     const backend = await open({ devices: 2 });
     const titles = () => backend.shell.notify.mock.calls.map(([title]) => title);
     const full = async (disk_full: boolean) => {
@@ -279,7 +279,7 @@ describe('notifications', () => {
   });
 });
 
-describe('files that were handed over', () => {
+describe('files opened with the app', () => {
   it('are imported once there is a library', async () => {
     const backend = await open({ library: false });
     handOver(backend, ['/home/anna/Pictures']);
@@ -320,7 +320,7 @@ describe('the settings', () => {
 
   const box = (name: string) => screen.getByLabelText<HTMLInputElement>(name);
 
-  it('are carried out', async () => {
+  it('are applied', async () => {
     const backend = await settings();
     await fireEvent.click(box('Open when you log in'));
     await expectSent(backend.shell.changeIntegration, { at_login: true });
@@ -336,7 +336,7 @@ describe('the settings', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('show what is so when a change failed', async () => {
+  it('show the actual state after a failed change', async () => {
     const backend = await settings();
     backend.shell.changeIntegration.mockRejectedValue(
       new BackendError('desktop', '/home/anna/.config/autostart: no space is left'),

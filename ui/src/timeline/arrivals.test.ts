@@ -19,8 +19,8 @@ function open() {
   return { backend, timeline, shown };
 }
 
-describe('photos that arrive while the page asks', () => {
-  it('are shown although the rows on their way are from before', async () => {
+describe('photos added during a request', () => {
+  it('are shown although the requested rows are stale', async () => {
     const { backend, timeline, shown } = open();
     backend.month.mockResolvedValue({ month: '2024-06', height: 0, rows: [rowOf(aPhoto(0))] });
     const release = holdNext(backend.month);
@@ -35,7 +35,7 @@ describe('photos that arrive while the page asks', () => {
     expect(shown()).toBe(6);
   });
 
-  it('are shown although the counts on their way are from before', async () => {
+  it('are shown although the requested counts are stale', async () => {
     const { backend, timeline, shown } = open();
     backend.timeline.mockResolvedValue({ total: 1, height: 0, months: [{ month: '2024-06', count: 1 }] });
     const release = holdNext(backend.timeline);

@@ -49,7 +49,7 @@ describe('a burst in the grid', () => {
     return ids;
   }
 
-  it('is one tile while it is closed, and a photo of it is revealed by that', () => {
+  it('is one tile while closed, which stands for each of its photos', () => {
     const state = grid();
     state.focusOn('p27');
     expect(state.focused).toBe('p24');
@@ -69,7 +69,7 @@ describe('a burst in the grid', () => {
     expect(await walked(state, 'tile')).toEqual(all);
   });
 
-  it('opens where it stood, and closes where it was closed', () => {
+  it('keeps its position when opened and closed', () => {
     const state = grid();
     state.focusOn('p24');
     state.jumpTo(state.virtualTop + 90);
@@ -98,7 +98,7 @@ describe('a burst in the grid', () => {
     expect(tile(state, 'p24')?.stack).toMatchObject({ photos: { length: 10 }, open: false });
   });
 
-  it('takes the keyboard along when it forms around the tile that has it', () => {
+  it('takes focus when it forms around the focused tile', () => {
     const state = grid(month(''));
     state.focusOn('p26');
     state.setRows(MONTH, month());
@@ -162,7 +162,7 @@ describe('a burst on the page', () => {
     expect(shown().filter((id) => photos.includes(id))).toEqual([cover()]);
   });
 
-  it('is opened and closed by its badge, which keeps the keyboard', async () => {
+  it('is toggled by its badge, which keeps focus', async () => {
     badge.focus();
     await fireEvent.click(badge);
     const closing = () => document.querySelector(`[data-burst-of="${photos[0]}"]`);
@@ -173,7 +173,7 @@ describe('a burst on the page', () => {
     await waitFor(() => expect(document.activeElement?.getAttribute('aria-expanded')).toBe('false'));
   });
 
-  it('opens the viewer on its cover, shows all of its photos there, and has the keyboard afterwards', async () => {
+  it('opens the viewer on its cover, shows all its photos, and regains focus', async () => {
     await fireEvent.click(tileOf(cover()));
     const viewer = await screen.findByTestId('viewer');
     expect(viewer.dataset['photoId']).toBe(cover());
@@ -194,7 +194,7 @@ describe('a burst on the page', () => {
     await waitFor(() => expect(document.activeElement).toBe(tileOf(cover())));
   });
 
-  it('is not one among the results of a search', async () => {
+  it('is not stacked in search results', async () => {
     await fireEvent.input(screen.getByTestId('search-input'), { target: { value: 'dsc' } });
     await screen.findByTestId('results');
     await waitFor(() => expect(shown().length).toBeGreaterThan(5));

@@ -111,7 +111,7 @@ describe('stepping', () => {
 });
 
 describe('a page that is left while its tiles are made', () => {
-  it('goes on with them when somebody comes back', async () => {
+  it('resumes rendering on return', async () => {
     const usual = pace.perFrame;
     pace.perFrame = 1;
     try {

@@ -81,7 +81,7 @@ describe('a section', () => {
     }
   });
 
-  it('sets quiet days side by side, each under its own heading', () => {
+  it('puts days with few photos side by side, each under its own heading', () => {
     const { bands } = layoutSection(cells([1, 1, 1], [1.5]), MEASURES);
     expect(bands).toHaveLength(1);
     expect(bands[0]?.days.map((day) => day.day)).toEqual(['2024-06-28', '2024-06-27', '2024-06-26']);
@@ -128,15 +128,15 @@ describe('an estimate', () => {
     });
   }
 
-  it('is nothing for nothing', () => {
+  it('is zero for no photos', () => {
     expect(estimateHeight(0, MEASURES)).toBe(0);
   });
 });
 
-describe('finding', () => {
+describe('layout lookup', () => {
   const layout = layoutSection(cells([3, 80, 1, 1, 40]), MEASURES);
 
-  it('answers exactly the bands that touch a stretch', () => {
+  it('returns exactly the bands that intersect a range', () => {
     for (const [top, bottom] of [
       [0, 10],
       [0, 800],
@@ -149,7 +149,7 @@ describe('finding', () => {
     }
   });
 
-  it('answers the box of each photo and of no other', () => {
+  it('returns the box of each photo, and none for others', () => {
     for (const box of boxes(layout)) expect(boxOf(layout, box.index)).toBe(box);
     expect(boxOf(layout, 125)).toBeNull();
   });

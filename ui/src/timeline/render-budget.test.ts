@@ -26,8 +26,8 @@ function column(ids: string): DrawnSection[] {
 const budget = { top: 200, bottom: 400, more: 3, focused: null };
 const heading = headingOf('m', { day: '2024-05-11', first: 0 });
 
-describe('what is made whole', () => {
-  it('is on the screen first, so many a frame, and all in the end', () => {
+describe('the render budget', () => {
+  it('renders visible tiles first, a limited number per frame, and finally all', () => {
     let building = build(new Set(), column('abcdefgh'), budget);
     expect([...building.whole]).toEqual(['c', 'd', heading]);
     for (let frame = 0; building.unfinished && frame < 9; frame += 1)
@@ -36,12 +36,12 @@ describe('what is made whole', () => {
     expect(build(building.whole, column('abcdefgh'), budget).whole).toBe(building.whole);
   });
 
-  it('stays so while it is drawn, and no longer', () => {
+  it('keeps a tile rendered only while it is drawn', () => {
     const { whole } = build(new Set(['a', 'b', 'x']), column('abc'), { ...budget, more: 0 });
     expect([...whole]).toEqual(['a', 'b']);
   });
 
-  it('is what has the keyboard, whatever the frame has made', () => {
+  it('always renders the focused tile', () => {
     const { whole, unfinished } = build(new Set(), column('abc'), { ...budget, more: 0, focused: 'b' });
     expect([...whole]).toEqual(['b']);
     expect(unfinished).toBe(true);

@@ -95,7 +95,7 @@ describe('settling', () => {
     check({ base: 9_000_000, top: 300 }, false, 'moves'));
   it('moves before the lower edge does', () =>
     check({ base: 9_000_000, top: SPACE_MAX - 900 }, false, 'moves'));
-  it('waits for stillness while the edge is only near', () => {
+  it('waits for scrolling to stop if the edge is only near', () => {
     check({ base: 9_000_000, top: 3000 }, false, 'stays');
     check({ base: 9_000_000, top: 3000 }, true, 'moves');
   });

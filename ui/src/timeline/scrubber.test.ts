@@ -8,7 +8,7 @@ const track = new Track([
   { month: '2019-07', count: 100 },
 ]);
 
-describe('a track', () => {
+describe('the scrubber track', () => {
   it('gives months room in proportion to their photos', () => {
     expect([0, 1, 2, 3].map((section) => track.fraction({ section, within: 0 }))).toEqual([
       0, 0.05, 0.2, 0.5,
@@ -33,7 +33,7 @@ describe('a track', () => {
     }
   });
 
-  it('takes positions beyond its ends for the ends', () => {
+  it('clamps positions beyond its ends', () => {
     expect(track.spot(-3)).toEqual({ section: 0, within: 0 });
     expect(track.spot(7)).toEqual({ section: 3, within: 1 });
   });

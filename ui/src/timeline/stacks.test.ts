@@ -53,7 +53,7 @@ describe('the tiles of a month', () => {
     it(name, () => expect(written(words, ...opened)).toBe(expected));
   }
 
-  it('of nothing are none', () => {
+  it('are empty for an empty month', () => {
     expect(stack([], new Set()).shown).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ describe('opened bursts', () => {
   const still = (opened: string[], before: string | null, after: string) =>
     [...stillOpen(new Set(opened), before === null ? null : rows(before), rows(after))].sort();
 
-  it('are opened and closed by the same move', () => {
+  it('are toggled', () => {
     const opened = toggled(new Set(), 'a');
     expect([...opened]).toEqual(['a']);
     expect([...toggled(opened, 'a')]).toEqual([]);

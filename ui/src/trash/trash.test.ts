@@ -34,14 +34,14 @@ const ALL = { query: 'is:trashed' };
 const LAST_COPY = new BackendError('last_copy', 'some have no other good copy', { status: 409 });
 
 describe('the trash', () => {
-  it('says what it is while it is empty', async () => {
+  it('has an empty state', async () => {
     await open(0);
     expect((await screen.findByTestId('trash-empty')).textContent).toContain('appear here');
     expect(screen.queryByTestId('trash-purge-all')).toBeNull();
     expect(await faults()).toEqual([]);
   });
 
-  it('gives all back at once, and takes that back', async () => {
+  it('restores all photos, with undo', async () => {
     const [backend] = await open(5);
     expect(screen.getByTestId('trash-note').textContent).toBe('5 photos');
     expect(await faults()).toEqual([]);
@@ -53,14 +53,14 @@ describe('the trash', () => {
     await expectSent(backend.undo);
   });
 
-  it('gives selected ones back', async () => {
+  it('restores selected photos', async () => {
     const [backend, ids] = await open(5);
     await fireEvent.click(screen.getAllByTestId('tile-tick')[1] as HTMLElement);
     await fireEvent.click(await screen.findByTestId('bulk-restore'));
     await expectSent(backend.editMany, { ids: ids.slice(1, 2) }, { trash: false });
   });
 
-  it('asks about deleting for good what is opened or selected there and deleted again', async () => {
+  it('offers permanent deletion when an open or selected photo is deleted again', async () => {
     const [backend] = await open(3);
     const tile = screen.getAllByTestId('photo-tile')[0] as HTMLElement;
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
@@ -78,7 +78,7 @@ describe('the trash', () => {
   });
 });
 
-describe('deleting for good', () => {
+describe('permanent deletion', () => {
   it('is done once it was confirmed where there are other copies', async () => {
     const [backend, ids] = await open(4, { devices: 3 });
     const safe = ids.slice(1);
@@ -92,7 +92,7 @@ describe('deleting for good', () => {
     expect(screen.getByTestId('notices').textContent).toContain(`Deleted ${safe.length} originals`);
   });
 
-  it('speaks of a bucket where there is one', async () => {
+  it('mentions the backup if there is one', async () => {
     const [backend] = await open(2);
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     expect((await screen.findByTestId('ask-purge')).textContent).not.toContain('backup');
@@ -102,7 +102,7 @@ describe('deleting for good', () => {
     await waitFor(() => expect(screen.getByTestId('ask-purge').textContent).toContain('in the backup'));
   });
 
-  it('names the devices that are out of reach and may know better', async () => {
+  it('names offline devices', async () => {
     const [backend] = await open(2, { devices: 3 });
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await screen.findByTestId('ask-purge');
@@ -116,7 +116,7 @@ describe('deleting for good', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('shows of which photos the last copy would go, and wants a word about these', async () => {
+  it('lists the photos that would lose their last copy, and requires consent', async () => {
     const [backend, ids] = await open(5, { devices: 3 });
     const last = ids.slice(0, 2);
     backend.setPhotos(ids.slice(2), { replicas: copiesOn(0, 1) });
@@ -161,7 +161,7 @@ describe('deleting for good', () => {
     expect(screen.getByTestId('purge-go')).toHaveProperty('disabled', true);
   });
 
-  it('says why it did not happen', async () => {
+  it('shows the error if it fails', async () => {
     const [backend] = await open(2);
     backend.purge.mockRejectedValue(DISK_FULL);
     await fireEvent.click(screen.getByTestId('trash-purge-all'));

@@ -7,7 +7,7 @@ const english = new Texts(['en-GB']);
 const german = new Texts(['de-DE']);
 
 describe('exposure', () => {
-  it('names what is known, in the order of the dial', () => {
+  it('lists the known values in order', () => {
     const photo = aPhoto(0);
     photo.exposure = { iso: 12800, f_number: 2.8, exposure_time_s: 1 / 250, focal_length_mm: 35 };
     expect(exposure(photo, english)).toBe('1/250 s · f/2.8 · ISO 12800 · 35 mm');
@@ -33,7 +33,7 @@ describe('exposure', () => {
 });
 
 describe('pixels', () => {
-  it('are told as megapixels, too, where there are enough of them', () => {
+  it('are also shown as megapixels for large images', () => {
     const told = (width: number, height: number, words = english) => pixels({ width, height }, words);
     expect(told(4000, 3000)).toBe('4000 × 3000 · 12 MP');
     expect(told(1600, 1000, german)).toBe('1600 × 1000 · 1,6 MP');
@@ -59,7 +59,7 @@ describe('offsets', () => {
 });
 
 describe('types', () => {
-  it('are called as people call them', () => {
+  it('have their common names', () => {
     expect(typeName('image/jpeg', 'a.jpg')).toBe('JPEG');
     expect(typeName('application/pdf', 'Letter 7.pdf')).toBe('PDF');
     expect(typeName('image/x-nikon-nef', 'DSC.NEF')).toBe('NEF');
@@ -69,7 +69,7 @@ describe('types', () => {
 });
 
 describe('numbers', () => {
-  it('are taken with a comma for the point, and else as they are', () => {
+  it('accept a decimal comma', () => {
     const typed = ['12,50', ' 3 ', '-0,5', '1,234,567', 'much', '1.5', ''];
     expect(typed.map(numberOf)).toEqual(['12.50', '3', '-0.5', '1,234,567', 'much', '1.5', '']);
   });

@@ -26,7 +26,7 @@ describe('an original', () => {
 
   const here = () => deviceId(0);
 
-  it('of this device is left to the page, and is spoken of once it takes long', async () => {
+  it('on this device is loaded by URL, with an indicator if it is slow', async () => {
     photo.replicas = [{ device: here(), verified_at: null }];
     original.want(photo, here());
     expect(original.state).toEqual({ is: 'loading', url: backend.originalUrl(photo.id), slow: false });
@@ -59,7 +59,7 @@ describe('an original', () => {
     expect(original.state).toMatchObject({ is: 'shown', url: backend.pictureUrl(photo.id) });
   });
 
-  it('is given up when the viewer is closed, and its bytes with it', async () => {
+  it('is cancelled and freed when the viewer closes', async () => {
     backend.original.mockImplementationOnce(
       (_id, signal) => new Promise((_, reject) => (signal.onabort = () => reject(signal.reason))),
     );
@@ -80,7 +80,7 @@ describe('an original', () => {
     expect(revoked).toHaveBeenCalledExactlyOnceWith(state.is === 'loading' && state.url);
   });
 
-  it('that nobody within reach holds says so, and comes when somebody is', async () => {
+  it('is reported as unreachable, and loads when a device returns', async () => {
     backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
     original.want(photo, here());
     await vi.advanceTimersByTimeAsync(0);
@@ -94,7 +94,7 @@ describe('an original', () => {
     expect(original.state.is).toBe('loading');
   });
 
-  it('that the page could not load is asked for, to learn why', async () => {
+  it('is requested to find the cause if the image fails to load', async () => {
     photo.replicas = [{ device: here(), verified_at: null }];
     backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
     original.want(photo, here());
@@ -112,7 +112,7 @@ describe('an original', () => {
     expect(original.state.is).toBe('failed');
   });
 
-  it('too large to be held is left to the page wherever it is', () => {
+  it('is loaded by URL if it is too large for memory', () => {
     original.want({ ...photo, size: 300_000_000 }, here());
     expect(original.state).toMatchObject({ is: 'loading', url: backend.originalUrl(photo.id) });
   });

@@ -5,7 +5,7 @@ import { aLedger, aMember, aPhoto } from '../testing/fixtures';
 import { originalFault, sourceNames } from './facts';
 import { holders, nameOf, withinReach } from './replicas';
 
-describe('who holds an original', () => {
+describe('the holders of an original', () => {
   const english = new Texts(['en-GB']);
   let ledger: Ledger;
   let photo: Photo;
@@ -21,13 +21,13 @@ describe('who holds an original', () => {
     photo = aPhoto(0);
   });
 
-  it('is this device first, the others by name, the bucket last', () => {
+  it('are sorted: this device, the others by name, the bucket', () => {
     heldBy('bucket', id(1), 'f'.repeat(32), id(2), id(0));
     const names = holders(photo.replicas, ledger).map(({ name, is }) => name ?? is);
     expect(names).toEqual(['Study PC', 'Attic server', 'ffffffff', 'Kitchen laptop', 'bucket']);
   });
 
-  it('can give it if it is here, within reach, or the bucket', () => {
+  it('are available if local, reachable or the bucket', () => {
     const cases: [string[], boolean][] = [
       [[id(0)], true],
       [[id(1)], false],
@@ -42,7 +42,7 @@ describe('who holds an original', () => {
     }
   });
 
-  it('is named, those within reach first', () => {
+  it('are named, reachable ones first', () => {
     heldBy(id(0), id(1), id(2), 'bucket');
     const plain = (names: string[]) => names.map((name) => name.replace(/[\u2068\u2069]/g, ''));
     expect(plain(sourceNames(photo, ledger, false, english))).toEqual([
@@ -53,7 +53,7 @@ describe('who holds an original', () => {
     expect(plain(sourceNames(photo, ledger, true, english))).toEqual(['Attic server', 'the backup']);
   });
 
-  it('is told where it is out of reach', () => {
+  it('are named if the original is unreachable', () => {
     const told = (code: string) =>
       originalFault({ code, reason: 'the disk is gone' }, photo, ledger, english, now).replace(
         /[\u2068\u2069]/g,
@@ -74,7 +74,7 @@ describe('who holds an original', () => {
     expect(told('internal')).toBe('The original could not be loaded: the disk is gone');
   });
 
-  it('is the beginning of an id where nobody knows the name', () => {
+  it('are shown by an id prefix if the name is unknown', () => {
     expect([nameOf(id(1), ledger), nameOf('ab'.repeat(16), null)]).toEqual(['Kitchen laptop', 'abababab']);
   });
 });

@@ -28,7 +28,7 @@ const openId = () => screen.getByTestId('viewer').dataset['photoId'] ?? '';
 const key = (name: string) => fireEvent.keyDown(document.body, { key: name });
 
 describe('the slideshow', () => {
-  it('is begun and ended by keys, and leaves open what it came to', async () => {
+  it('starts and stops by keyboard, and leaves its last photo open', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
     const first = openId();
@@ -68,7 +68,7 @@ describe('the slideshow', () => {
     expect(await screen.findByText('This photo could not be displayed.')).toBeTruthy();
   });
 
-  it('takes the notices along onto the full screen', async () => {
+  it('shows notices in full screen', async () => {
     const full = vi.fn(function (this: Element) {
       return Promise.resolve();
     });

@@ -51,7 +51,7 @@ describe('a slideshow', () => {
     expect(show.row.id).toBe('b');
   });
 
-  it('knows the next one ahead, for its picture to be fetched', async () => {
+  it('exposes the next photo for preloading', async () => {
     await begin();
     expect(show.next?.id).toBe('b');
     await show.step(1);
@@ -59,7 +59,7 @@ describe('a slideshow', () => {
     expect([show.row.id, show.next?.id]).toEqual(['b', 'clip']);
   });
 
-  it('begins again after the last one, and the other way round', async () => {
+  it('wraps around in both directions', async () => {
     await begin(rows[3]);
     await show.step(1);
     expect(show.row.id).toBe('a');
@@ -68,7 +68,7 @@ describe('a slideshow', () => {
     expect(show.row.id).toBe('clip');
   });
 
-  it('begins with the first thing there is to see', async () => {
+  it('starts with the first displayable item', async () => {
     await begin(rows[1]);
     expect(show.row.id).toBe('b');
   });
@@ -114,7 +114,7 @@ describe('a slideshow', () => {
     expect(show.pace).toBe(3);
   });
 
-  it('hides its controls after stillness', async () => {
+  it('hides its controls when idle', async () => {
     await begin();
     await vi.advanceTimersByTimeAsync(1999);
     expect(show.still).toBe(false);

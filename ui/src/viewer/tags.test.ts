@@ -8,7 +8,7 @@ import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { DISK_FULL } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
-describe('offers', () => {
+describe('tag suggestions', () => {
   const known = ['greece', 'holiday', 'holiday/greece', 'green garden'].map((name, index) => ({
     name,
     count: index,
@@ -86,7 +86,7 @@ describe('tags in the viewer', () => {
     expect(chips()).not.toContain('mistake');
   });
 
-  it('go back when the library refuses, and say why', async () => {
+  it('are reverted with an error if the edit fails', async () => {
     backend.edit.mockRejectedValue(DISK_FULL);
     const before = chips();
     await fireEvent.keyDown(await type('lost'), { key: 'Enter' });
@@ -118,7 +118,7 @@ describe('tags in the viewer', () => {
     await waitFor(() => expect(caption.value).toBe(''));
   });
 
-  it('save a caption that was left while nobody answered, once somebody does', async () => {
+  it('save a caption once the backend is reachable again', async () => {
     const caption = screen.getByTestId<HTMLTextAreaElement>('caption-input');
     await fireEvent.focus(caption);
     await fireEvent.input(caption, { target: { value: 'On the way back' } });

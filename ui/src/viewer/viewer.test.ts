@@ -66,7 +66,7 @@ describe('keys in the viewer', () => {
     expect(pressed('viewer-favorite')).toBe('false');
   });
 
-  it('go back with a reason when the library refuses, with the panel and without', async () => {
+  it('revert and show the error if the edit fails, with and without the panel', async () => {
     await open();
     await shown();
     backend.edit.mockRejectedValue(DISK_FULL);
@@ -82,7 +82,7 @@ describe('keys in the viewer', () => {
     expect(pressed('viewer-favorite')).toBe('false');
   });
 
-  it('ask what has to be asked, and are the dialog’s meanwhile', async () => {
+  it('open dialogs, which then receive the keys', async () => {
     await open();
     await shown();
     await key('a');
@@ -96,7 +96,7 @@ describe('keys in the viewer', () => {
     expect(await screen.findByTestId('ask-date')).toBeTruthy();
   });
 
-  it('lead to the tag box, with the panel if it is away', async () => {
+  it('focus the tag box, opening the panel if needed', async () => {
     await open();
     await key('i');
     expect(screen.queryByTestId('info-panel')).toBeNull();
@@ -108,7 +108,7 @@ describe('keys in the viewer', () => {
     expect(document.activeElement).toBe(screen.getByTestId('viewer'));
   });
 
-  it('lead to the tag box of a photo that is still on its way', async () => {
+  it('focus the tag box of a photo that is still loading', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
     const arrive = holdNext(backend.photo);
@@ -120,7 +120,7 @@ describe('keys in the viewer', () => {
     await waitFor(() => expect(document.activeElement).toBe(screen.getByTestId('tag-input')));
   });
 
-  it('show the keyboard map, which keeps the Tab key to itself', async () => {
+  it('show the list of shortcuts, which traps Tab', async () => {
     await open();
     const tab = () => fireEvent.keyDown(document.body, { key: 'Tab', shiftKey: true });
     expect(await tab()).toBe(false);
@@ -143,7 +143,7 @@ describe('keys in the viewer', () => {
 });
 
 describe('a photo in the trash', () => {
-  it('is restored where others are thrown away, and goes for good when that is agreed to', async () => {
+  it('can be restored, or deleted permanently after confirmation', async () => {
     await open();
     backend.setPhotos([openId()], { trashed: true });
     const id = openId();
@@ -177,7 +177,7 @@ describe('the information panel', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('rates by its stars, and takes the rating away by the star that it is', async () => {
+  it('sets the rating by a star, and clears it by the same star', async () => {
     await open();
     await shown();
     afterEdit({ rating: 3 });
@@ -218,7 +218,7 @@ describe('the information panel', () => {
     expect(await screen.findByTestId('ask-day')).toHaveProperty('value', '2001-02-03');
   });
 
-  it('edits the household’s own fields, and says at the field what was wrong', async () => {
+  it('edits custom fields and shows errors beside them', async () => {
     await open({}, {}, () => backend.fields.mockResolvedValue([{ name: 'Price', type: 'number' }]));
     await shown();
     const field = await screen.findByTestId<HTMLInputElement>('own-field');
@@ -254,7 +254,7 @@ describe('the information panel', () => {
   });
 });
 
-describe('where it is', () => {
+describe('the list of copies', () => {
   it('names who holds the original and when that was seen, this device first', async () => {
     await open();
     await shown();
@@ -264,14 +264,14 @@ describe('where it is', () => {
     expect(screen.getByTestId('where-added').textContent).toMatch(/Added by .* on June 1, 2024/s);
   });
 
-  it('says that it comes here, and that there is but one copy', async () => {
+  it('says that the original is downloaded on demand and has only one copy', async () => {
     await open({}, { replicas: [{ device: deviceId(1), verified_at: null }] });
     expect((await screen.findByTestId('where-away')).textContent).toMatch(/Study PC.*Downloaded when/s);
     expect(screen.getByTestId('where-copy').textContent).toMatch(/Kitchen laptop.*not checked yet/s);
     expect(screen.getByTestId('where-lone').textContent).toMatch(/only one copy/);
   });
 
-  it('promises nothing of an original that nobody has any more', async () => {
+  it('does not promise to fetch a lost original', async () => {
     await open({}, { replicas: [] });
     expect((await screen.findByTestId('where-lone')).textContent).toMatch(/missing on all devices.*Import/s);
     expect(screen.queryByTestId('where-away')).toBeNull();
@@ -279,7 +279,7 @@ describe('where it is', () => {
 });
 
 describe('an original on another device', () => {
-  it('is told on the stage when it is out of reach, and comes when the device is back', async () => {
+  it('is reported as unreachable, and loads when the device returns', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
     backend.setPhotos([photoId(1)], { replicas: copiesOn(1) });
@@ -303,8 +303,8 @@ describe('an original on another device', () => {
   });
 });
 
-describe('trouble in the viewer', () => {
-  it('of a photo that went into the trash meanwhile is said, with the way back', async () => {
+describe('error handling in the viewer', () => {
+  it('reports a photo that was trashed meanwhile, and offers to restore it', async () => {
     await open();
     await shown();
     const id = openId();
@@ -316,7 +316,7 @@ describe('trouble in the viewer', () => {
     await expectTrash(id, false);
   });
 
-  it('of a photo that was deleted for good meanwhile is said, without a way back', async () => {
+  it('reports a photo that was permanently deleted meanwhile', async () => {
     await open();
     await shown();
     const id = openId();
@@ -336,7 +336,7 @@ describe('trouble in the viewer', () => {
     expect(await faults()).toEqual([]);
   });
 
-  it('of a photo that the library does not know is said, and over when it does', async () => {
+  it('reports an unknown photo until the library has it', async () => {
     await open();
     backend.photo.mockRejectedValue(new BackendError('photo_unknown', 'No such photo.', { status: 404 }));
     await app.viewer.record?.load();
@@ -346,7 +346,7 @@ describe('trouble in the viewer', () => {
     await waitFor(() => expect(screen.queryByTestId('viewer-gone')).toBeNull());
   });
 
-  it('of a backend that went away is over by itself', async () => {
+  it('recovers automatically from an unreachable backend', async () => {
     await open();
     await shown();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
@@ -361,7 +361,7 @@ describe('trouble in the viewer', () => {
     expect(screen.queryByTestId('offline-banner')).toBeNull();
   });
 
-  it('of an answer that fails is tried again by a button', async () => {
+  it('offers to retry a failed request', async () => {
     await open();
     await waitFor(() => expect(app.viewer.next).not.toBeNull());
     backend.photo.mockRejectedValue(new BackendError('internal', 'It broke.', { status: 500 }));
@@ -372,7 +372,7 @@ describe('trouble in the viewer', () => {
     await shown();
   });
 
-  it('of a video that cannot be played is said, with its original to save', async () => {
+  it('reports an unplayable video and offers its original', async () => {
     await open({ desktop: false }, VIDEO);
     await fireEvent.error(await screen.findByTestId('viewer-video'));
     await waitFor(() => expect(source()).toContain('/converted'));
@@ -388,7 +388,7 @@ describe('trouble in the viewer', () => {
     await waitFor(() => expect(screen.getByTestId('notices').textContent).toMatch(/Kitchen laptop.*offline/));
   });
 
-  it('of a video without a preview does not keep it from playing', async () => {
+  it('plays a video that has no preview', async () => {
     let arrive: (() => void) | undefined;
     await open({}, VIDEO, () => (arrive = holdNext(backend.photo)));
     await fireEvent.error(screen.getByTestId('viewer-image'));
@@ -398,7 +398,7 @@ describe('trouble in the viewer', () => {
     expect(video.getAttribute('src')).toBe(`http://127.0.0.1:1/${openId()}`);
   });
 
-  it('of the address for a video is told, and over when there is one', async () => {
+  it('reports a failure to get a video URL, and recovers', async () => {
     await open({}, VIDEO);
     backend.native.openVideo.mockRejectedValueOnce(
       new BackendError('desktop', 'No port is free.', { status: 500 }),
@@ -409,7 +409,7 @@ describe('trouble in the viewer', () => {
     expect(await screen.findByTestId('viewer-video')).toBeTruthy();
   });
 
-  it('of a video out of reach is over when its device is back', async () => {
+  it('plays an unreachable video when its device returns', async () => {
     await open({ desktop: false }, VIDEO);
     await screen.findByTestId('viewer-video');
     backend.setPhotos([openId()], { replicas: copiesOn(1, 2) });
@@ -425,7 +425,7 @@ describe('trouble in the viewer', () => {
 });
 
 describe('a video in the window', () => {
-  it('has an address from when it is played until it is closed', async () => {
+  it('keeps its URL from playback until it is closed', async () => {
     await open({}, VIDEO);
     const play = await screen.findByTestId('video-play');
     expect(await faults()).toEqual([]);
@@ -438,7 +438,7 @@ describe('a video in the window', () => {
     await expectSent(backend.native.closeVideo, 1);
   });
 
-  it('that is closed before its address is open leaves none', async () => {
+  it('releases a URL that arrives after it was closed', async () => {
     await open({}, VIDEO);
     const play = await screen.findByTestId('video-play');
     const answer = holdNext(backend.native.openVideo);

@@ -9,12 +9,12 @@ describe('fitting', () => {
     expect(fit({ width: 2000, height: 4000 }, STAGE, 1)).toEqual({ width: 400, height: 800 });
   });
 
-  it('never blows a small picture up', () => {
+  it('never enlarges a small picture', () => {
     expect(fit({ width: 300, height: 200 }, STAGE, 1)).toEqual({ width: 300, height: 200 });
     expect(fit({ width: 300, height: 200 }, STAGE, 2)).toEqual({ width: 150, height: 100 });
   });
 
-  it('makes nothing of a picture without size', () => {
+  it('gives zero size for a picture without dimensions', () => {
     expect(fit({ width: 0, height: 0 }, STAGE, 1)).toEqual({ width: 0, height: 0 });
   });
 });
