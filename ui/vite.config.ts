@@ -115,10 +115,11 @@ export default defineConfig({
   test: {
     environment: 'jsdom',
     maxWorkers: '100%',
-    // Ten times what the slowest test takes on an idle machine: busy ones are slow, not wrong.
-    testTimeout: 60_000,
+    // These only end a test that hangs. Waits are limited on the fake clock.
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
     pool: 'threads',
-    setupFiles: ['src/testing/isolation.ts', 'src/test-setup.ts'],
+    setupFiles: ['src/testing/isolation.ts', 'src/testing/clock.ts', 'src/test-setup.ts'],
     sequence: { setupFiles: 'list' },
     projects: [
       {

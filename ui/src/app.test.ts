@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from './app.svelte';
 import { BackendError } from './backend/backend';
 import type { NativeDrop } from './backend/types';
 import { Root } from './test-app';
+import { faults as faultsIn } from './testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from './testing/backend';
 import { anAlbum, aPage, aPhoto, badQuery, FINISHED_IMPORT, photoId, somePhotos } from './testing/fixtures';
 import { expectSent, onNext } from './testing/requests';
@@ -26,16 +26,8 @@ afterEach(() => {
   cleanup();
 });
 
-/** jsdom does not render, so colour contrast is not checked here. */
-async function faults(): Promise<string[]> {
-  const rules = {
-    'color-contrast': { enabled: false },
-    // Off by default. Voice control needs the visible text of a control in its accessible name.
-    'label-content-name-mismatch': { enabled: true },
-  };
-  const { violations } = await axe.run(document.body, { rules });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
+// This rule is off by default. Voice control needs the visible text of a control in its accessible name.
+const faults = () => faultsIn(document.body, { 'label-content-name-mismatch': { enabled: true } });
 
 describe('a slow library', () => {
   it('shows the progress of opening', async () => {

@@ -1,14 +1,11 @@
 /** Stubs for jsdom: a fixed window of 1200 × 800, and no scrolling into view. */
-import { configure } from '@testing-library/svelte';
 import { loadTexts } from './i18n/i18n';
+import { runTimersUntil } from './testing/timers';
 import { delays } from './timeline/on-this-day.svelte';
 import { pace } from './timeline/render-budget';
 import { sawThumbnail } from './timeline/marks';
 
 await Promise.all([loadTexts('en'), loadTexts('de')]);
-
-// Loaded test machines are slow.
-configure({ asyncUtilTimeout: 15_000 });
 
 class FixedResizeObserver implements ResizeObserver {
   observe(): void {}
@@ -80,12 +77,13 @@ URL.revokeObjectURL = () => undefined;
 
 // jsdom's blobs have no `arrayBuffer`.
 Blob.prototype.arrayBuffer = function () {
-  return new Promise((done, failed) => {
+  const read = new Promise<ArrayBuffer>((done, failed) => {
     const reader = new FileReader();
     reader.onload = () => done(reader.result as ArrayBuffer);
     reader.onerror = () => failed(reader.error);
     reader.readAsArrayBuffer(this);
   });
+  return runTimersUntil(read);
 };
 Blob.prototype.text = async function () {
   return new TextDecoder().decode(await this.arrayBuffer());

@@ -10,7 +10,6 @@ describe('cached answers', () => {
         throw error;
       },
     );
-    vi.useFakeTimers();
     for (const change of [() => asked.touch('a'), () => asked.touchWhere(() => false)]) {
       asked.want('a');
       change();

@@ -5,6 +5,7 @@ import { lazyPages } from '../lazy-pages';
 import { PAGES } from '../navigation/pages';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { runTimersUntil } from '../testing/timers';
 import { preloadWhenIdle, LazyComponent } from './lazy-component';
 import { outdated } from './version';
 
@@ -131,7 +132,7 @@ describe('lazy pages', () => {
         return import('./Notices.svelte');
       });
     const here = new AbortController();
-    await preloadWhenIdle([room('first'), room('second', true), room('third')], here.signal);
+    await runTimersUntil(preloadWhenIdle([room('first'), room('second', true), room('third')], here.signal));
     expect(loaded).toEqual(['first', 'second']);
     const leaving = preloadWhenIdle([room('fourth')], here.signal);
     here.abort();

@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { expectSent, onNext } from '../testing/requests';
 
@@ -50,8 +50,7 @@ describe('a lost majority', () => {
       /Kitchen laptop.*2 changes not synced/s,
     );
     expect(page.textContent).toMatch(/its changes come back.*keeps its old state.*choose one of them later/s);
-    const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-    expect(violations.map((one) => one.id)).toEqual([]);
+    expect(await faults()).toEqual([]);
     const go = screen.getByTestId<HTMLButtonElement>('recover-go');
     expect(go.disabled).toBe(true);
     await type('The Mullers');

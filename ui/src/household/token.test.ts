@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi, type Mock } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
 import { HttpClient } from '../backend/http';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { aNewcomer, anInvitation, CHECK_WORDS } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
@@ -60,8 +60,7 @@ describe('a browser that is signed in', () => {
     await give('something else');
     expect((await screen.findByTestId('token-fault')).textContent).toContain('access code is wrong');
     expect(app?.phase).toBe('ready');
-    const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect(await faults()).toEqual([]);
     onNext(backend.invite, () => backend.invitations.mockResolvedValue([anInvitation()]));
     await give(TOKEN);
     await screen.findByTestId('invitation-text');

@@ -7,6 +7,7 @@ import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { anUpload, FINISHED_IMPORT, RUNNING_IMPORT, UNREACHABLE } from '../testing/fixtures';
 import { expectSent, holdNext } from '../testing/requests';
+import { runTimersUntil } from '../testing/timers';
 import { ImportState } from './import.svelte';
 
 type Note = NonNullable<ImportJob['notes']>[number];
@@ -286,7 +287,7 @@ describe('uploading from a browser', () => {
     const { imports } = make(backend);
     backend.upload.mockRejectedValueOnce(UNREACHABLE);
     const file = (name: string) => ({ path: name, file: new File([name], name) });
-    await imports.startFiles([file('a.jpg'), file('b.jpg')]);
+    await runTimersUntil(imports.startFiles([file('a.jpg'), file('b.jpg')]));
     expect(imports.job).toMatchObject({ state: 'done', added: 2, rejected_count: 0 });
     expect(backend.upload).toHaveBeenCalledTimes(3);
     const names = new Set(backend.upload.mock.calls.map(([, about]) => about.import));

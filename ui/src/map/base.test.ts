@@ -1,3 +1,4 @@
+import { waitFor } from '@testing-library/svelte';
 import { describe, expect, it, vi } from 'vitest';
 import { Base } from './base.svelte';
 
@@ -46,9 +47,9 @@ describe('the base map', () => {
     let go = () => {};
     asked.ready = new Promise((done) => (go = done));
     const looks = [base.need(2)];
-    await vi.waitFor(() => expect(asked.details).toEqual(['coarse']));
+    await waitFor(() => expect(asked.details).toEqual(['coarse']));
     looks.push(base.need(9));
-    await vi.waitFor(() => expect(asked.details).toEqual(['coarse', 'fine']));
+    await waitFor(() => expect(asked.details).toEqual(['coarse', 'fine']));
     go();
     await Promise.all(looks);
     expect(names(base, 2)).toEqual(['coarse']);

@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import type { Bounds } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { idsOf, photoId } from '../testing/fixtures';
 import { expectSent } from '../testing/requests';
@@ -55,8 +55,7 @@ describe('the location dialog', () => {
   it('has a name for every control', async () => {
     await ask((_, index) => index < 2, 2);
     expect(screen.getByText('Where were these 2 photos taken?')).toBeTruthy();
-    const { violations } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    expect(await faults()).toEqual([]);
   });
 
   it('starts at the position of a single photo, and can remove it', async () => {

@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import type { Page } from '../navigation/pages';
 import { Root } from '../test-app';
@@ -226,7 +226,7 @@ describe('previews of many queries', () => {
     });
     for (let number = 0; number < 12; number += 1) glances.want(`taken:20${10 + number}`);
     glances.forgo('taken:2021');
-    await vi.waitFor(() => expect(glances.at('taken:2020')).not.toBeNull());
+    await waitFor(() => expect(glances.at('taken:2020')).not.toBeNull());
     expect(most).toBe(4);
     expect(glances.at('taken:2021')).toBeNull();
     glances.want('taken:2020');

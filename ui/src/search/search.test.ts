@@ -1,4 +1,5 @@
-import { describe, expect, it, vi } from 'vitest';
+import { waitFor } from '@testing-library/svelte';
+import { describe, expect, it } from 'vitest';
 import { scriptedBackend } from '../testing/backend';
 import { badQuery, somePhotos } from '../testing/fixtures';
 import { holdNext } from '../testing/requests';
@@ -21,7 +22,7 @@ describe('searching as you type', () => {
     const { backend, search } = make();
     const asked = backend.search.mockClear();
     for (const text of ['n', 'ni', 'nik', 'niko', 'nikon']) search.type(text);
-    await vi.waitFor(() => expect(search.found.answered).toBe('nikon'));
+    await waitFor(() => expect(search.found.answered).toBe('nikon'));
     expect(asked).toHaveBeenCalledTimes(1);
     expect(search.found.total).toBeGreaterThan(100);
     expect(search.found.grid.drawn[0]?.tiles.length).toBeGreaterThan(5);

@@ -75,7 +75,6 @@ describe('selected photos that another device trashes', () => {
     await tick(0);
     await fireEvent.keyDown(document.body, { key: 'Delete' });
     await expectSent(backend.editMany, { ids: [photoId(0)] }, { trash: true });
-    vi.useFakeTimers();
     // The events of a large edit arrive before its response.
     backend.setPhotos([photoId(0)], { trashed: true });
     await vi.advanceTimersByTimeAsync(2000);

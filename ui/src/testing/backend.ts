@@ -1,5 +1,5 @@
 /**
- * The backend of the UI's tests. Every request is a mock with a default answer, and no request changes another's answer.
+ * The backend of the UI's tests. Every request is a mock with a default answer, and none changes another's answer.
  * A test scripts the answers, then checks what the UI sent and shows. The library's rules are tested in Rust.
  */
 import { vi } from 'vitest';

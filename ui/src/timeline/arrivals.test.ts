@@ -1,11 +1,9 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { rowOf } from '../backend/row';
 import { scriptedBackend } from '../testing/backend';
 import { aPhoto, somePhotos } from '../testing/fixtures';
 import { holdNext } from '../testing/requests';
 import { TimelineState } from './timeline.svelte';
-
-beforeEach(() => void vi.useFakeTimers());
 
 const settle = () => vi.advanceTimersByTimeAsync(5);
 

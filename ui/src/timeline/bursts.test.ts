@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { rowOf } from '../backend/row';
 import type { Row } from '../backend/types';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
 import { scriptedBackend } from '../testing/backend';
 import { CHAIN, photoId } from '../testing/fixtures';
 import { GridState } from './grid.svelte';
@@ -136,14 +136,6 @@ describe('a burst on the page', () => {
   const tileOf = (id: string | undefined) =>
     document.querySelector<HTMLElement>(`[data-photo-id="${id}"]`) as HTMLElement;
   const cover = () => badge.dataset['burstOf'] ?? '';
-
-  /** jsdom does not render, so colour contrast is not checked here. */
-  async function faults(): Promise<string[]> {
-    const drawn = ['color-contrast', 'label-content-name-mismatch'];
-    const rules = Object.fromEntries(drawn.map((rule) => [rule, { enabled: false }]));
-    const { violations } = await axe.run(document.body, { rules });
-    return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-  }
 
   it('says what it is and how to open it, and is opened and closed by a key', async () => {
     const stack = tileOf(cover());

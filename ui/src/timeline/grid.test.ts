@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { rowOf } from '../backend/row';
 import { scriptedBackend } from '../testing/backend';
 import { aPhoto } from '../testing/fixtures';
@@ -20,8 +20,6 @@ function rowsOf(month: string, count: number, from = 0, limit = count) {
     };
   });
 }
-
-beforeEach(() => void vi.useFakeTimers());
 
 async function opened(total: number): Promise<TimelineState> {
   const count = Math.max(12, total / 200);

@@ -70,16 +70,22 @@ describe('the tiles of a month', () => {
     }
   });
 
-  it('are found fast enough in a month of 70,000 photos, be they one burst or thousands', () => {
+  it('are found in linear time for 70,000 photos, in one burst or in thousands', () => {
     const [some] = rows('a');
     for (const length of [7, 70_000]) {
+      let reads = 0;
+      const counted: ProxyHandler<Row> = {
+        get(row, field) {
+          reads += 1;
+          return Reflect.get(row, field);
+        },
+      };
       const month = Array.from({ length: 70_000 }, (_, index) => {
-        return { ...(some as Row), id: `photo ${index}`, burst: `photo ${Math.floor(index / length)}` };
+        const burst = `photo ${Math.floor(index / length)}`;
+        return new Proxy({ ...(some as Row), id: `photo ${index}`, burst }, counted);
       });
-      stack(month, new Set());
-      const began = performance.now();
-      expect(stack(month, new Set()).shown).toHaveLength(70_000 / length);
-      expect(performance.now() - began).toBeLessThan(2000);
+      expect(stack(month, new Set()).shown.length).toBe(70_000 / length);
+      expect(reads).toBeLessThan(20 * month.length);
     }
   });
 });

@@ -15,12 +15,10 @@ describe('an original', () => {
     backend = scriptedBackend();
     photo = aPhoto(0, { replicas: copiesOn(1, 2) });
     original = new OriginalState(backend, photo.id, trouble);
-    vi.useFakeTimers();
   });
 
   afterEach(() => {
     original.stop();
-    vi.useRealTimers();
     vi.restoreAllMocks();
   });
 

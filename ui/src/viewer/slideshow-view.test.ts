@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 
 let app: App;
@@ -36,8 +36,7 @@ describe('the slideshow', () => {
     const show = await screen.findByTestId('slideshow');
     await fireEvent.load(await screen.findByTestId('slide-image'));
     expect(screen.getByTestId('slide').dataset['shown']).toBe('true');
-    const rules = { 'color-contrast': { enabled: false } };
-    expect((await axe.run(show, { rules })).violations).toEqual([]);
+    expect(await faults(show)).toEqual([]);
     await key('ArrowRight');
     await waitFor(() => expect(show.dataset['photoId']).not.toBe(first));
     const second = show.dataset['photoId'];

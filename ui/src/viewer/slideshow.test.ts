@@ -21,12 +21,10 @@ describe('a slideshow', () => {
 
   beforeEach(() => {
     localStorage.clear();
-    vi.useFakeTimers();
   });
 
   afterEach(() => {
     show.stop();
-    vi.useRealTimers();
   });
 
   async function begin(first = rows[0] as Row, ended: () => void = () => undefined, among = rows) {

@@ -1,11 +1,11 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import axe from 'axe-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app.svelte';
 import { BackendError } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { Change, Photo } from '../backend/types';
 import { Root } from '../test-app';
+import { faults as faultsIn } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
 import { aPhoto, copiesOn, deviceId, DISK_FULL, ORIGINAL_UNREACHABLE, photoId } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
@@ -33,12 +33,7 @@ afterEach(() => {
   cleanup();
 });
 
-async function faults(testid = 'viewer'): Promise<string[]> {
-  const { violations } = await axe.run(screen.getByTestId(testid), {
-    rules: { 'color-contrast': { enabled: false } },
-  });
-  return violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`);
-}
+const faults = (testid = 'viewer') => faultsIn(screen.getByTestId(testid));
 
 const openId = () => screen.getByTestId('viewer').dataset['photoId'] ?? '';
 const afterEdit = (fields: Partial<Photo>) =>
