@@ -112,8 +112,8 @@ selection_body! {
         /// Whether to write `1,5;2` instead of `1.5,2`, as spreadsheets expect in countries with a decimal comma.
         #[serde(default)]
         pub decimal_comma: bool,
-        /// The file to write, an absolute path. Only for the app's window and the socket `api.sock`. Without it, the list
-        /// is the response.
+        /// The file to write, an absolute path. Only for the app's window and the socket `api.sock`. Without it, the
+        /// list is the response.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub to: Option<String>,
     }
