@@ -2636,13 +2636,13 @@ export interface components {
         EditsBody: {
             /** @description What to change. */
             change: components["schemas"]["ChangeBody"];
-            /** @description Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`. */
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
             group?: boolean;
             /** @description Photo ids; either these or `query`. */
             ids?: string[] | null;
-            /** @description A search; either this or `ids`. */
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
         };
         /** @description Result of a bulk edit. */
@@ -2682,7 +2682,7 @@ export interface components {
             adobe_names?: boolean;
             /** @description Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file. */
             embed?: boolean;
-            /** @description Photos not to export even if `query` finds them; cannot be combined with `ids`. */
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
             /** @description The form of the files. By default, edited photos are JPEG and all others their originals. */
             files?: components["schemas"]["FormatBody"];
@@ -3498,8 +3498,8 @@ export interface components {
             /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
             /**
-             * @description The file to write, an absolute path. Only for the app's window and the socket `api.sock`. Without it, the list
-             *     is the response.
+             * @description The file to write, an absolute path. Only for the app's window and the socket `api.sock`. Without it, the
+             *     list is the response.
              */
             to?: string | null;
         };
@@ -4193,7 +4193,7 @@ export interface components {
         };
         /** @description The photos to purge, selected by ids or by a query. */
         PurgeBody: {
-            /** @description Photos not to purge even if `query` finds them; cannot be combined with `ids`. */
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
             group?: boolean;
@@ -4201,7 +4201,7 @@ export interface components {
             ids?: string[] | null;
             /** @description Photos to purge even if only their last copy is known to be good. */
             last_copies?: string[];
-            /** @description A search, for example `is:trashed`; either this or `ids`. */
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
         };
         /** @description The effect of a purge. */
@@ -4303,13 +4303,13 @@ export interface components {
              * @description Degrees clockwise, a multiple of 90. Negative for anticlockwise.
              */
             degrees: number;
-            /** @description Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`. */
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
             /** @description Whether files that belong together are one photo. Only the one that lists show is rotated. */
             group?: boolean;
             /** @description Photo ids; either these or `query`. */
             ids?: string[] | null;
-            /** @description A search; either this or `ids`. */
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
         };
         /** @description A photo in the grid. */
@@ -4530,13 +4530,13 @@ export interface components {
         };
         /** @description The photos whose capture times move, selected by ids or by a query. */
         ShiftBody: {
-            /** @description Photos to leave unchanged even if `query` finds them; cannot be combined with `ids`. */
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
             group?: boolean;
             /** @description Photo ids; either these or `query`. */
             ids?: string[] | null;
-            /** @description A search; either this or `ids`. */
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
             /**
              * Format: int32
