@@ -224,6 +224,8 @@ impl Chromium {
             "--disable-background-networking".to_owned(),
             "--disable-component-update".to_owned(),
             "--disable-sync".to_owned(),
+// Chromium's own pages and a spare process would take a third of the time to start.
+"--disable-features=PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,SpareRendererForSitePerProcess".to_owned(),
             "--window-size=1280,800".to_owned(),
             format!("--lang={language}"),
             format!("--user-data-dir={}", profile.path().display()),

@@ -6,9 +6,6 @@ use crate::plan::{Plan, SECONDS, Time};
 use crate::tally::Tally;
 use crate::world::World;
 
-/// At how many heights all propose.
-const HEIGHTS: u64 = 10_000;
-
 /// Rounds of the naive scheme, which gets no further with more.
 const NAIVE_ROUNDS: u64 = 50;
 
@@ -27,7 +24,8 @@ fn concurrent_writes_never_diverge_or_livelock() {
     eprintln!(
         "nodes  blocks  ballots/block  duels  blocks/s  edits/s  single writer  all at one device"
     );
-    for (voters, heights) in [(3, HEIGHTS), (5, HEIGHTS / 5), (7, HEIGHTS / 10)] {
+    let most = std::env::var_os("KINFOLIO_SOAK").map_or(1_000, |_| 10_000);
+    for (voters, heights) in [(3, most), (5, most / 5), (7, most / 10)] {
         let run = |writers| {
             let plan = Plan::quiet(voters as u64, voters);
             let run = World::run_writers(plan, heights, writers);

@@ -172,7 +172,7 @@ fn soak_one_of_four_voters_leaves() {
 }
 
 #[test]
-fn a_voter_takes_the_place_of_another() {
+fn soak_a_voter_takes_the_place_of_another() {
     check_change("2 heights, a voter is replaced", 3, Some(2), Some(3));
 }
 
@@ -200,7 +200,7 @@ fn a_disk_of_one_of_two_voters_is_rolled_back() {
 
 /// The restored device votes again at the second height, if it had not voted there.
 #[test]
-fn a_disk_is_rolled_back_and_its_device_votes_again() {
+fn soak_a_disk_is_rolled_back_and_its_device_votes_again() {
     let model = Household {
         heights: 2,
         restores: 1,
