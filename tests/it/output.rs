@@ -1,6 +1,8 @@
 //! What the commands print for people.
 
 use std::ffi::OsStr;
+use std::io::Read;
+use std::process::Stdio;
 
 use harness::library::Household;
 use insta::assert_snapshot;
@@ -44,6 +46,34 @@ fn human_readable_output_matches_the_snapshots() {
     assert_snapshot!("status", shows(&["status"]));
     assert_snapshot!("verify", shows(&["verify", "--deep"]));
     assert_snapshot!("help", shows(&["--help"]));
+}
+
+#[test]
+fn a_slow_reader_of_the_output_does_not_keep_the_library_open() {
+    let home = Household::found();
+    home.json(["import".as_ref(), home.sample("photos", 8).as_os_str()]);
+    // The results are longer than a pipe can hold.
+    let tags = (0..150).map(|n| format!("--add-tag={n:a<60}"));
+    home.run(
+        ["edit".to_owned(), "-is:trashed".to_owned()]
+            .into_iter()
+            .chain(tags),
+    )
+    .succeeded();
+    let mut search = home
+        .command(["search"])
+        .stdout(Stdio::piped())
+        .spawn()
+        .unwrap();
+    search
+        .stdout
+        .as_mut()
+        .unwrap()
+        .read_exact(&mut [0])
+        .unwrap();
+
+    home.run(["status"]).succeeded();
+    assert!(search.wait_with_output().unwrap().stdout.len() > 64 << 10);
 }
 
 /// `text` without what differs from run to run: ids, hashes, seconds, today, and how many blocks

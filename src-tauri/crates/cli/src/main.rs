@@ -43,7 +43,7 @@ fn main() -> ExitCode {
     let result = runtime.block_on(command::run(usage, &output));
     // A blocked read from a disk or terminal must not keep the process running.
     runtime.shutdown_timeout(std::time::Duration::from_secs(1));
-    match result {
+    match output.flush().and(result) {
         Ok(code) => code,
         Err(failure) => failure.report(),
     }

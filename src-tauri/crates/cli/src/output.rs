@@ -1,5 +1,6 @@
 //! Prints results: one JSON document, or text for people. Results go to stdout, everything else to stderr.
 
+use std::cell::RefCell;
 use std::io::{self, IsTerminal, Write};
 
 use indicatif::{HumanCount, ProgressBar, ProgressStyle};
@@ -12,23 +13,26 @@ pub(crate) const PASSED_ON: &str =
     "the backup and the devices in reach get it while the app or `kinfolio serve` runs";
 
 /// How results are printed.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 pub(crate) struct Output {
+    /// What was printed to a pipe or a file, until [`Output::flush`].
+    held: RefCell<String>,
     json: bool,
 }
 
 impl Output {
     pub(crate) fn new(json: bool) -> Self {
-        Self { json }
+        let held = RefCell::default();
+        Self { held, json }
     }
 
     /// Whether results are printed as JSON.
-    pub(crate) fn is_json(self) -> bool {
+    pub(crate) fn is_json(&self) -> bool {
         self.json
     }
 
     /// A progress bar that only people at a terminal see.
-    pub(crate) fn bar(self, template: &str) -> ProgressBar {
+    pub(crate) fn bar(&self, template: &str) -> ProgressBar {
         match ProgressStyle::with_template(template) {
             Ok(style) if !self.json && io::stderr().is_terminal() => {
                 ProgressBar::new(0).with_style(style)
@@ -38,7 +42,7 @@ impl Output {
     }
 
     /// Whether to ask for confirmation: only at a terminal, and not after `--yes`.
-    pub(crate) fn asks(self, yes: bool) -> bool {
+    pub(crate) fn asks(&self, yes: bool) -> bool {
         !yes && !self.json && io::stdin().is_terminal() && io::stderr().is_terminal()
     }
 
@@ -46,7 +50,7 @@ impl Output {
     ///
     /// # Errors
     /// [`Failure::NotAgreed`] if the user declines.
-    pub(crate) async fn agreed(self, question: &str) -> Result<()> {
+    pub(crate) async fn agreed(&self, question: &str) -> Result<()> {
         let question = format!("{question} [y/N] ");
         let ask = move || {
             let mut answer = String::new();
@@ -66,7 +70,7 @@ impl Output {
 
     /// Prints `value` as JSON, or the text that `text` makes from it.
     pub(crate) fn print<T: Serialize>(
-        self,
+        &self,
         value: &T,
         text: impl FnOnce(&T) -> String,
     ) -> Result<()> {
@@ -78,8 +82,17 @@ impl Output {
         } else {
             text(value)
         };
+        self.held.borrow_mut().push_str(&printed);
+        match io::stdout().is_terminal() {
+            true => self.flush(),
+            false => Ok(()),
+        }
+    }
+
+    /// Writes what was held back. The reader of a pipe may be slow or run `kinfolio`, so close the library first.
+    pub(crate) fn flush(&self) -> Result<()> {
         let mut out = io::stdout().lock();
-        out.write_all(printed.as_bytes())
+        out.write_all(self.held.take().as_bytes())
             .and_then(|()| out.flush())
             .map_err(Failure::Print)
     }

@@ -89,7 +89,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
                 left_out,
                 ..
             } = restored?;
-            bar.suspend(|| open_to_use(*output, root, &household));
+            bar.suspend(|| open_to_use(output, root, &household));
             (from_checkpoint, others, left_out)
         }
     };
@@ -166,7 +166,7 @@ fn key(file: &Path) -> Result<RecoveryKey> {
 }
 
 /// Reports at a terminal that the library can be used now.
-fn open_to_use(output: Output, root: &Path, household: &str) {
+fn open_to_use(output: &Output, root: &Path, household: &str) {
     if !output.is_json() {
         eprintln!(
             "The household {:?} is restored in {}; its originals are downloading. You can stop this command at any \
