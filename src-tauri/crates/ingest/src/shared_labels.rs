@@ -22,9 +22,7 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         met.extend(item.iter().copied());
         let mut photos = view.photos(&item)?;
         // A guest's file is in a shared album, and must not take the household's files or their captions there.
-        if photos.iter().any(|photo| photo.folder != Guest::FOLDER) {
-            photos.retain(|photo| photo.folder != Guest::FOLDER);
-        }
+        photos.retain(|photo| photo.folder != Guest::FOLDER);
         let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
             photos.iter().flat_map(labels).cloned().collect()
         };

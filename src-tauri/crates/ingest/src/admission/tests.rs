@@ -178,11 +178,20 @@ async fn every_ingest_path_applies_every_admission_rule() {
 async fn a_file_of_a_guest_shares_nothing_with_a_photo_that_comes_later() {
     let files = TempDir::new().unwrap();
     let (still, video) = live_photo(files.path());
-    for way in [Way::Import, Way::Tus] {
+    for way in [Some(Way::Import), Some(Way::Tus), None] {
         let folder = TempDir::new().unwrap();
         let ingest = &open(folder.path()).await;
         Way::Guest.bring(ingest, &video).await.unwrap();
-        way.bring(ingest, &still).await.unwrap();
+        if let Some(way) = way {
+            way.bring(ingest, &still).await.unwrap();
+        } else {
+            // A folder of the household can have the same name as that of the guests.
+            let name = format!("Guests/{}", still.file_name().unwrap().display());
+            let bytes = stream::iter([Ok(Bytes::from(fs::read(&still).unwrap()))]);
+            upload::store(ingest, Upload::named(&name), bytes)
+                .await
+                .unwrap();
+        }
         let [own, of_guest] = [&still, &video].map(|path| photo(ingest, path).unwrap());
         assert_eq!(ingest.shown().view().item(&own.id).unwrap().len(), 2);
         assert_eq!((own.albums, of_guest.tags), (vec![], vec![]), "{way:?}");
