@@ -251,7 +251,7 @@ fn a_restored_library_is_usable_before_its_originals_are_downloaded() {
     let why = missing[0]["reason"].as_str().unwrap();
     assert!(why.contains("is neither in the backup file:"), "{why}");
 
-    // Who is told of the bucket says what it lacks, though the household knows nothing of it.
+    // A device reports what its own bucket lacks, even if the household does not know that bucket.
     let node = new.serve_with(place.set());
     let client = node.client();
     let all: Vec<_> = missing.iter().map(|one| one["id"].clone()).collect();
