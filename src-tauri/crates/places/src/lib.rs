@@ -6,6 +6,7 @@
 mod islands;
 mod name;
 mod other_names;
+mod towns;
 mod zone;
 
 pub use name::{Place, name};

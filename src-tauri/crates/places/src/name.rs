@@ -4,9 +4,8 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::LazyLock;
 
-use reverse_geocoder::{Record, ReverseGeocoder};
-
 use crate::islands;
+use crate::towns::{EARTH_KM, Town, nearest};
 
 /// How far a position may be from a town or village to get its name, in kilometres. Farther away,
 /// at sea or in a desert, a name would be misleading.
@@ -15,11 +14,6 @@ const NAMED_WITHIN_KM: f64 = 30.0;
 /// Neighbouring towns are searched from eight points at this distance around the position, and up
 /// to this distance from each point. In kilometres.
 const NEIGHBOURS_KM: f64 = 4.0;
-
-/// The Earth's mean radius in kilometres.
-const EARTH_KM: f64 = 6371.0088;
-
-static GEOCODER: LazyLock<ReverseGeocoder> = LazyLock::new(ReverseGeocoder::new);
 
 /// The names of each country by its code, the everyday English one first. `scripts/place-names.py` writes the table.
 static COUNTRIES: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
@@ -33,7 +27,7 @@ static COUNTRIES: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
 /// A named place.
 #[derive(Clone, Copy, Debug)]
 pub struct Place {
-    record: &'static Record,
+    town: &'static Town,
     lat: f64,
     lon: f64,
 }
@@ -44,23 +38,14 @@ pub fn name(lat: f64, lon: f64) -> Option<Place> {
     if !(-90.0..=90.0).contains(&lat) || !(-180.0..=180.0).contains(&lon) {
         return None;
     }
-    let record = nearest(lat, lon, NAMED_WITHIN_KM)?;
-    Some(Place { record, lat, lon })
-}
-
-/// The town or village with the nearest centre, if it is close enough.
-fn nearest(lat: f64, lon: f64, within_km: f64) -> Option<&'static Record> {
-    let found = GEOCODER.search((lat, lon));
-    // The result is the squared straight-line distance through a globe of radius 1.
-    let half_chord = (found.distance.sqrt() / 2.0).min(1.0);
-    let km = 2.0 * half_chord.asin() * EARTH_KM;
-    (km <= within_km).then_some(found.record)
+    let town = nearest(lat, lon, NAMED_WITHIN_KM)?;
+    Some(Place { town, lat, lon })
 }
 
 impl Place {
     /// The country's English name. Empty if the territory is disputed.
     fn country(&self) -> &'static str {
-        match self.record.cc.as_str() {
+        match self.town.country_code {
             // Not a country in ISO 3166.
             "XK" => "Kosovo",
             code => COUNTRIES.get(code).map_or("", |names| names[0]),
@@ -78,11 +63,11 @@ impl Place {
             let (sin, cos) = (f64::from(eighth) * std::f64::consts::FRAC_PI_4).sin_cos();
             let lat = (self.lat + north * cos).clamp(-90.0, 90.0);
             let lon = (self.lon + east * sin + 540.0).rem_euclid(360.0) - 180.0;
-            let Some(record) = nearest(lat, lon, NEIGHBOURS_KM) else {
+            let Some(town) = nearest(lat, lon, NEIGHBOURS_KM) else {
                 continue;
             };
-            let name = record.name.as_str();
-            if name != self.record.name && !names.contains(&name) {
+            let name = town.name;
+            if name != self.town.name && !names.contains(&name) {
                 names.push(name);
             }
         }
@@ -92,35 +77,26 @@ impl Place {
     /// Other search terms for the place: its district, its island, the country in some other
     /// languages, and its neighbours' names.
     pub fn aliases(&self) -> Vec<String> {
-        let names = COUNTRIES.get(self.record.cc.as_str());
-        let names = names.iter().flat_map(|names| &names[1..]);
-        let names = names.map(|&name| name.to_owned());
-        let district = Some(self.record.admin2.clone());
-        let district = district.filter(|district| !district.is_empty());
-        let neighbours = self.neighbours().into_iter().map(str::to_owned);
-        district
-            .into_iter()
-            .chain(names)
-            .chain(
-                islands::names(self.record.lat, self.record.lon)
-                    .iter()
-                    .map(|&name| name.to_owned()),
-            )
-            .chain(neighbours)
-            .collect()
+        let country = COUNTRIES.get(self.town.country_code);
+        let mut names = vec![self.town.district];
+        names.extend(country.iter().flat_map(|names| &names[1..]));
+        names.extend(islands::names(self.town.lat, self.town.lon));
+        names.extend(self.neighbours());
+        names.retain(|name| !name.is_empty());
+        names.into_iter().map(str::to_owned).collect()
     }
 }
 
 impl fmt::Display for Place {
     /// Town, region and country, without repetitions.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Record { name, admin1, .. } = self.record;
+        let Town { name, region, .. } = *self.town;
         f.write_str(name)?;
-        if !admin1.is_empty() && admin1 != name {
-            write!(f, ", {admin1}")?;
+        if !region.is_empty() && region != name {
+            write!(f, ", {region}")?;
         }
         let country = self.country();
-        if !country.is_empty() && country != name && country != admin1 {
+        if !country.is_empty() && country != name && country != region {
             write!(f, ", {country}")?;
         }
         Ok(())
