@@ -102,17 +102,15 @@ pub fn router(library: Library, access: Access) -> Router {
         )
         .fallback(site::serve)
         .method_not_allowed_fallback(wrong_method)
-        .layer(middleware::from_fn_with_state(
-            app.clone(),
-            consistent::wait,
+        // From the outside in. Each call of `layer` copies all routes, so there is only one.
+        .layer((
+            middleware::from_fn(add_headers),
+            middleware::from_fn(observe::request),
+            CatchPanicLayer::custom(|cause: Box<dyn Any + Send>| panicked(cause.as_ref())),
+            middleware::from_fn_with_state(app.clone(), access::guard),
+            DefaultBodyLimit::max(JSON_BYTES_MAX),
+            middleware::from_fn_with_state(app.clone(), consistent::wait),
         ))
-        .layer(DefaultBodyLimit::max(JSON_BYTES_MAX))
-        .layer(middleware::from_fn_with_state(app.clone(), access::guard))
-        .layer(CatchPanicLayer::custom(|cause: Box<dyn Any + Send>| {
-            panicked(cause.as_ref())
-        }))
-        .layer(middleware::from_fn(observe::request))
-        .layer(middleware::from_fn(add_headers))
         .with_state(app)
 }
 
