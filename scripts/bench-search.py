@@ -142,7 +142,10 @@ def hits(ask):
         values["one"], values["other"] = ask["any_tag"]
     if "box" in ask:
         south, west, north, east = ask["box"]
-        where.append("p.n IN (SELECT n FROM place WHERE north >= :south AND south <= :north AND east >= :west AND west <= :east)")
+        where.append(
+            "p.n IN (SELECT n FROM place WHERE north >= :south AND south <= :north "
+            "AND east >= :west AND west <= :east)"
+        )
         where.append("p.lat BETWEEN :south AND :north AND p.lon BETWEEN :west AND :east")
         values |= {"south": south, "west": west, "north": north, "east": east}
     if "near" in ask:
@@ -151,7 +154,10 @@ def hits(ask):
         values |= {"lat": lat, "lon": lon, "metres": metres, "south": south, "north": north}
         parts = []
         for at, (west, east) in enumerate(spans):
-            parts.append(f"SELECT n FROM place WHERE north >= :south AND south <= :north AND east >= :w{at} AND west <= :e{at}")
+            parts.append(
+                "SELECT n FROM place WHERE north >= :south AND south <= :north "
+                f"AND east >= :w{at} AND west <= :e{at}"
+            )
             values |= {f"w{at}": west, f"e{at}": east}
         where.append(f"p.n IN ({' UNION ALL '.join(parts)})")
         where.append(f"{HAVERSINE} <= :metres")
