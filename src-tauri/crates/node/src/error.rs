@@ -284,7 +284,7 @@ pub enum SubmitError {
     /// This device was removed from the household.
     #[error(
         "this device was removed from the household “{household}”, so nothing can be changed here any more. Its \
-        photos are still in its folder. To join again, it needs an invitation and a new folder"
+        files are still in its folder. To join again, it needs an invitation and a new folder"
     )]
     Removed {
         /// The household's name.

@@ -36,13 +36,13 @@ pub struct OpenedFile {
 /// All rows of a device's catalogue at one height, in pieces.
 pub type Checkpoint = BoxStream<'static, io::Result<Bytes>>;
 
-/// Maximum number of originals in one request to hash them.
+/// Maximum number of files in one request to hash them.
 pub const INSPECTED_MAX: usize = 64;
 
-/// The result of hashing an original on another device.
+/// The result of hashing a file on another device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Inspected {
-    /// The SHA-256 of the original.
+    /// The SHA-256 of the file.
     pub id: [u8; 32],
     /// Whether it exists and matches its hash.
     pub whole: bool,
@@ -68,7 +68,7 @@ pub trait Files: fmt::Debug + Send + Sync + 'static {
         offset: u64,
     ) -> BoxFuture<'static, Result<OpenedFile, FileRefused>>;
 
-    /// Hashes originals now, one after the other, and returns the result for each.
+    /// Hashes files now, one after the other, and returns the result for each.
     fn inspect(&self, ids: Vec<[u8; 32]>) -> BoxStream<'static, Inspected>;
 
     /// Returns all rows of the current catalogue, for a new device.

@@ -36,7 +36,7 @@ impl<S: Store> Engine<S> {
         }
     }
 
-    /// This device is no longer a member: it shows its photos and accepts no changes.
+    /// This device is no longer a member: it shows its data and accepts no changes.
     pub fn be_removed(&mut self) {
         tracing::error!("this device was removed from the household");
         self.standing = VotingStatus::Removed;

@@ -72,7 +72,7 @@ impl Node {
         self.through(from, call).await
     }
 
-    /// Asks another device to hash these originals, at most [`INSPECTED_MAX`](crate::INSPECTED_MAX)
+    /// Asks another device to hash these files, at most [`INSPECTED_MAX`](crate::INSPECTED_MAX)
     /// of them, and to report for each whether its copy is intact.
     ///
     /// # Errors

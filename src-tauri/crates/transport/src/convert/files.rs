@@ -27,7 +27,7 @@ pub(crate) fn inspect(ids: &[[u8; 32]]) -> proto::InspectRequest {
 
 pub(crate) fn to_inspect(request: &proto::InspectRequest) -> Result<Vec<[u8; 32]>, DecodeError> {
     let ids = request.ids.iter();
-    ids.map(|one| id("an original's id", one)).collect()
+    ids.map(|one| id("a file's id", one)).collect()
 }
 
 pub(crate) fn inspection(found: Inspected) -> proto::InspectReply {
@@ -39,7 +39,7 @@ pub(crate) fn inspection(found: Inspected) -> proto::InspectReply {
 
 pub(crate) fn inspected(reply: &proto::InspectReply) -> Result<Inspected, DecodeError> {
     Ok(Inspected {
-        id: id("an original's id", &reply.id)?,
+        id: id("a file's id", &reply.id)?,
         whole: reply.whole,
     })
 }

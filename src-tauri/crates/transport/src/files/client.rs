@@ -71,7 +71,7 @@ impl FileClient {
         Ok(pieces.boxed())
     }
 
-    /// Asks the device to hash these originals, at most [`INSPECTED_MAX`](super::INSPECTED_MAX) of
+    /// Asks the device to hash these files, at most [`INSPECTED_MAX`](super::INSPECTED_MAX) of
     /// them.
     ///
     /// # Errors

@@ -43,7 +43,7 @@ impl proto::files_server::Files for FilesService {
         let ids = convert::to_inspect(&request.into_inner());
         let ids = ids.map_err(|error| Status::invalid_argument(error.to_string()))?;
         if ids.len() > INSPECTED_MAX {
-            let text = format!("{} originals at a time are too many", ids.len());
+            let text = format!("{} files at a time are too many", ids.len());
             return Err(Status::invalid_argument(text));
         }
         let found = self.options.files.inspect(ids);

@@ -22,12 +22,12 @@ const UNREADABLE: u32 = 3;
 
 const SIZE: usize = 3_000_000;
 
-const ORIGINAL: FileRef = FileRef {
+const STORED: FileRef = FileRef {
     kind: WHOLE,
     id: [5; 32],
 };
 
-/// Has one original. Its preview fails in the middle.
+/// Has one file. Its second kind fails in the middle.
 #[derive(Debug, Default)]
 struct Shelf {
     asked_on: Mutex<Option<ThreadId>>,
@@ -45,7 +45,7 @@ impl Files for Shelf {
     ) -> BoxFuture<'static, Result<OpenedFile, FileRefused>> {
         *self.asked_on.lock().unwrap() = Some(std::thread::current().id());
         async move {
-            if file.id != ORIGINAL.id {
+            if file.id != STORED.id {
                 return Err(FileRefused::NotHere);
             }
             let from = usize::try_from(offset).unwrap().min(SIZE);
@@ -73,7 +73,7 @@ impl Files for Shelf {
     fn inspect(&self, ids: Vec<[u8; 32]>) -> BoxStream<'static, Inspected> {
         let look = |id| Inspected {
             id,
-            whole: id == ORIGINAL.id,
+            whole: id == STORED.id,
         };
         stream::iter(ids.into_iter().map(look)).boxed()
     }
@@ -109,7 +109,7 @@ async fn only_members_can_fetch_files_and_from_any_offset() {
     let (member, stranger, at) = (identity(2), identity(3), [a.addr.into()]);
     let client = FileClient::connect(&member, id(1), &at).await.unwrap();
     for offset in [0, 1, 2_999_999, 3_000_000] {
-        let opened = client.fetch(ORIGINAL, offset).await.unwrap();
+        let opened = client.fetch(STORED, offset).await.unwrap();
         assert_eq!(opened.size, SIZE as u64);
         let offset = usize::try_from(offset).unwrap();
         assert!(
@@ -126,11 +126,11 @@ async fn only_members_can_fetch_files_and_from_any_offset() {
 
     let unknown = FileRef {
         id: [6; 32],
-        ..ORIGINAL
+        ..STORED
     };
     let missing = client.fetch(unknown, 0).await.unwrap_err();
     assert!(matches!(missing, FetchError::NotThere), "{missing}");
-    let of = |kind| FileRef { kind, ..ORIGINAL };
+    let of = |kind| FileRef { kind, ..STORED };
     let torn = client.fetch(of(TORN), 0).await.unwrap();
     let error = all(torn).await.unwrap_err().to_string();
     assert!(error.contains("scratch"), "{error}");
@@ -141,20 +141,20 @@ async fn only_members_can_fetch_files_and_from_any_offset() {
     let whole: Vec<_> = pieces.try_collect().await.unwrap();
     assert!(whole.concat() == content());
 
-    let asked = vec![ORIGINAL.id; INSPECTED_MAX - 1];
+    let asked = vec![STORED.id; INSPECTED_MAX - 1];
     let asked = [asked, vec![unknown.id]].concat();
     let found = client.inspect(&asked).await.unwrap();
     let found: Vec<_> = found.try_collect().await.unwrap();
     let whole: Vec<_> = found.iter().map(|one| (one.id, one.whole)).collect();
-    let expect = asked.iter().map(|&id| (id, id == ORIGINAL.id));
+    let expect = asked.iter().map(|&id| (id, id == STORED.id));
     assert_eq!(whole, expect.collect::<Vec<_>>());
-    let many = client.inspect(&[ORIGINAL.id; INSPECTED_MAX + 1]).await;
+    let many = client.inspect(&[STORED.id; INSPECTED_MAX + 1]).await;
     assert!(matches!(many, Err(FetchError::Broken(why)) if why.contains("too many")));
 
     let stranger = FileClient::connect(&stranger, id(1), &at).await.unwrap();
-    let refused = stranger.fetch(ORIGINAL, 0).await;
+    let refused = stranger.fetch(STORED, 0).await;
     assert!(matches!(refused, Err(FetchError::Broken(why)) if why.contains("not a member")));
-    let refused = stranger.inspect(&[ORIGINAL.id]).await;
+    let refused = stranger.inspect(&[STORED.id]).await;
     assert!(matches!(refused, Err(FetchError::Broken(why)) if why.contains("not a member")));
     let refused = stranger.checkpoint().await;
     assert!(matches!(refused, Err(FetchError::Broken(why)) if why.contains("not a member")));
