@@ -1,18 +1,18 @@
 //! Remembers across restarts that a backup must be checked for missing originals.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use kinfolio_core::backup_name::disk_of;
+use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 
 use crate::Backup;
 
 /// Notes that the backup with this name must be checked from the first original on.
 pub(crate) fn request_check(backup: &Backup, name: &str) {
-    let path = path(backup.layout(), name);
-    if let Err(error) = fs::write(&path, "") {
-        tracing::warn!(%error, path = %path.display(), "cannot save that a backup must be checked");
+    let file = StateFile::text(path(backup.layout(), name));
+    if let Err(error) = file.write(&String::new()) {
+        tracing::warn!(%error, "cannot save that a backup must be checked");
     }
     backup.link().notify_disk_change();
 }

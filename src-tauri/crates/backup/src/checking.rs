@@ -15,6 +15,7 @@ use kinfolio_common::random;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::files::StateFile;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::shown;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
@@ -86,9 +87,8 @@ async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
     }
     let name = bucket.to_string();
     let path = check_request::path(backup.layout(), &name);
-    let sampled_to = fs::read_to_string(&path)
-        .ok()
-        .map(|noted| noted.trim().parse().ok());
+    let progress = StateFile::json(path.clone());
+    let sampled_to = path.exists().then(|| progress.read_cache());
     let inventory = bucket.inventory().await.map_err(bucket_error)?;
     let (mut seen, mut lost) = (Cursor::default(), 0);
     loop {
@@ -108,7 +108,7 @@ async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
             break;
         }
         if let Some(height) = seen.height.filter(|_| budget > 0) {
-            fs::write(&path, height.to_string()).doing("write", &path)?;
+            progress.write(&height)?;
         }
     }
     if sampled_to.is_some() {

@@ -87,7 +87,7 @@ pub(crate) async fn while_held<T>(
     loop {
         tokio::select! {
             done = &mut work => return done,
-            () = tokio::time::sleep(RENEW_EVERY) => if let Some(token) = token {
+            () = backup.pause(RENEW_EVERY) => if let Some(token) = token {
                 renew(backup, task, token).await?;
             },
         }

@@ -21,7 +21,6 @@ use kinfolio_bucket::{Bucket, BucketError, Segment};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{Block, EpochStart, Excerpt, Height};
-use tokio::time::sleep;
 
 use crate::Backup;
 use crate::branches::{self, Part, parts};
@@ -144,7 +143,7 @@ impl Worker<Backup> for Ledger {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         if self.is_second {
-            sleep(YIELD).await;
+            backup.pause(YIELD).await;
         }
         let now = Instant::now();
         let mut kept = backup.state.kept.lock().await;
@@ -166,7 +165,7 @@ impl Worker<Backup> for Ledger {
             Step::Done => LOOK_EVERY,
             Step::Ahead => AHEAD_PAUSE,
         };
-        sleep(APART).await;
+        backup.pause(APART).await;
         Ok(Next::Within(wait.min(
             self.look_at.saturating_duration_since(Instant::now()),
         )))

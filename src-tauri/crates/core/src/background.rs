@@ -143,7 +143,7 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
         // If the library is gone, it is closing.
         let _ = core.proving().subscribe().wait_for(Option::is_none).await;
     }
-    core.clock.sleep(W::DELAY).await;
+    core.pause(W::DELAY).await;
     let (first, longest) = W::PAUSES;
     let mut pause = Duration::ZERO;
     let mut trouble = Repeated::default();
@@ -183,11 +183,11 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
                     pause = Duration::ZERO;
                 }
                 if !W::COLLECT.is_zero() {
-                    core.clock.sleep(W::COLLECT).await;
+                    core.pause(W::COLLECT).await;
                 }
             }
             Ok(()) = recoveries.changed() => {}
-            () = core.clock.sleep(wait) => {}
+            () = core.pause(wait) => {}
         }
     }
 }

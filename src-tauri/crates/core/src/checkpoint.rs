@@ -21,7 +21,7 @@ use tokio::sync::mpsc;
 
 use crate::Core;
 use crate::error::{IoContext, LibraryError, Result, node_error};
-use crate::files::write_durably;
+use crate::files::StateFile;
 use crate::layout::Layout;
 
 /// Checkpoint pieces that may wait to be written.
@@ -103,19 +103,22 @@ pub async fn receive(
 /// Marks the catalogue, which is durable at this height, as unverified. Without this mark it would
 /// count as built from the chain.
 pub fn mark_unproven(layout: &Layout, height: u64) -> Result<()> {
-    write_durably(&layout.unproven(), format!("{height}\n").as_bytes())
+    StateFile::json(layout.unproven()).write(&height)
 }
 
 /// What remains to be verified if `catalog` came from elsewhere.
 pub(crate) fn unproven(layout: &Layout, catalog: &Catalog) -> Option<CheckpointVerification> {
     let of = catalog.height()?;
-    let marked = fs::read_to_string(layout.unproven()).ok()?;
+    // A mark that cannot be read may be for this height.
+    let marked = StateFile::json(layout.unproven())
+        .read()
+        .unwrap_or(Some(of));
     let proving = CheckpointVerification {
         height: 0,
         of,
         is_false: false,
     };
-    (marked.trim().parse() == Ok(of)).then_some(proving)
+    (marked == Some(of)).then_some(proving)
 }
 
 /// Deletes a catalogue that was found to be false.
@@ -162,7 +165,7 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
     while own.height() < Some(of) {
         tokio::select! {
             changed = tips.changed() => changed.map_err(|_| LibraryError::Closing)?,
-            () = tokio::time::sleep(DOUBT / 10) => {}
+            () = core.pause(DOUBT / 10) => {}
         }
         tips.mark_unchanged();
         let (here, copy) = (core.clone(), own.clone());

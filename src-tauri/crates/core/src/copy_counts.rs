@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{Placement, Revision};
 use kinfolio_node::DeviceId;
-use tokio::time::sleep;
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::backup_name::address_of;
@@ -187,7 +186,7 @@ impl Worker for Counting {
     async fn round(&mut self, core: &Core) -> Result<Next> {
         core.after_first_photos().await;
         if let Some(took) = count(core).await? {
-            sleep(REST_MIN.max(took * REST_PER_COUNT)).await;
+            core.pause(REST_MIN.max(took * REST_PER_COUNT)).await;
         }
         // The downloads of a restored device change nothing in the catalogue.
         Ok(if core.node().is_restored() {

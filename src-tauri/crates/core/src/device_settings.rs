@@ -58,11 +58,15 @@ impl Default for Limits {
 impl DeviceSettings {
     /// Reads the settings at `path`.
     pub(crate) fn read(path: &Path) -> Result<Self> {
-        let text = std::fs::read_to_string(path).doing("read", path)?;
-        let settings = Self::parse(&text).map_err(|source| LibraryError::BadSettings {
-            path: path.to_path_buf(),
-            source: Box::new(source),
-        })?;
+        let bytes = std::fs::read(path).doing("read", path)?;
+        let text = str::from_utf8(&bytes)
+            .map_err(|_| serde::de::Error::custom("repair it, and save it as UTF-8"));
+        let settings = text
+            .and_then(Self::parse)
+            .map_err(|source| LibraryError::BadSettings {
+                path: path.to_path_buf(),
+                source: Box::new(source),
+            })?;
         for name in &settings.unknown {
             tracing::warn!(path = %path.display(), name, "this version does not know a setting; it has no effect");
         }

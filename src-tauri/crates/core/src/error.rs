@@ -72,7 +72,7 @@ pub enum LibraryError {
         source: Box<toml_edit::de::Error>,
     },
     /// The token file is too short to be a secret.
-    #[error("the token in {path} is too short: use at least 16 characters")]
+    #[error("the token in {path} is damaged or too short: use at least 16 characters")]
     TokenTooShort {
         /// The token file.
         path: PathBuf,

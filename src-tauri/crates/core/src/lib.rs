@@ -154,6 +154,11 @@ impl Core {
         Self { clock, ..self }
     }
 
+    /// Waits for this time on the library's clock.
+    pub async fn pause(&self, time: std::time::Duration) {
+        self.clock.sleep(time).await;
+    }
+
     /// Stops all jobs and background workers, and waits for them.
     pub async fn stop_tasks(&self) {
         self.inner.closing.cancel();

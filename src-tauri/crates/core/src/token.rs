@@ -33,8 +33,8 @@ impl Token {
     /// # Errors
     /// The file cannot be read, or holds fewer than 16 characters.
     pub fn read(path: &Path) -> Result<Self> {
-        let text = std::fs::read_to_string(path).doing("read", path)?;
-        let token = text.trim();
+        let text = std::fs::read(path).doing("read", path)?;
+        let token = str::from_utf8(&text).unwrap_or_default().trim();
         if token.len() < 16 {
             return Err(LibraryError::TokenTooShort {
                 path: path.to_path_buf(),
@@ -84,13 +84,13 @@ mod tests {
     }
 
     #[test]
-    fn a_short_token_file_is_refused() {
+    fn a_short_or_damaged_token_file_is_refused() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("t");
-        std::fs::write(&path, "short\n").unwrap();
-        assert!(matches!(
-            Token::read(&path),
-            Err(LibraryError::TokenTooShort { .. })
-        ));
+        for bytes in [&b"short\n"[..], &[0xff; 64]] {
+            std::fs::write(&path, bytes).unwrap();
+            let error = Token::read(&path).unwrap_err();
+            assert!(matches!(error, LibraryError::TokenTooShort { .. }));
+        }
     }
 }

@@ -72,7 +72,7 @@ impl Worker<Ingest> for Hashing {
                     .blocking(move || Ok(sha1(&here, id).ok().flatten()))
                     .await?;
                 notes.extend(sha1.map(|sha1| UploadNote::Sha1(id, sha1)));
-                tokio::time::sleep(began.elapsed()).await;
+                ingest.pause(began.elapsed()).await;
             }
             missing -= notes.len();
             if !notes.is_empty() {

@@ -155,7 +155,7 @@ async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
         }
     });
     let read = read.await?;
-    tokio::time::sleep(began.elapsed()).await;
+    ingest.pause(began.elapsed()).await;
     Ok(read)
 }
 

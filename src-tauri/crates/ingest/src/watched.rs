@@ -265,7 +265,7 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             tracing::info!(%path, is_missing = status.is_missing, trouble = status.trouble, "a watched folder changed");
         }
         ingest.state.watched.running.lock().get_mut(&folder.path)?.1 = status.clone();
-        tokio::time::sleep(pause).await;
+        ingest.pause(pause).await;
     }
 }
 

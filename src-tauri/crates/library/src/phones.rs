@@ -148,7 +148,7 @@ pub fn list(library: &Library) -> Result<Vec<Phone>> {
 pub async fn wait_until_allowed(library: &Library, wanted: bool) {
     let mut shown = library.watch_shown();
     while are_allowed(library) != wanted && shown.changed().await.is_ok() {
-        tokio::time::sleep(LOOK_PAUSE).await;
+        library.pause(LOOK_PAUSE).await;
     }
 }
 

@@ -75,7 +75,7 @@ impl Worker<Recognizer> for Regrouping {
             recognizer.tell();
         }
         // In a large library this must not take most of the time of the analysis.
-        tokio::time::sleep(began.elapsed() * 4).await;
+        recognizer.pause(began.elapsed() * 4).await;
         Ok(Next::Change)
     }
 }

@@ -26,7 +26,6 @@ use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::CommitState;
-use tokio::time::sleep;
 
 use crate::Replication;
 use crate::attempt::{AT_ONCE, Came, original};
@@ -87,7 +86,7 @@ impl Worker<Replication> for KeptOriginals {
             };
         }
         self.update(replication, placement).await?;
-        sleep(PAUSE).await;
+        replication.pause(PAUSE).await;
         let pause = match self.hindered {
             true => HINDERED_PAUSE,
             false => Self::PAUSES.1,

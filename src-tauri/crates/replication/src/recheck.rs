@@ -147,7 +147,7 @@ impl Named {
                 return Ok(());
             }
             if look > 0 {
-                tokio::time::sleep(LOOK_AGAIN).await;
+                replication.pause(LOOK_AGAIN).await;
             }
             for id in self.bucket.clone() {
                 let stored = replication.read(move |view| Ok(view.stored(&id)?)).await?;

@@ -74,7 +74,7 @@ async fn renew(replication: &Replication, id: PhotoId) -> Result<()> {
     });
     match renewed.await? {
         Renewed::Current => {}
-        Renewed::Drawn => tokio::time::sleep(began.elapsed()).await,
+        Renewed::Drawn => replication.pause(began.elapsed()).await,
         Renewed::Missing => {
             for size in [PreviewSize::Small, PreviewSize::Large] {
                 match preview::fetch(replication, id, size, None).await {

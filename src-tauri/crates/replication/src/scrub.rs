@@ -146,10 +146,11 @@ async fn look_at(
             look_at_preview(replication, pass, id, size).await?;
         }
     }
-    tokio::time::sleep(Duration::from_secs_f64(
-        size as f64 / BYTES_PER_SECOND as f64,
-    ))
-    .await;
+    replication
+        .pause(Duration::from_secs_f64(
+            size as f64 / BYTES_PER_SECOND as f64,
+        ))
+        .await;
     Ok(())
 }
 

@@ -11,6 +11,7 @@ use super::read_if_present;
 use crate::error::{IoContext, LibraryError, Result};
 
 /// The file of a value. Only its owner can read it. Those who write it take turns by their own lock.
+/// The released formats have no checksum, so damage is only noticed if the value cannot be decoded.
 pub struct StateFile<T> {
     path: PathBuf,
     encode: fn(&T) -> Option<Vec<u8>>,

@@ -57,6 +57,21 @@ fn a_state_file_that_cannot_be_used_is_named_and_left_alone() {
 }
 
 #[test]
+fn text_and_binary_files_that_cannot_be_decoded_are_reported_too() {
+    let folder = TempDir::new().unwrap();
+    let path = folder.path().join("state");
+    let binary = StateFile::binary(path.clone());
+    binary.write(&u64::MAX).unwrap();
+    assert_eq!(binary.read().unwrap(), Some(u64::MAX));
+    assert!(StateFile::text(path.clone()).read().is_err());
+    let whole = fs::read(&path).unwrap();
+    for length in 0..whole.len() {
+        fs::write(&path, &whole[..length]).unwrap();
+        assert!(binary.read().is_err(), "{length}");
+    }
+}
+
+#[test]
 fn a_damaged_or_truncated_log_keeps_earlier_records_and_stays_writable() {
     let folder = TempDir::new().unwrap();
     let (path, all) = (folder.path().join("log"), ["one", "two", "six"]);

@@ -59,7 +59,8 @@ async fn a_false_checkpoint_is_detected_and_removed_at_the_next_start() {
         here.join("catalog/catalog.redb"),
     )
     .unwrap();
-    fs::write(here.join("catalog/unproven"), "2\n").unwrap();
+    // A damaged mark counts too.
+    fs::write(here.join("catalog/unproven"), "").unwrap();
     fs::remove_dir_all(here.join("index")).unwrap();
 
     let library = Library::open(&here).await.unwrap();

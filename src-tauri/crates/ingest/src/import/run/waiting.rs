@@ -40,7 +40,7 @@ impl Import<'_> {
         let is_unread = |file: &(String, Message)| is_unreadable(&file.1);
         let any_unread = self.publisher.borrow().rejected.iter().any(is_unread);
         if gone.is_empty() && any_unread {
-            tokio::time::sleep(UNPLUGGED_TIME).await;
+            self.ingest.pause(UNPLUGGED_TIME).await;
             gone = self.look().await;
         }
         gone.retain(|one| {
@@ -83,7 +83,7 @@ impl Import<'_> {
                 if !gone.iter().all(is_missing) {
                     break;
                 }
-                tokio::time::sleep(LOOK_EVERY).await;
+                self.ingest.pause(LOOK_EVERY).await;
             }
         };
         self.wait_until(back).await
@@ -107,7 +107,7 @@ impl Import<'_> {
             while let Err(error) = self.ingest.node().begin_restored_epoch().await
                 && is_unchecked(&error)
             {
-                tokio::time::sleep(LOOK_EVERY).await;
+                self.ingest.pause(LOOK_EVERY).await;
             }
         };
         self.wait_until(back).await
@@ -125,7 +125,7 @@ impl Import<'_> {
     async fn wait_until(&self, back: impl Future<Output = ()>) -> Waited {
         let given_up = async {
             while !self.cancel.is_cancelled() {
-                tokio::time::sleep(LISTEN_EVERY).await;
+                self.ingest.pause(LISTEN_EVERY).await;
             }
         };
         let closing = self.ingest.closing();
