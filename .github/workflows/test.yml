@@ -3,7 +3,6 @@ name: Test
 
 on:
   push:
-    branches: [main]
   pull_request:
 
 permissions:
