@@ -214,7 +214,10 @@ impl Chromium {
         let profile = TempDir::new()?;
         let port = free_port();
         let mut command = Command::new("chromedriver");
-        command.arg(format!("--port={port}"));
+        // Chromium is killed, so it does not remove its temporary files.
+        command
+            .arg(format!("--port={port}"))
+            .env("TMPDIR", profile.path());
         let mut driver = Group::spawn(&mut command)?;
         let language = if preferences.german { "de" } else { "en" };
         let args = [

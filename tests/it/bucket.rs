@@ -2,7 +2,6 @@
 //! original gets there once, comes back byte for byte, and no trouble with it stops anything else.
 
 use std::fs;
-use std::time::Duration;
 
 use harness::emulator::{Cloud, Emulator};
 use harness::http::Client;
@@ -304,13 +303,12 @@ fn wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
         let told = trouble(&client);
         assert!(told.contains(url) && told.contains(says), "{told}");
         assert_eq!(import(&home, 1).len(), 1);
-        std::thread::sleep(Duration::from_millis(100));
+        // The log is complete once the program has ended.
+        assert!(node.terminate().success());
         let all = format!("{told} {}", log(&home));
-        assert!(all.contains(says), "{all}");
         for secret in ["aHVud", "sig=", "Eby8v"] {
             assert!(!all.contains(secret), "{all}");
         }
-        assert!(node.terminate().success());
     }
     let url = emulator.url("home");
     drop(emulator);

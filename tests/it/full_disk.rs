@@ -138,11 +138,26 @@ async fn an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_h
     eventually("it does not count as present", || {
         (!reaches()).then_some(())
     });
-    idle.set_disk_space(0, true).await;
-    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
-    assert!(!reaches(), "it came back without room");
-
     std::fs::remove_file(&filling).unwrap();
+
+    // Opening the ledger again would write to it.
+    let ledger = || {
+        let files = roots[1].join("ledger").read_dir().unwrap().flatten();
+        files
+            .flat_map(|file| std::fs::read(file.path()))
+            .collect::<Vec<_>>()
+    };
+    let closed = ledger();
+    idle.set_disk_space(0, true).await;
+    // It listens already, so this only waits for the request before it.
+    idle.listen(TcpListener::bind(free_address()).unwrap())
+        .await
+        .unwrap();
+    assert!(
+        ledger() == closed && !reaches(),
+        "it came back before it was told of room"
+    );
+
     idle.set_disk_space(1 << 20, false).await;
     eventually("both have decided what waited", || {
         let (here, there) = (one.status(), idle.status());

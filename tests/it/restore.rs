@@ -8,7 +8,6 @@ mod stores;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use harness::emulator::{Cloud, Emulator};
 use harness::http::Client;
@@ -266,10 +265,11 @@ fn two_devices_upload_one_ledger_to_the_bucket() {
     for n in 0..12 {
         let home = [&first, &second][n % 2];
         home.json(["edit", "rating:0", "--caption", &format!("round {n}")]);
-        std::thread::sleep(Duration::from_millis(150));
-    }
-    for client in &clients {
-        all_is_there(client);
+        if n % 4 == 3 {
+            for client in &clients {
+                all_is_there(client);
+            }
+        }
     }
     assert!(segments(&folder).len() > 2);
     let last = eventually("both have the same tip", || {

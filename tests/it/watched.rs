@@ -5,8 +5,6 @@ use std::fs::{self, File};
 use std::io::Write;
 use std::path::Path;
 use std::process::Stdio;
-use std::thread::{scope, sleep};
-use std::time::Duration;
 
 use harness::library::{Household, eventually};
 use harness::pictures::small;
@@ -45,46 +43,44 @@ fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
         std::io::Read::read_exact(child.stderr.as_mut().unwrap(), &mut [0]).unwrap();
         child
     };
-    scope(|threads| {
-        threads.spawn(|| {
-            let mut stalled = Vec::new();
-            for (n, photo) in photos.iter().enumerate() {
-                let path = folder.join(format!("{}/{n}.png", n / 400));
-                fs::create_dir_all(path.parent().unwrap()).unwrap();
-                match n % 50 {
-                    0 => {
-                        let mut file = File::create(path).unwrap();
-                        file.write_all(&photo[..300]).unwrap();
-                        stalled.push((file, &photo[300..]));
-                    }
-                    1 => {
-                        fs::write(path.with_extension("part"), photo).unwrap();
-                        fs::rename(path.with_extension("part"), path).unwrap();
-                    }
-                    _ => fs::write(path, photo).unwrap(),
+    let stored = || {
+        let folders = home.root().join("blobs").read_dir().unwrap().flatten();
+        folders
+            .flat_map(|folder| folder.path().read_dir())
+            .flatten()
+            .count()
+    };
+    let (wave, mut stalled) = (files / 4, Vec::new());
+    for first in (0..files).step_by(wave) {
+        let mut child = start();
+        for (n, photo) in photos.iter().enumerate().skip(first).take(wave) {
+            let path = folder.join(format!("{}/{n}.png", n / 400));
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            match n % 50 {
+                0 => {
+                    let mut file = File::create(path).unwrap();
+                    file.write_all(&photo[..300]).unwrap();
+                    stalled.push((file, &photo[300..]));
                 }
-                sleep(Duration::from_millis(2));
+                1 => {
+                    fs::write(path.with_extension("part"), photo).unwrap();
+                    fs::rename(path.with_extension("part"), path).unwrap();
+                }
+                _ => fs::write(path, photo).unwrap(),
             }
-            sleep(Duration::from_secs(8));
-            stalled
-                .into_iter()
-                .for_each(|(mut file, rest)| file.write_all(rest).unwrap());
-        });
-        for seconds in [1, 6, 7, 6] {
-            let mut child = start();
-            sleep(Duration::from_millis(seconds * 1000 + prng.below(900)));
-            child.kill().unwrap();
-            child.wait().unwrap();
         }
-    });
-    let node = home.serve();
-    let mut count = 0;
-    while count < files as u64 {
-        count = eventually("more photos arrive", || {
-            Some(total(&home, "")).filter(|now| *now > count || *now >= files as u64)
+        eventually("some of these photos are stored", || {
+            (stored() > first + wave / 4).then_some(())
         });
-        sleep(Duration::from_secs(1));
+        child.kill().unwrap();
+        child.wait().unwrap();
     }
+    let node = home.serve();
+    home.finds("", (files - stalled.len()) as u64);
+    for (mut file, rest) in stalled {
+        file.write_all(rest).unwrap();
+    }
+    home.finds("", files as u64);
     eventually("nothing waits", || {
         (status(&home)["waiting"] == 0).then_some(())
     });

@@ -173,11 +173,12 @@ pub(crate) fn look_at_all_sizes(page: &Page, name: &str) -> Result<(), Failure> 
 
 /// What axe-core, the UI's own copy of it, objects to.
 pub(crate) fn faults(page: &Page) -> Result<Vec<String>, Failure> {
-    let folder = shots()?;
-    let axe = folder.join("../../ui/node_modules/axe-core/axe.min.js");
-    page.eval(&fs::read_to_string(axe)?)?;
+    if page.eval("return 'axe' in window")? == false {
+        let axe = shots()?.join("../../ui/node_modules/axe-core/axe.min.js");
+        page.eval(&fs::read_to_string(axe)?)?;
+    }
     page.eval(
-        "window.faults = null; axe.run(document).then(r => { window.faults = r.violations
+        "window.faults = null; axe.run(document, { resultTypes: ['violations'] }).then(r => { window.faults = r.violations
             .flatMap(v => v.nodes.map(n => v.id + ': ' + n.html)) })",
     )?;
     let found = page.until("axe's judgement", || {

@@ -340,7 +340,11 @@ impl Page {
             Ok((self.eval(still)? == true).then_some(()))
         });
         // What the page has decided is on the screen some frames later.
-        std::thread::sleep(Duration::from_millis(300));
+        self.eval("window.isDrawn = false; requestAnimationFrame(() => requestAnimationFrame(() => { window.isDrawn = true }))")?;
+        // A hidden window draws no frames.
+        let _ = wait_for("two frames", REST_LIMIT, || {
+            Ok((self.eval("return window.isDrawn")? == true).then_some(()))
+        });
         let taken = self.call("GET", "/screenshot", None)?;
         let png = BASE64_STANDARD
             .decode(taken.as_str().unwrap_or_default())

@@ -63,7 +63,7 @@ impl Household {
         let addresses: Vec<_> = addresses.collect();
         let nodes: Vec<_> = roots
             .iter()
-            .map(|root| Node::open(root).expect("opened").status().device.id)
+            .map(|root| kinfolio_node::device(root).expect("an identity"))
             .collect();
         let mut household = Self {
             folder_marks: minds.then(|| folder.path().join("outside")),
@@ -73,7 +73,7 @@ impl Household {
             addresses,
             nodes: vec![None; size],
         };
-        std::thread::sleep(Duration::from_millis(50));
+
         for (n, listener) in listeners.into_iter().enumerate().take(running) {
             household.start_on(n, listener);
         }

@@ -86,12 +86,10 @@ async fn last_seen_times_survive_a_restart_and_the_silence_limit_is_optional() {
     household.start(0);
     assert_eq!(member(&household, 2, 0).last_seen_ms, seen);
     until("the two decide", || household.node(0).status().quorum).await;
-    // These devices have no limit set.
-    until(
-        "it is silent for longer than the limit of other tests",
-        || member(&household, 2, 0).silent > LIMIT,
-    )
-    .await;
+    // These devices have no limit set. An idle one would count the time only once a minute.
+    while member(&household, 2, 0).silent <= LIMIT {
+        write(&household.node(0), "time passes").await;
+    }
     write(&household.node(0), "still of three").await;
     assert_eq!(member(&household, 2, 0).role, Role::Voter);
     assert_eq!(member(&household, 2, 0).time_left, None);
