@@ -91,10 +91,7 @@ pub fn write(path: &Path, content: &[u8]) -> io::Result<()> {
 /// # Errors
 /// The file system returns an error. The message includes the path.
 pub fn remove(path: &Path) -> io::Result<()> {
-    match fs::remove_file(path) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(at(path, &error)),
-        _ => Ok(()),
-    }
+    kinfolio_common::files::ignore_missing(fs::remove_file(path)).map_err(|error| at(path, &error))
 }
 
 /// One of the user's own folders, if it was found.
@@ -130,17 +127,8 @@ fn quoted(argument: &str) -> String {
 
 /// Escapes a value, so that it stays on one line.
 fn escaped(value: &str) -> String {
-    let mut escaped = String::new();
-    for character in value.chars() {
-        match character {
-            '\\' => escaped.push_str("\\\\"),
-            '\n' => escaped.push_str("\\n"),
-            '\r' => escaped.push_str("\\r"),
-            '\t' => escaped.push_str("\\t"),
-            other => escaped.push(other),
-        }
-    }
-    escaped
+    let value = value.replace('\\', "\\\\").replace('\n', "\\n");
+    value.replace('\r', "\\r").replace('\t', "\\t")
 }
 
 #[cfg(test)]

@@ -7,7 +7,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use axum::extract::State;
-use axum::http::StatusCode;
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use kinfolio_http::Problem;
@@ -16,6 +15,7 @@ use tokio::task::spawn_blocking;
 
 use crate::desktop_entry::Launch;
 use crate::opened_files::{OpenedFiles, Taken};
+use crate::problem::failed;
 use crate::{at_login, open_with, tray};
 
 /// Path prefix of these routes. All other routes belong to the library or the page.
@@ -79,11 +79,11 @@ impl DesktopIntegration {
 }
 
 /// The routes for reading and changing the desktop integration.
-pub fn router(desktop_integration: Arc<DesktopIntegration>) -> Router {
+pub fn router(desktop: Arc<DesktopIntegration>) -> Router {
     Router::new()
         .route(ROUTES, get(tell).patch(change))
         .route("/shell/handed", post(take_handed))
-        .with_state(desktop_integration)
+        .with_state(desktop)
 }
 
 /// The current state.
@@ -110,28 +110,19 @@ struct UpdateRequest {
     at_login: Option<bool>,
 }
 
-async fn tell(
-    State(desktop_integration): State<Arc<DesktopIntegration>>,
-) -> Result<Json<Told>, Problem> {
-    answered(spawn_blocking(move || desktop_integration.tell()).await)
+async fn tell(State(desktop): State<Arc<DesktopIntegration>>) -> Result<Json<Told>, Problem> {
+    let told = spawn_blocking(move || desktop.tell()).await;
+    told.map_err(failed)?.map(Json).map_err(failed)
 }
 
 async fn change(
-    State(desktop_integration): State<Arc<DesktopIntegration>>,
+    State(desktop): State<Arc<DesktopIntegration>>,
     Json(request): Json<UpdateRequest>,
 ) -> Result<Json<Told>, Problem> {
-    answered(spawn_blocking(move || desktop_integration.change(&request)).await)
+    let told = spawn_blocking(move || desktop.change(&request)).await;
+    told.map_err(failed)?.map(Json).map_err(failed)
 }
 
-async fn take_handed(State(desktop_integration): State<Arc<DesktopIntegration>>) -> Json<Taken> {
-    Json(desktop_integration.opened_files.take())
-}
-
-fn answered<E: ToString>(done: Result<io::Result<Told>, E>) -> Result<Json<Told>, Problem> {
-    let failed = |detail| Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "desktop", detail);
-    match done {
-        Ok(Ok(told)) => Ok(Json(told)),
-        Ok(Err(error)) => Err(failed(error.to_string())),
-        Err(error) => Err(failed(error.to_string())),
-    }
+async fn take_handed(State(desktop): State<Arc<DesktopIntegration>>) -> Json<Taken> {
+    Json(desktop.opened_files.take())
 }

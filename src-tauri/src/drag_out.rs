@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
 use axum::extract::State;
-use axum::http::StatusCode;
 use axum::routing::post;
 use axum::{Json, Router};
 use kinfolio_http::Problem;
@@ -17,6 +16,7 @@ use tauri::WebviewWindow;
 use tokio::sync::Mutex;
 
 use crate::home::LibraryHost;
+use crate::problem::{closing, failed};
 
 /// What a drag needs.
 pub struct DragOut {
@@ -60,42 +60,28 @@ async fn begin(
     State(drag): State<Arc<DragOut>>,
     Json(photos): Json<Photos>,
 ) -> Result<Json<Files>, Problem> {
-    let failed = |detail: &str| Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "desktop", detail);
-    let closing = || failed("Kinfolio is closing: start it again, then retry");
-    let (library, window) = drag
-        .home
-        .library()
-        .await
-        .zip(drag.window.get().cloned())
-        .ok_or_else(closing)?;
+    let library = drag.home.library().await.ok_or_else(closing)?;
+    let window = drag.window.get().ok_or_else(closing)?;
     let _alone = drag.exporting.lock().await;
-    let folder = std::path::absolute(library.layout().dragged())
-        .map_err(|error| failed(&error.to_string()))?;
+    let folder = std::path::absolute(library.layout().dragged()).map_err(failed)?;
     let removed = kinfolio_common::files::ignore_missing(tokio::fs::remove_dir_all(&folder).await);
-    removed.map_err(|error| failed(&error.to_string()))?;
+    removed.map_err(failed)?;
     let request = Request {
         photos: Selection::Ids(photos.ids),
         to: folder.clone(),
         format: Format::Shown,
-        template: TEMPLATE.parse().map_err(|_| closing())?,
+        template: TEMPLATE.parse().map_err(failed)?,
         sidecars: false,
         adobe_names: false,
         embed: false,
     };
-    let job = export::ended(
-        library.exporter(),
-        export::start(library.exporter(), request).await?.id,
-    )
-    .await?;
-    if let Some(reason) = job
-        .failed
-        .first()
-        .map(|failed| &failed.reason)
-        .or(job.error.as_ref())
-    {
+    let job = export::start(library.exporter(), request).await?;
+    let job = export::ended(library.exporter(), job.id).await?;
+    let first_failure = job.failed.first().map(|file| &file.reason);
+    if let Some(reason) = first_failure.or(job.error.as_ref()) {
         return Err(failed(reason));
     }
-    let entries = std::fs::read_dir(&folder).map_err(|error| failed(&error.to_string()))?;
+    let entries = std::fs::read_dir(&folder).map_err(failed)?;
     let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
     paths.sort();
     let (source, files) = (window.clone(), paths.clone());
@@ -144,12 +130,7 @@ fn offer(window: &WebviewWindow, files: &[PathBuf]) {
     let connected = Rc::clone(&handlers);
     *handlers.borrow_mut() = vec![
         window.connect_drag_data_get(move |_, _, data, _, _| {
-            data.set_uris(
-                &uris
-                    .iter()
-                    .map(gtk::glib::GString::as_str)
-                    .collect::<Vec<_>>(),
-            );
+            data.set_uris(&uris.iter().map(AsRef::as_ref).collect::<Vec<_>>());
         }),
         window.connect_drag_end(move |window, _| {
             for handler in connected.take() {

@@ -58,17 +58,6 @@ pub fn starting_over(home: Arc<LibraryHost>) -> Router {
         .with_state(home)
 }
 
-/// The only route after the library was sealed.
-pub fn closing() -> Router {
-    Router::new().fallback(|| async {
-        Problem::new(
-            StatusCode::SERVICE_UNAVAILABLE,
-            "closing",
-            "Kinfolio is closing: start it again, then retry",
-        )
-    })
-}
-
 async fn found(
     State(home): State<Arc<LibraryHost>>,
     Json(request): Json<Household>,
@@ -97,7 +86,11 @@ async fn join(
     let joined = home.join(&invitation, &request.device).await?;
     let Some(joined) = joined else {
         let detail = "the join was cancelled; if the other device lists this one, remove it there";
-        return Err(stopped("joining_stopped", detail));
+        return Err(Problem::new(
+            StatusCode::CONFLICT,
+            "joining_stopped",
+            detail,
+        ));
     };
     let body = JoinedBody::new(joined, &request.device);
     Ok((StatusCode::CREATED, Json(body)))
@@ -112,10 +105,6 @@ struct JoiningBody {
 async fn joining(State(home): State<Arc<LibraryHost>>) -> Json<JoiningBody> {
     let check_words = home.to_compare();
     Json(JoiningBody { check_words })
-}
-
-fn stopped(code: &str, detail: &str) -> Problem {
-    Problem::new(StatusCode::CONFLICT, code, detail)
 }
 
 /// What to restore from. It holds the recovery key, so never show or log it.
@@ -161,18 +150,15 @@ async fn restore(
             error.to_string(),
         )
     })?;
-    let url = source.bucket.trim();
-    let restored = home
-        .restore(
-            url,
-            source.credentials.map(Into::into),
-            &key,
-            &source.device,
-        )
-        .await?;
+    let (url, credentials) = (source.bucket.trim(), source.credentials.map(Into::into));
+    let restored = home.restore(url, credentials, &key, &source.device).await?;
     let Some(restored) = restored else {
         let detail = "the restore was cancelled and nothing was created; you can start it again";
-        return Err(stopped("restoring_stopped", detail));
+        return Err(Problem::new(
+            StatusCode::CONFLICT,
+            "restoring_stopped",
+            detail,
+        ));
     };
     let body = RestoredBody {
         household: restored.household,

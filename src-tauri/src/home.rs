@@ -58,16 +58,6 @@ struct Open {
     router: Router,
 }
 
-/// What answers the page's requests.
-pub enum Answering {
-    /// There is no library yet.
-    FirstStart,
-    /// The library's own API.
-    Library(Router),
-    /// The app is closing.
-    Nobody,
-}
-
 impl LibraryHost {
     /// The library in `data`, not opened yet.
     pub fn new(data: PathBuf) -> Self {
@@ -240,22 +230,20 @@ impl LibraryHost {
             .send_replace(Stage::Open(Box::new(Open { library, router })));
     }
 
-    /// Waits until it is known what answers the page's requests.
-    pub async fn answering(&self) -> Answering {
+    /// The routes of the library, as soon as it is known whether there is one.
+    pub(crate) async fn router(&self) -> Option<Router> {
         let mut stage = self.stage.subscribe();
-        let known = stage
-            .wait_for(|stage| !matches!(stage, Stage::Opening))
-            .await;
-        match known.as_deref() {
-            Ok(Stage::NoLibrary) => Answering::FirstStart,
-            Ok(Stage::Open(open)) => Answering::Library(open.router.clone()),
-            Ok(Stage::Opening | Stage::Closing | Stage::Closed) | Err(_) => Answering::Nobody,
+        let known = stage.wait_for(|stage| !matches!(stage, Stage::Opening));
+        match known.await.as_deref() {
+            Ok(Stage::NoLibrary) => None,
+            Ok(Stage::Open(open)) => Some(open.router.clone()),
+            _ => Some(Router::new().fallback(async || crate::problem::closing())),
         }
     }
 
     /// Waits until the library is open, or turns out to be slow to open.
     pub async fn is_slow_to_open(&self) -> bool {
-        let answering = timeout_at(self.started + OPENING_UNSHOWN_MAX, self.answering());
+        let answering = timeout_at(self.started + OPENING_UNSHOWN_MAX, self.router());
         answering.await.is_err()
     }
 

@@ -15,6 +15,7 @@ mod media;
 mod open_with;
 mod opened_files;
 mod options;
+mod problem;
 mod protocol;
 mod shell;
 mod single;

@@ -13,7 +13,7 @@ use kinfolio_library::catalog::PhotoId;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
-use crate::home::{Answering, LibraryHost};
+use crate::home::LibraryHost;
 
 /// Addresses that are open at the same time. A slideshow needs two. If there are more, the oldest one closes.
 const OPEN_MAX: usize = 4;
@@ -81,7 +81,7 @@ async fn open(
         let detail = "this is not the id of a photo: search for it again";
         Problem::new(StatusCode::NOT_FOUND, "photo_unknown", detail)
     })?;
-    let Answering::Library(router) = playing.home.answering().await else {
+    let Some(router) = playing.home.router().await else {
         let detail = "the library is not open: open it, then play the video again";
         let status = StatusCode::SERVICE_UNAVAILABLE;
         return Err(Problem::new(status, "desktop", detail));
@@ -96,7 +96,7 @@ async fn open(
         let detail = format!(
             "this computer has no free port to play the video from ({error}): close other programs, then try again"
         );
-        Problem::new(StatusCode::INTERNAL_SERVER_ERROR, "desktop", detail)
+        crate::problem::failed(detail)
     })?;
     let url = address.url().to_owned();
     let mut open = playing.open.lock();

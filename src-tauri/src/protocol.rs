@@ -22,20 +22,12 @@ pub const START: &str = "kinfolio://localhost/";
 pub async fn answer(router: Router, request: Request<Vec<u8>>) -> Response<Vec<u8>> {
     let (mut head, body) = request.into_parts();
     head.uri = path_only(&head.uri);
-    let answered = match router
-        .oneshot(Request::from_parts(head, Body::from(body)))
-        .await
-    {
-        Ok(answered) => answered,
-        Err(never) => match never {},
-    };
+    let request = Request::from_parts(head, Body::from(body));
+    let Ok(answered) = router.oneshot(request).await;
     let (mut head, body) = answered.into_parts();
     allow_videos(&mut head.headers);
-    if head
-        .headers
-        .get(CONTENT_TYPE)
-        .is_some_and(|kind| kind == "text/event-stream")
-    {
+    let kind = head.headers.get(CONTENT_TYPE);
+    if kind.is_some_and(|kind| kind == "text/event-stream") {
         return refusal(
             StatusCode::NOT_ACCEPTABLE,
             "event streams are not available here: listen to the window's events instead",

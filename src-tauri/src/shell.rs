@@ -4,7 +4,7 @@
 //! fails, a message tells the user what to do. The app exits only after the library is sealed, whether the exit comes
 //! from the window, a signal or the end of the session.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ use tauri_plugin_window_state::StateFlags;
 
 use crate::desktop_integration::{self, DesktopIntegration};
 use crate::drag_out::{self, DragOut};
-use crate::home::{Answering, LibraryHost};
+use crate::home::LibraryHost;
 use crate::media::{self, PlayingVideos};
 use crate::options::Options;
 use crate::{events, first_start, protocol, single};
@@ -34,7 +34,9 @@ pub const WINDOW: &str = "main";
 
 /// Runs the app until it ends.
 pub fn run(options: Options) -> ExitCode {
-    if !has_display() {
+    // Without this check, the window library would panic.
+    #[cfg(target_os = "linux")]
+    if gtk::init().is_err() {
         eprintln!(
             "kinfolio-desktop: cannot open a display: start the app on a desktop, or use `kinfolio serve`"
         );
@@ -49,11 +51,10 @@ pub fn run(options: Options) -> ExitCode {
         );
         return ExitCode::FAILURE;
     };
-    let desktop_integration = Arc::new(DesktopIntegration::new(&data, options.background));
-    desktop_integration
-        .opened_files
-        .add(&options.paths, &here());
-    match build(&data, &desktop_integration) {
+    let desktop = Arc::new(DesktopIntegration::new(&data, options.background));
+    let here = std::env::current_dir().unwrap_or_default();
+    desktop.opened_files.add(&options.paths, &here);
+    match build(&data, &desktop) {
         Ok((app, home)) => {
             let code = app.run_return(move |app, event| on_event(app, event, &home));
             ExitCode::from(u8::try_from(code).unwrap_or(1))
@@ -65,26 +66,9 @@ pub fn run(options: Options) -> ExitCode {
     }
 }
 
-/// Checked before anything is opened, because GTK panics without a display.
-#[cfg(target_os = "linux")]
-fn has_display() -> bool {
-    gtk::init().is_ok()
-}
-
-/// Other platforms always have a display.
-#[cfg(not(target_os = "linux"))]
-fn has_display() -> bool {
-    true
-}
-
-/// The folder to which paths on the command line are relative.
-fn here() -> PathBuf {
-    std::env::current_dir().unwrap_or_default()
-}
-
 fn build(
     data: &Path,
-    desktop_integration: &Arc<DesktopIntegration>,
+    desktop: &Arc<DesktopIntegration>,
 ) -> tauri::Result<(tauri::App, Arc<LibraryHost>)> {
     let home = Arc::new(LibraryHost::new(data.to_path_buf()));
     let playing = Arc::new(PlayingVideos::new(Arc::clone(&home)));
@@ -92,7 +76,7 @@ fn build(
     let page = Page {
         home: Arc::clone(&home),
         first_start: first_start::router(&home),
-        shell: desktop_integration::router(Arc::clone(desktop_integration))
+        shell: desktop_integration::router(Arc::clone(desktop))
             .merge(drag_out::router(Arc::clone(&drag)))
             .merge(first_start::starting_over(Arc::clone(&home)))
             .merge(opening_progress(Arc::clone(&home)))
@@ -102,12 +86,9 @@ fn build(
     let remembered =
         StateFlags::SIZE | StateFlags::POSITION | StateFlags::MAXIMIZED | StateFlags::FULLSCREEN;
     let starting = Arc::clone(&home);
-    let (opening, closing) = (
-        Arc::clone(desktop_integration),
-        Arc::clone(desktop_integration),
-    );
+    let (opening, closing) = (Arc::clone(desktop), Arc::clone(desktop));
     let app = tauri::Builder::default()
-        .plugin(single::per_library(data, Arc::clone(desktop_integration)))
+        .plugin(single::per_library(data, Arc::clone(desktop)))
         .plugin(
             tauri_plugin_window_state::Builder::new()
                 .with_state_flags(remembered)
@@ -173,11 +154,8 @@ impl Page {
         if is_of_page && self.home.is_slow_to_open().await {
             return protocol::answer(kinfolio_http::ui(), request).await;
         }
-        let router = match self.home.answering().await {
-            Answering::FirstStart => self.first_start.clone(),
-            Answering::Library(router) => router,
-            Answering::Nobody => first_start::closing(),
-        };
+        let router = self.home.router().await;
+        let router = router.unwrap_or_else(|| self.first_start.clone());
         protocol::answer(router, request).await
     }
 }
@@ -256,9 +234,9 @@ async fn exit_on_signal(app: AppHandle) {
 }
 
 /// Closing the window ends the app, unless it stays in the tray. The menu is hidden in full-screen mode.
-fn on_window_event(window: &Window, event: &WindowEvent, desktop_integration: &DesktopIntegration) {
+fn on_window_event(window: &Window, event: &WindowEvent, desktop: &DesktopIntegration) {
     let done = match event {
-        WindowEvent::CloseRequested { api, .. } if desktop_integration.stays_in_tray() => {
+        WindowEvent::CloseRequested { api, .. } if desktop.stays_in_tray() => {
             api.prevent_close();
             window.hide()
         }

@@ -18,16 +18,14 @@ use crate::options::Options;
 use crate::shell::WINDOW;
 
 /// The plugin that ends this process if another one already shows the library in `data`.
-pub fn per_library(data: &Path, desktop_integration: Arc<DesktopIntegration>) -> TauriPlugin<Wry> {
+pub fn per_library(data: &Path, desktop: Arc<DesktopIntegration>) -> TauriPlugin<Wry> {
     tauri_plugin_single_instance::Builder::new()
         .callback(move |app, arguments, folder| {
             // The second process has already parsed the same arguments successfully.
             let Ok(options) = Options::try_parse_from(arguments) else {
                 return raise(app);
             };
-            desktop_integration
-                .opened_files
-                .add(&options.paths, Path::new(&folder));
+            desktop.opened_files.add(&options.paths, Path::new(&folder));
             if !options.paths.is_empty() {
                 events::tell_handed(app);
             }
