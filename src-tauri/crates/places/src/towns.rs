@@ -28,6 +28,7 @@ pub(crate) fn nearest(lat: f64, lon: f64, within_km: f64) -> Option<&'static Tow
     let north = angle.to_degrees();
     let east = north / (lat.abs() + north).min(90.0).to_radians().cos();
     let (mut found, mut best_cosine) = (None, angle.cos());
+    #[expect(clippy::needless_range_loop, reason = "a band is read by its number")]
     for number in band_of(lat - north)..=band_of(lat + north) {
         let band = BANDS[number].get_or_init(|| read_band(number));
         // The circle may cross the 180th meridian.
