@@ -1,8 +1,9 @@
-.PHONY: run quick test soak bench check package test-packages
+.PHONY: run quick test shots soak bench check package test-packages
 
 run:   ; @scripts/run
 quick: ; @scripts/quick
 test:  ; @scripts/test
+shots: ; @scripts/shots
 soak:  ; @scripts/soak
 bench: ; @scripts/bench
 check: ; @scripts/check

@@ -53,7 +53,8 @@ fn files(desktop: &Desktop) -> Result<Vec<PathBuf>, Failure> {
     let count = PHOTOS.to_string();
     run(desktop
         .program("kinfolio")?
-        .args(["sample", "--seed", "5", "--count", &count, "--to"])
+        .args(["sample", "--seed", "5", "--count", &count])
+        .args(["--pixels", "480000", "--to"])
         .arg(&folder))?;
     let copy = desktop.folder("a copy ü.jpg");
     fs::copy(first_file(&folder)?, &copy)?;

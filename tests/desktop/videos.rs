@@ -16,7 +16,7 @@ fn a_video_plays_seeks_and_closes_its_port() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("library");
     let clip = desktop.folder("clip.mov");
-    film(&clip, &["-c:v", "libx264", "-pix_fmt", "yuv420p"])?;
+    film(&clip, &["-c:v", "libx264", "-pix_fmt", "yuv420p"]);
     import(&desktop, &library, &clip)?;
 
     let app = desktop.open(&library)?;
@@ -64,7 +64,7 @@ fn a_video_that_webkit_does_not_play_is_converted() -> Result<(), Failure> {
     film(
         &clip,
         &["-c:v", "mpeg2video", "-c:a", "mp2", "-f", "mpegts"],
-    )?;
+    );
     import(&desktop, &library, &clip)?;
 
     let app = desktop.open(&library)?;

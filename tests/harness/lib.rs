@@ -4,6 +4,7 @@ pub mod desktop;
 pub mod disk;
 pub mod emulator;
 pub mod gateway;
+pub mod generated;
 pub mod http;
 pub mod ledger;
 pub mod library;

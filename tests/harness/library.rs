@@ -221,10 +221,17 @@ impl Household {
     #[must_use]
     pub fn sample_of(&self, name: &str, count: u32, pixels: u32) -> PathBuf {
         let (folder, count, pixels) = (self.folder(name), count.to_string(), pixels.to_string());
-        ran(self
-            .command(["sample", "--count", &count, "--pixels", &pixels, "--to"])
-            .arg(&folder))
-        .succeeded();
+        let generator = [
+            include_str!("../../src-tauri/crates/photos/src/sample.rs"),
+            include_str!("../../src-tauri/crates/photos/src/sample/scene.rs"),
+            include_str!("../../src-tauri/crates/photos/src/sample/tags.rs"),
+            include_str!("../../Cargo.lock"),
+        ];
+        let mut sample = self.command(["sample", "--count", &count, "--pixels", &pixels, "--to"]);
+        let recipe = (generator, sample.get_program().to_owned(), count, pixels);
+        crate::generated::copy(recipe, &folder, |to| {
+            ran(sample.arg(to)).succeeded();
+        });
         folder
     }
 

@@ -67,7 +67,7 @@ impl Program {
 }
 
 /// Where cargo puts what it builds for this test: `target/debug`.
-fn build_folder() -> PathBuf {
+pub(crate) fn build_folder() -> PathBuf {
     let test = std::env::current_exe().expect("a running test");
     test.ancestors().nth(2).expect("target/debug").to_path_buf()
 }

@@ -15,8 +15,10 @@ use crate::tools::free_port;
 pub enum Kind {
     /// The real window, with WebKit.
     Window,
-    /// Chromium.
+    /// Chromium. In `make test` it is the headless shell, which has the same engine and needs less processor time.
     Browser,
+    /// Always the complete Chromium, for what the headless shell lacks.
+    FullBrowser,
 }
 
 /// What the person's system is like.
@@ -58,9 +60,9 @@ impl UiSession {
     pub fn at(kind: Kind, household: Household, preferences: Preferences) -> Result<Self, Failure> {
         let session = match kind {
             Kind::Window => Self::at_a_window(household, preferences)?,
-            Kind::Browser => {
+            Kind::Browser | Kind::FullBrowser => {
                 let node = household.serve();
-                let (page, chromium) = Chromium::open(preferences)?;
+                let (page, chromium) = Chromium::start(kind, preferences)?;
                 page.go(&format!("http://{}/", node.address))?;
                 page.show_on_this_day(false)?;
                 sign_in(&page, node.token())?;
@@ -158,7 +160,7 @@ impl UiSession {
     pub fn picture(&self, name: &str) -> Result<(), Failure> {
         let kind = match self.kind {
             Kind::Window => "window",
-            Kind::Browser => "browser",
+            Kind::Browser | Kind::FullBrowser => "browser",
         };
         self.page.picture(&format!("{name}-{kind}"))
     }
@@ -211,6 +213,10 @@ impl Chromium {
     /// # Errors
     /// It is not installed, or does not start.
     pub fn open(preferences: Preferences) -> Result<(Page, Self), Failure> {
+        Self::start(Kind::Browser, preferences)
+    }
+
+    fn start(kind: Kind, preferences: Preferences) -> Result<(Page, Self), Failure> {
         let profile = TempDir::new()?;
         let port = free_port();
         let mut command = Command::new("chromedriver");
@@ -220,7 +226,7 @@ impl Chromium {
             .env("TMPDIR", profile.path());
         let mut driver = Group::spawn(&mut command)?;
         let language = if preferences.german { "de" } else { "en" };
-        let args = [
+        let mut args = vec![
             "--headless".to_owned(),
             "--no-sandbox".to_owned(),
             "--disable-gpu".to_owned(),
@@ -233,8 +239,19 @@ impl Chromium {
             format!("--lang={language}"),
             format!("--user-data-dir={}", profile.path().display()),
         ];
-        let options = json!({ "args": args, "prefs": { "intl.accept_languages": language } });
-        let request = json!({ "browserName": "chrome", "goog:chromeOptions": options });
+        let mut options = json!({ "prefs": { "intl.accept_languages": language } });
+        let mut browser = "chrome";
+        if kind == Kind::Browser
+            && crate::size(true, false)
+            && let Some(shell) = headless_shell()
+        {
+            browser = "chrome-headless-shell";
+            options["binary"] = json!(shell);
+            args.push(format!("--accept-lang={language}"));
+            args.push("--force-prefers-reduced-motion".to_owned());
+        }
+        options["args"] = json!(args);
+        let request = json!({ "browserName": browser, "goog:chromeOptions": options });
         let page = Page::open(port, &request, || driver.has_ended())?;
         let chromium = Self {
             _driver: driver,
@@ -251,6 +268,12 @@ impl Chromium {
         }
         Ok((page, chromium))
     }
+}
+
+fn headless_shell() -> Option<std::path::PathBuf> {
+    std::env::split_paths(&std::env::var_os("PATH")?)
+        .map(|folder| folder.join("chromium-headless-shell"))
+        .find(|program| program.exists())
 }
 
 /// Makes the page in a Chromium as large as a screen of this size.

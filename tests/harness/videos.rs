@@ -3,13 +3,12 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::desktop::{Failure, Page, run};
+use crate::desktop::{Failure, Page};
+use crate::generated;
+use crate::library::ran;
 
 /// Writes a minute of moving pictures and a tone, encoded with these options of ffmpeg.
-///
-/// # Errors
-/// ffmpeg failed.
-pub fn film(path: &Path, codecs: &[&str]) -> Result<(), Failure> {
+pub fn film(path: &Path, codecs: &[&str]) {
     let sources = [
         "testsrc=size=320x180:rate=10:duration=60",
         "sine=duration=60",
@@ -19,8 +18,10 @@ pub fn film(path: &Path, codecs: &[&str]) -> Result<(), Failure> {
     for source in sources {
         ffmpeg.args(["-f", "lavfi", "-i", source]);
     }
-    run(ffmpeg.args(codecs).args(["-preset", "ultrafast"]).arg(path))?;
-    Ok(())
+    ffmpeg.args(codecs).args(["-preset", "ultrafast"]);
+    generated::copy(format!("{ffmpeg:?}"), path, |to| {
+        ran(ffmpeg.arg(to)).succeeded();
+    });
 }
 
 /// Plays the video on the page until it has shown some new pictures, however slowly, and then pauses it. Returns the

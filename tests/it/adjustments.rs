@@ -1,12 +1,11 @@
 //! Edited photos: they look the same everywhere, and their originals do not change.
 
 use std::fs;
-use std::io::Cursor;
 
 use harness::http::{Answer, Client};
 use harness::library::{Household, eventually};
 use image::imageops::{self, FilterType};
-use image::{ImageFormat, Rgb, RgbImage};
+use image::{DynamicImage, Rgb, RgbImage};
 use serde_json::{Value, json};
 
 use crate::sidecars::exiftool;
@@ -14,10 +13,12 @@ use crate::sidecars::exiftool;
 /// A dull JPEG of 1600 × 1200 px, in which each part has a colour of its own. `blue` makes it another file.
 pub(crate) fn gradient(blue: u8) -> Vec<u8> {
     let part = |at: u32, of: u32| 40 + u8::try_from(at * 120 / of).unwrap();
-    let picture = RgbImage::from_fn(1600, 1200, |x, y| Rgb([part(x, 1600), part(y, 1200), blue]));
-    let mut jpeg = Cursor::new(Vec::new());
-    picture.write_to(&mut jpeg, ImageFormat::Jpeg).unwrap();
-    jpeg.into_inner()
+    let file = tempfile::NamedTempFile::with_suffix(".jpg").unwrap();
+    harness::generated::copy((include_str!("adjustments.rs"), blue), file.path(), |to| {
+        let colour = |x, y| Rgb([part(x, 1600), part(y, 1200), blue]);
+        RgbImage::from_fn(1600, 1200, colour).save(to).unwrap();
+    });
+    fs::read(file).unwrap()
 }
 
 /// Uploads a file and returns its id.
@@ -43,7 +44,9 @@ fn assert_alike(one: &RgbImage, other: &RgbImage, what: &str) {
         shape(one),
         shape(other)
     );
-    let [one, other] = [one, other].map(|of| imageops::resize(of, 12, 12, FilterType::Triangle));
+    // The generic functions of `imageops` would be compiled with the tests, without optimisation.
+    let small = |of: DynamicImage| of.resize_exact(12, 12, FilterType::Triangle).into_rgb8();
+    let [one, other] = [one, other].map(|of| small(of.clone().into()));
     let most = one
         .iter()
         .zip(other.iter())

@@ -168,7 +168,7 @@ fn claims_are_listed_while_they_are_held() {
 #[test]
 fn a_node_killed_during_an_upload_resumes_and_loses_nothing() {
     const PHOTOS: u32 = 60;
-    for cloud in CLOUDS {
+    for cloud in harness::combined(CLOUDS, false) {
         let emulator = Emulator::start(cloud);
         let home = Household::found();
         let ids = import(&home, PHOTOS);

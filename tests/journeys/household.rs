@@ -41,7 +41,7 @@ fn two_devices_pair_tag_and_converge(kind: Kind) -> Result<(), Failure> {
 
     let newcomer = match kind {
         Kind::Window => Newcomer::at_the_door(&invitation)?,
-        Kind::Browser => Newcomer::at_the_command_line(&invitation)?,
+        Kind::Browser | Kind::FullBrowser => Newcomer::at_the_command_line(&invitation)?,
     };
     page.wait(&named("invitation-asking"))?;
     let words = page.wait("[data-testid=invitation-asking] [data-testid=check-words]")?;

@@ -63,7 +63,7 @@ fn german_and_dark(kind: Kind) -> Result<(), Failure> {
 
 /// The choice in the settings counts under a light and a dark system, and after the page was loaded again.
 fn the_theme_follows_the_light_or_dark_setting(kind: Kind) -> Result<(), Failure> {
-    for dark in [false, true] {
+    for dark in harness::combined([false, true], true) {
         let preferences = Preferences {
             german: false,
             dark,

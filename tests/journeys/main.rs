@@ -1,7 +1,7 @@
 //! What people do with Kinfolio, from the first click to what every device has of it: the same
 //! journeys in the real window and in Chromium against `kinfolio serve`.
 //!
-//! Pictures of what was seen are in `target/shots`.
+//! `make shots` keeps pictures in `target/shots`.
 
 mod access;
 mod alone;

@@ -70,7 +70,7 @@ fn people_are_named_merged_and_found_together(kind: Kind) -> Result<(), Failure>
 /// One named face makes suggestions of the others. By day in English, by night in German.
 #[test]
 fn suggestions_are_confirmed_at_every_size() -> Result<(), Failure> {
-    for dark in [false, true] {
+    for dark in harness::combined([false, true], true) {
         let session = with_faces(Kind::Browser, Preferences { german: dark, dark })?;
         let page = &session.page;
         let light = if dark { "dark" } else { "light" };

@@ -128,7 +128,7 @@ fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
 #[test]
 fn the_page_can_be_installed_and_eight_tabs_follow_the_library() -> Result<(), Failure> {
     let session = UiSession::at(
-        Kind::Browser,
+        Kind::FullBrowser,
         library_of(3),
         Preferences {
             german: false,

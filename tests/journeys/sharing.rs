@@ -37,7 +37,11 @@ fn fetched(page: &Page, url: &str) -> Result<String, Failure> {
 
 #[test]
 fn a_link_opens_only_its_album_in_another_browser() -> Result<(), Failure> {
-    send_and_visit(Preferences::default())?;
+    send_and_visit(Preferences::default())
+}
+
+#[test]
+fn soak_a_link_opens_in_german_and_dark() -> Result<(), Failure> {
     send_and_visit(Preferences {
         german: true,
         dark: true,

@@ -35,7 +35,7 @@ fn videos_play(kind: Kind) -> Result<(), Failure> {
     let folder = household.folder("clips");
     std::fs::create_dir(&folder)?;
     for (name, options) in CLIPS {
-        film(&folder.join(name), &options.split(' ').collect::<Vec<_>>())?;
+        film(&folder.join(name), &options.split(' ').collect::<Vec<_>>());
     }
     household.json(["import".as_ref(), folder.as_os_str()]);
     let session = UiSession::at(kind, household, Preferences::default())?;
@@ -104,10 +104,10 @@ fn short_videos_of_photos_play(kind: Kind) -> Result<(), Failure> {
             "-metadata",
             "com.apple.quicktime.creationdate=2023-07-14T10:00:01+0200",
         ],
-    )?;
+    );
     still(&motion, &["-XMP-GCamera:MicroVideo=1"])?;
     let clip = household.folder("clip.mp4");
-    film(&clip, &["-c:v", "libx264", "-pix_fmt", "yuv420p"])?;
+    film(&clip, &["-c:v", "libx264", "-pix_fmt", "yuv420p"]);
     let whole = [std::fs::read(&motion)?, std::fs::read(&clip)?].concat();
     std::fs::write(&motion, whole)?;
     household.json(["import".as_ref(), folder.as_os_str()]);

@@ -249,7 +249,7 @@ impl Page {
             if let Ok(alerts) = self.eval(alerts) {
                 eprintln!("the page's alerts: {alerts}");
             }
-            if self.picture("failed").is_err() {
+            if self.screenshot("failed").is_err() {
                 eprintln!("no picture could be taken of the page on which {failure}");
             }
         })
@@ -329,7 +329,8 @@ impl Page {
         )
     }
 
-    /// Keeps a picture of the page as `target/shots/NAME.png`, once nothing on it moves any more.
+    /// Keeps a picture of the page as `target/shots/NAME.png`, once nothing on it moves any more. Without
+    /// `KINFOLIO_SHOTS` it only waits for that.
     ///
     /// # Errors
     /// It cannot be taken or written.
@@ -345,6 +346,13 @@ impl Page {
         let _ = wait_for("two frames", REST_LIMIT, || {
             Ok((self.eval("return window.isDrawn")? == true).then_some(()))
         });
+        match std::env::var_os("KINFOLIO_SHOTS") {
+            Some(_) => self.screenshot(name),
+            None => Ok(()),
+        }
+    }
+
+    fn screenshot(&self, name: &str) -> Result<(), Failure> {
         let taken = self.call("GET", "/screenshot", None)?;
         let png = BASE64_STANDARD
             .decode(taken.as_str().unwrap_or_default())
