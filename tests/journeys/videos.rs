@@ -45,9 +45,11 @@ fn videos_play(kind: Kind) -> Result<(), Failure> {
         page.click(&page.all(TILES)?[nth])?;
         open(page, kind)?;
         moves(page)?;
+        // A player that is replaced while it is paused may load nothing until it is started.
         page.until("the end of a conversion", || {
             let ready = page.eval(
                 "const video = document.querySelector('video');
+                if (video?.readyState === 0) void video.play();
                 return !document.querySelector('[data-testid=video-converting]') && video?.duration > 50",
             )?;
             Ok((ready == true).then_some(()))
