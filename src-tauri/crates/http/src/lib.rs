@@ -80,7 +80,7 @@ struct Description;
 
 /// The OpenAPI description of every route.
 pub fn openapi() -> serde_json::Value {
-    description::complete(&routes::all().split_for_parts().1)
+    description::complete(&routes::description())
 }
 
 /// The API and the web UI of `library`, with access control by `access`.
@@ -91,14 +91,15 @@ pub fn router(library: Library, access: Access) -> Router {
         throttle: access::throttle::Throttle::default(),
         dav: dav::Shared::default(),
     }));
-    let (api, declared) = routes::all().split_for_parts();
+
     let docs = SwaggerUi::new("/docs").config(Config::from("/openapi.json"));
-    api.merge(docs)
+    routes::router()
+        .merge(docs)
         .merge(phones::immich(&app))
         .merge(dav::router())
         .route(
             "/openapi.json",
-            axum::routing::get(async move || Json(description::complete(&declared))),
+            axum::routing::get(async || Json(openapi())),
         )
         .fallback(site::serve)
         .method_not_allowed_fallback(wrong_method)
