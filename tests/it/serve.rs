@@ -125,7 +125,18 @@ fn requests_need_the_token() {
     let file = home.folder("token");
     fs::write(&file, "another-token-of-my-own\n").unwrap();
     assert_eq!(
-        kinfolio_serve(&home, &["--web-token-file", "/no/such/file"]).code,
+        kinfolio_serve(
+            &home,
+            &[
+                "--web-token-file",
+                "/no/such/file",
+                "--api",
+                "127.0.0.1:0",
+                "--peer",
+                "127.0.0.1:0"
+            ]
+        )
+        .code,
         Some(1)
     );
 }

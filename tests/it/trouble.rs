@@ -285,7 +285,8 @@ fn a_library_of_a_newer_version_is_not_reported_as_damaged_and_is_left_unchanged
     let sound = fs::read(&log).unwrap();
     let newer = ledger::of_newer_version(&sound);
     fs::write(&log, &newer).unwrap();
-    for command in [&["search", ""][..], &["serve", "--api", "127.0.0.1:0"]] {
+    let serve = ["serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"];
+    for command in [&["search", ""][..], &serve] {
         let said = home.run(command).exited(1).stderr;
         assert!(said.contains("a newer version of Kinfolio wrote"), "{said}");
         assert!(said.contains("update Kinfolio on this device"), "{said}");
