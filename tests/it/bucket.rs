@@ -62,7 +62,7 @@ fn log(home: &Household) -> String {
 
 #[test]
 fn an_original_goes_to_the_bucket_once_and_comes_back_byte_for_byte() {
-    for cloud in CLOUDS {
+    for cloud in harness::combined(CLOUDS, true) {
         let emulator = Emulator::start(cloud);
         let home = Household::found();
         let mut ids = import(&home, 5);

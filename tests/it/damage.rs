@@ -76,7 +76,7 @@ fn a_damaged_original_is_detected_on_read_and_restored_from_peers() {
 #[test]
 fn a_download_of_a_large_damaged_original_aborts_and_succeeds_on_retry() {
     let three = Three::found();
-    let bytes: Vec<u8> = (0..40_000_000_u32).map(|n| (n % 253) as u8).collect();
+    let bytes = Vec::from_iter(0..253_u8).repeat(158_000);
     let id = everywhere(&three, &bytes);
     let path = format!("/api/v1/photos/{id}/original");
     let here = three.homes[1].blob(&id);

@@ -311,13 +311,14 @@ fn every_flipped_bit_is_detected_and_never_causes_truncation() {
     let clean = verify(folder, |_| ());
     assert_eq!((clean.blocks, clean.edits), (9, 17));
     assert_eq!(clean.faults, []);
+    let step = std::env::var_os("KINFOLIO_SOAK").map_or(29, |_| 5);
     let mut flips = 0;
     for number in 0.. {
         let path = folder.join(format!("{number:08}.log"));
         let Ok(whole) = std::fs::read(&path) else {
             break;
         };
-        for bit in (0..whole.len() * 8).step_by(5) {
+        for bit in (0..whole.len() * 8).step_by(step) {
             let mut bytes = whole.clone();
             bytes[bit / 8] ^= 1 << (bit % 8);
             std::fs::write(&path, &bytes).expect("written");
@@ -327,7 +328,7 @@ fn every_flipped_bit_is_detected_and_never_causes_truncation() {
         }
         std::fs::write(&path, &whole).expect("written");
     }
-    assert!(flips > 2000, "{flips} bits were tried");
+    assert!(flips * step > 10_000, "{flips} bits were tried");
 }
 
 /// A ledger of eight blocks in one unsealed segment, its bytes, and the position of the frame of

@@ -295,7 +295,7 @@ fn a_date_in_the_file_name_has_no_time_of_day() {
     // 2019-07-21 00:00:00.
     let midnight_s = 1_563_667_200;
     // Every hour of that day can be noon in some time zone.
-    for hour in 0..24 {
+    for hour in (0..24).step_by(harness::size(7, 1)) {
         let name = format!("VID-20190721-WA{hour:04}.mp4");
         let bytes = movie(midnight_s + hour * 3600 + 30, &[]);
         let metadata = House::new().import_one(&name, &bytes).metadata;
