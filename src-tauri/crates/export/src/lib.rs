@@ -257,8 +257,8 @@ pub async fn start(exporter: &Exporter, mut request: Request) -> Result<Job> {
     match &mut request.photos {
         Selection::Query { query, .. } => drop(query::parse(exporter, query)?),
         Selection::Ids(ids) | Selection::Items(ids) => {
-            let mut met = HashSet::new();
-            ids.retain(|id| met.insert(*id));
+            let mut seen = HashSet::with_capacity(ids.len());
+            ids.retain(|id| seen.insert(*id));
         }
     }
     let to = request.to.clone();
