@@ -25,6 +25,8 @@ impl EventLoop {
             };
             Ok(())
         });
+        // The caller continues from the published tip.
+        self.end_turn();
         // The caller may be gone.
         drop(reply.send(learned));
     }
