@@ -108,7 +108,7 @@ async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
             break;
         }
         if let Some(height) = seen.height.filter(|_| budget > 0) {
-            progress.write(&height)?;
+            progress.write_cache(&height);
         }
     }
     if sampled_to.is_some() {
