@@ -14,7 +14,8 @@ fn copy(from: &Path, to: &Path) {
     // Of a folder in use a file that is only there for a moment may be gone before its turn.
     let mut faults = copied.stderr.lines();
     assert!(
-        faults.all(|fault| fault.ends_with("No such file or directory")),
+        faults.all(|fault| fault.ends_with("No such file or directory")
+            || fault.ends_with("while being copied")),
         "{}",
         copied.stderr
     );

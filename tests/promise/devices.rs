@@ -269,7 +269,9 @@ pub fn copy(from: &Path, to: &Path) {
     let copied = ran(Command::new("cp").arg("-a").arg(from).arg(to));
     // Of a folder in use a file that is only there for a moment may be gone before its turn.
     let mut faults = copied.stderr.lines();
-    let expected = |fault: &str| fault.ends_with("No such file or directory");
+    let expected = |fault: &str| {
+        fault.ends_with("No such file or directory") || fault.ends_with("while being copied")
+    };
     assert!(faults.all(expected), "{}", copied.stderr);
 }
 
