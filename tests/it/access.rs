@@ -135,10 +135,12 @@ fn tokens_and_the_password_belong_to_the_household() {
     assert_eq!(scope(&other, &cookie), "edit");
     let root = one.stranger().get("/kinfolio-ca.crt").is(200).body;
     eventually("the other has the same root", || {
-        let secrets = fs::read_to_string(second.root().join("secrets.json")).unwrap();
-        secrets.contains("root-certificate").then_some(())
+        // A device that is asked before the root has arrived makes its own.
+        fs::read_to_string(second.root().join("secrets.json"))
+            .unwrap()
+            .find("root-certificate")?;
+        (other.stranger().get("/kinfolio-ca.crt").body == root).then_some(())
     });
-    assert_eq!(other.stranger().get("/kinfolio-ca.crt").body, root);
 
     // Without a majority, changes apply on this device only, also after a crash.
     assert!(other.terminate().success());
