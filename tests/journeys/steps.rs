@@ -31,7 +31,15 @@ pub(crate) fn click(page: &Page, testid: &str) -> Result<(), Failure> {
 
 /// Opens a page by the bar at the side.
 pub(crate) fn open_page(page: &Page, name: &str) -> Result<(), Failure> {
-    click(page, &format!("page-{name}"))
+    let link = format!("page-{name}");
+    // While a new window takes its size, the lower links move and a click can miss.
+    page.until(&format!("the page {name}"), || {
+        click(page, &link)?;
+        Ok(page
+            .all(&format!("{}[aria-current]", named(&link)))?
+            .pop()
+            .map(drop))
+    })
 }
 
 /// Waits until an attribute of what a selector finds is this.
