@@ -81,6 +81,10 @@ fn commands_report_a_full_disk_and_reads_keep_working() {
         let (code, said) = ends(home.command(["verify"]));
         assert_eq!(code, 0, "{left} left: {said}");
     }
+    // Now the catalogue certainly needs room.
+    std::fs::remove_file(home.root().join("catalog/catalog.redb")).unwrap();
+    fill(&filling, 0);
+    assert_eq!(home.json(["status"])["photos"], 20);
     std::fs::remove_file(&filling).unwrap();
     home.json(["edit", "has:gps", "--rating", "5"]);
     let found = home.json(["search", "rating:5"])["total"].clone();

@@ -120,10 +120,12 @@ pub enum CatalogError {
 impl CatalogError {
     /// Whether the disk is full.
     pub fn is_disk_full(&self) -> bool {
-        let Self::Store(error) = self else {
-            return false;
-        };
-        matches!(&**error, redb::Error::Io(error) if kinfolio_common::files::is_disk_full(error))
+        let is_full = kinfolio_common::files::is_disk_full;
+        match self {
+            Self::Io { source, .. } => is_full(source),
+            Self::Store(error) => matches!(&**error, redb::Error::Io(source) if is_full(source)),
+            _ => false,
+        }
     }
 
     /// Whether deleting the catalogue's folder and replaying the chain solves the problem.

@@ -27,6 +27,8 @@ macro_rules! paths {
 paths! {
     /// This device's settings, which can be edited by hand.
     pub settings = "library.toml";
+    /// This device's pause and upload limit, and the addresses that people have entered.
+    pub network = "network.json";
     /// The token for HTTP clients, mode 0600.
     pub token = "api-token";
     /// When tokens were last used on this device, and which sessions have ended.
@@ -141,6 +143,11 @@ impl Layout {
     /// Exists while the catalogue comes from another device or the bucket and is not verified yet.
     pub(crate) fn unproven(&self) -> PathBuf {
         self.catalog().join("unproven")
+    }
+
+    /// Disk space that is set aside for the catalogue.
+    pub(crate) fn reserve(&self) -> PathBuf {
+        self.catalog().join("reserve")
     }
 
     /// The catalogue built from the chain, to compare with the downloaded one.

@@ -37,6 +37,7 @@ pub mod purge_conflict;
 pub mod query;
 pub mod rebuilding;
 pub mod replay;
+mod reserve;
 pub mod safety;
 pub mod selection;
 pub mod services;

@@ -29,7 +29,9 @@ use crate::rebuilding::{Progress, Rebuilding, Reporter};
 use crate::services::BackupPlace;
 use crate::shown::{self, Shown};
 use crate::suspect_copies::SuspectCopies;
-use crate::{Core, Inner, background, changing, copy_counts, features, follow, pending, replay};
+use crate::{
+    Core, Inner, background, changing, copy_counts, features, follow, pending, replay, reserve,
+};
 
 /// The first step: the library is locked, and its stores of files are open.
 pub struct Stores {
@@ -128,7 +130,16 @@ impl Stores {
         if let Some(permission) = permission {
             node.set_restore_permission(permission);
         }
-        let (catalog, proving) = open_catalog(&self.layout, &node, reporter)?;
+        let (catalog, proving) = loop {
+            match open_catalog(&self.layout, &node, reporter) {
+                Err(LibraryError::Catalog(error))
+                    if error.is_disk_full() && reserve::release(&self.layout).unwrap_or(false) => {}
+                opened => break opened?,
+            }
+        };
+        if let Err(error) = reserve::fill(&self.layout) {
+            tracing::debug!(%error, "no disk space was set aside");
+        }
         if proving.is_none() {
             self.served.catalog.get_or_init(|| catalog.clone());
         }
