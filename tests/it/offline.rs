@@ -259,7 +259,8 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
     names.sort_unstable();
     assert_eq!(names, ["PC", "PC 2"]);
     let entries = history(&there, &id);
-    assert_eq!(entries[2]["unseen"][0]["value"], json!(other));
+    let arrived_first = entries[1]["change"]["caption"].as_str().unwrap();
+    assert_eq!(entries[2]["unseen"][0]["value"], arrived_first);
 
     // On the command line as well.
     let shown = couple.homes[0].run(["show", &id]).succeeded().stdout;
@@ -269,7 +270,7 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
         assert!(shown.contains(value), "{shown}");
     }
     let listed = couple.homes[0].run(["show", &id, "--history"]).succeeded();
-    let unseen = format!("made without knowing caption “{other}” by PC");
+    let unseen = format!("made without knowing caption “{arrived_first}” by PC");
     assert!(listed.stdout.contains(&unseen), "{listed:?}");
 
     // One step takes the other value, for both devices.

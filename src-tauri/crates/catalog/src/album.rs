@@ -2,7 +2,7 @@
 //!
 //! An album is a label, and has no id. Each setting is therefore stored under the name that its author used, and is
 //! assigned to an album when it is read, by the renames since. If a rename or a removal is undone, the settings return
-//! with it. The last value of a setting wins.
+//! with it. The later value of a setting counts.
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;
@@ -10,7 +10,7 @@ use std::mem::discriminant;
 use serde::{Deserialize, Serialize};
 
 use crate::label::{LabelKind, LabelRename};
-use crate::merge::{Author, Seen, Stamp};
+use crate::merge::{Author, Stamp, Writer, supersede};
 use crate::photo_id::PhotoId;
 use crate::settings::{SEARCH_CHARS_MAX, SettingsError};
 
@@ -113,14 +113,13 @@ impl AlbumSetting {
     }
 }
 
-/// The settings of all albums, in chain order.
+/// The settings of all albums. The last value of each counts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct AlbumLog(Vec<Entry>);
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct Entry {
-    by: Stamp,
-    seen: Seen,
+    by: Writer,
     album: String,
     setting: AlbumSetting,
 }
@@ -132,10 +131,11 @@ impl Entry {
     /// The album's current name; `None` if it was removed.
     fn album(&self, renames: &Renames) -> Option<String> {
         self.by
-            .name_now(&self.seen, LabelKind::Albums, &self.album, renames)
+            .stamp
+            .name_now(&self.by.seen, LabelKind::Albums, &self.album, renames)
     }
 
-    fn replaces(&self, other: &Entry, renames: &Renames) -> bool {
+    fn is_same_setting(&self, other: &Entry, renames: &Renames) -> bool {
         match (&self.setting, &other.setting) {
             (AlbumSetting::Link(hash, _), AlbumSetting::Link(other, _)) => hash == other,
             // A value under an earlier name is needed again if the rename is undone.
@@ -157,15 +157,17 @@ impl AlbumLog {
         renames: &Renames,
     ) {
         for (album, setting) in settings {
-            let entry = Entry {
-                by: author.stamp,
-                seen: author.seen.clone(),
-                album,
-                setting,
+            let by = match setting {
+                // A revoked link stays revoked, whatever the clocks say.
+                AlbumSetting::Link(..) => Writer::of(author).untimed(),
+                _ => Writer::of(author),
             };
-            self.0.retain(|other| !entry.replaces(other, renames));
+            let entry = Entry { by, album, setting };
+            let at = supersede(&mut self.0, &entry.by, |other| {
+                entry.is_same_setting(other, renames).then_some(&other.by)
+            });
             if !matches!(entry.setting, AlbumSetting::Link(_, None)) {
-                self.0.push(entry);
+                self.0.insert(at, entry);
             }
         }
     }

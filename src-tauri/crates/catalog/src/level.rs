@@ -48,6 +48,8 @@ impl FeatureLevel {
     pub const SEEN_PENDING: Self = Self(3);
     /// [`LibraryEdit::BackupFound`](crate::LibraryEdit::BackupFound) is supported.
     pub const BACKUP_FOLDERS: Self = Self(3);
+    /// Of values that people set without knowing of each other, the one with the latest recorded time counts.
+    pub const LATER_CHANGE_COUNTS: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

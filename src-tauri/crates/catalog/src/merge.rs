@@ -8,6 +8,7 @@ mod labels;
 mod previous_values;
 mod register;
 mod trash;
+mod writer;
 
 use std::collections::BTreeMap;
 
@@ -27,6 +28,7 @@ pub(crate) use previous_values::PreviousValues;
 use register::Entry;
 pub(crate) use register::Register;
 use trash::RecentWork;
+pub(crate) use writer::{Writer, supersede};
 
 /// The height of the first pending batch. The others follow it, and no chain ever reaches it.
 pub(crate) const PENDING: Height = 1 << 40;
@@ -129,6 +131,8 @@ pub(crate) struct Author {
     pub(crate) seen: Seen,
     /// The feature level whose rules apply to the edit.
     pub(crate) level: FeatureLevel,
+    /// When a person made the change, in Unix milliseconds. `None` where the ledger's order counts instead.
+    pub(crate) written_ms: Option<i64>,
 }
 
 impl Author {
@@ -147,7 +151,7 @@ impl Author {
 /// The effect of an edit on one photo.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Effect {
-    /// Values that it replaced although its author had not seen them.
+    /// Other values that its author had not seen.
     pub(crate) unseen: Vec<(Field, Written)>,
     /// The previous values.
     pub(crate) before: PreviousValues,
@@ -268,7 +272,7 @@ impl Annotations {
             note(Field::Position, self.position.write(author, position));
         }
         if let Some(trash) = change.trash {
-            note(Field::Trash, self.trash.write(author, trash));
+            note(Field::Trash, self.trash.overwrite(author, trash));
         }
         if let Some(adjustments) = change.adjustments {
             note(
@@ -349,8 +353,8 @@ impl<T: Into<FieldValue> + Clone> From<&Entry<T>> for Written {
     fn from(entry: &Entry<T>) -> Written {
         Written {
             value: entry.value.clone().into(),
-            edit: entry.by.edit(),
-            height: entry.by.block(),
+            edit: entry.by.stamp.edit(),
+            height: entry.by.stamp.block(),
         }
     }
 }

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::album::Renames;
 use crate::label::LabelKind;
-use crate::merge::{Author, Seen, Stamp};
+use crate::merge::{Author, Stamp, Writer, supersede};
 use crate::settings::SettingsError;
 
 /// Most decisions that one photo keeps. Beyond that the oldest are dropped.
@@ -100,27 +100,26 @@ impl FromStr for Birthday {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Entry<T> {
-    by: Stamp,
-    seen: Seen,
+    by: Writer,
     value: T,
 }
 
 impl<T> Entry<T> {
     fn new(author: &Author, value: T) -> Self {
         Self {
-            by: author.stamp,
-            seen: author.seen.clone(),
+            by: Writer::of(author),
             value,
         }
     }
 
     fn name_now(&self, name: &str, renames: &Renames) -> Option<String> {
         self.by
-            .name_now(&self.seen, LabelKind::People, name, renames)
+            .stamp
+            .name_now(&self.by.seen, LabelKind::People, name, renames)
     }
 }
 
-/// The birthdays of all people, in chain order.
+/// The birthdays of all people, the latest last.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct BirthdayLog(Vec<Entry<(String, Option<Birthday>)>>);
 
@@ -135,9 +134,11 @@ impl BirthdayLog {
         for (name, day) in days {
             let entry = Entry::new(author, (name.clone(), day));
             let now = entry.name_now(&name, renames);
-            self.0
-                .retain(|other| other.value.0 != name || other.name_now(&name, renames) != now);
-            self.0.push(entry);
+            let at = supersede(&mut self.0, &entry.by, |other| {
+                (other.value.0 == name && other.name_now(&name, renames) == now)
+                    .then_some(&other.by)
+            });
+            self.0.insert(at, entry);
         }
     }
 
@@ -161,21 +162,24 @@ impl BirthdayLog {
     }
 }
 
-/// The decisions about the faces of one photo, in chain order. They do not conflict: the later one counts.
+/// The decisions about the faces of one photo, the latest last. They do not conflict: the later one counts.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct MarkLog(Vec<Entry<FaceMark>>);
 
 impl MarkLog {
     pub(crate) fn write(&mut self, author: &Author, marks: &[FaceMark]) {
-        self.0
-            .extend(marks.iter().map(|mark| Entry::new(author, mark.clone())));
+        for mark in marks {
+            let entry = Entry::new(author, mark.clone());
+            let earlier = self.0.iter().rposition(|other| entry.by.beats(&other.by));
+            self.0.insert(earlier.map_or(0, |at| at + 1), entry);
+        }
         self.0.drain(..self.0.len().saturating_sub(MARKS_MAX));
     }
 
     /// Removes the decisions of an edit. Returns whether there were any.
     pub(crate) fn take_back(&mut self, stamp: &Stamp) -> bool {
         let before = self.0.len();
-        self.0.retain(|entry| entry.by != *stamp);
+        self.0.retain(|entry| entry.by.stamp != *stamp);
         self.0.len() < before
     }
 
@@ -190,7 +194,7 @@ impl MarkLog {
             if let Some(name) = mark.verdict.name_mut() {
                 *name = entry.name_now(name, renames)?;
             }
-            Some((mark, entry.by.height))
+            Some((mark, entry.by.stamp.height))
         };
         self.0.iter().filter_map(current).collect()
     }

@@ -84,7 +84,7 @@ impl Photo {
 pub struct Conflict {
     /// The field.
     pub field: Field,
-    /// The current value, which is the later one in chain order.
+    /// The current value, which is the later one.
     pub kept: Written,
     /// The replaced values that its writer had not seen, oldest first; at least one.
     pub replaced: Vec<Written>,
@@ -230,7 +230,7 @@ pub enum HistoryEvent {
     Changed {
         /// The change.
         change: Box<Change>,
-        /// Replaced values that the author had not seen.
+        /// Other values that the author had not seen.
         unseen: Vec<(Field, Written)>,
     },
     /// Some of its labels were renamed, merged or removed.

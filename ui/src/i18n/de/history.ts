@@ -57,7 +57,7 @@ export const history: In<typeof english> = {
   'history.undone.unknown': 'Eine frühere Änderung rückgängig gemacht',
   'history.by': '{device}, {time}',
   'history.waits': '{device}, {time}, noch nicht bestätigt',
-  'history.unseen': 'Ersetzt {value}, was {device} gleichzeitig eingetragen hatte',
+  'history.unseen': 'Ohne Kenntnis von {value}, was {device} gleichzeitig eingetragen hatte',
   'conflict.title': 'Zwei verschiedene Werte: {field}',
   'conflict.lead': 'Wählen Sie den richtigen. Beide bleiben im Verlauf.',
   'conflict.shown': 'Wird angezeigt',

@@ -54,7 +54,7 @@ export const history = {
   'history.undone.unknown': 'Undid an earlier change',
   'history.by': '{device}, {time}',
   'history.waits': '{device}, {time}, not confirmed yet',
-  'history.unseen': 'Replaced {value}, which {device} had set at the same time',
+  'history.unseen': 'Made without knowing of {value}, which {device} had set at the same time',
   'conflict.title': 'Two values for {field}',
   'conflict.lead': 'Choose the right one. Both stay in the history.',
   'conflict.shown': 'Shown now',

@@ -92,7 +92,13 @@ impl<'t> Replay<'t> {
             }
         };
         self.newer += u64::from(says_more);
-        let place = &EditOrigin { context, ..place };
+        let mut place = EditOrigin { context, ..place };
+        // The values in all other edits come from files.
+        let is_by_person = matches!(edit, LibraryEdit::Change { .. } | LibraryEdit::Settings(_));
+        if is_by_person && place.author.level >= FeatureLevel::LATER_CHANGE_COUNTS {
+            place.author.written_ms = context.written_ms;
+        }
+        let place = &place;
         let Some(edit) = place.rights.allow(edit) else {
             return Ok(());
         };

@@ -5,6 +5,7 @@ mod checkpoint;
 mod household;
 mod items;
 mod labels;
+mod later;
 mod levels;
 mod model;
 mod random;

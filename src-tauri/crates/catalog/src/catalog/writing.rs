@@ -191,6 +191,7 @@ impl<'t> Writing<'t> {
                     stamp,
                     seen: seen.clone(),
                     level,
+                    written_ms: None,
                 },
                 rights,
                 block_time_ms,

@@ -158,12 +158,5 @@ fn put_back<T>(
 where
     T: Clone + PartialEq + Into<FieldValue>,
 {
-    match before {
-        Some(before) if now.is_last_by(stamp) => {
-            *now = before;
-            true
-        }
-        Some(_) => forgets && now.forget(stamp),
-        None => false,
-    }
+    before.is_some_and(|before| now.take_back(stamp, before, forgets))
 }

@@ -19,6 +19,7 @@ fn author(device: u8, seq: u64, height: Height, base: Height) -> Author {
         stamp: Stamp::new(edit, height),
         seen: super::Seen::new(base, &[]),
         level: FeatureLevel::FIRST,
+        written_ms: None,
     }
 }
 

@@ -87,9 +87,10 @@ impl Annotations {
                 };
                 let mut effect = self.apply(author, &rest, names);
                 effect.before.trash = Some(before);
-                let entry = |value, by| Entry { value, by };
-                self.trash
-                    .refuse(entry(true, author.stamp), entry(false, work));
+                self.trash.refuse(
+                    Entry::untimed(true, author.stamp),
+                    Entry::untimed(false, work),
+                );
                 effect
             }
             _ => self.apply(author, change, names),
@@ -112,7 +113,7 @@ impl Annotations {
             .is_trashed_unseen_by(author)
             .then(|| self.trash.clone());
         if trash.is_some() {
-            self.trash.write(author, false);
+            self.trash.overwrite(author, false);
         }
         let mut before = self.offer(author, change, names);
         before.trash = trash;
@@ -121,7 +122,7 @@ impl Annotations {
 
     fn is_trashed_unseen_by(&self, author: &Author) -> bool {
         let last = self.trash.last();
-        last.is_some_and(|last| last.value && !author.has_seen(&last.by))
+        last.is_some_and(|last| last.value && !author.has_seen(&last.by.stamp))
     }
 
     /// Whether the photo may be purged: it is in the trash, and the author has seen all work on it.
@@ -132,7 +133,7 @@ impl Annotations {
         let purged = self.trashed() && self.worked.unseen_by(author).is_none();
         if purged {
             // So that concurrent work on the photo counts as a conflict.
-            self.trash.write(author, true);
+            self.trash.overwrite(author, true);
         }
         purged
     }
@@ -187,7 +188,7 @@ impl Annotations {
         let is_wanted = rules && self.worked.by_others_since(author, added);
         let goes = self.trash.is_untouched() && !is_wanted;
         if goes {
-            self.trash.write(author, true);
+            self.trash.overwrite(author, true);
         }
         goes
     }

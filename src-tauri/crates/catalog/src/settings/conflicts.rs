@@ -45,14 +45,43 @@ pub struct SettingConflict {
 
 /// The last writer of each setting.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Writers(BTreeMap<Setting, Register<Option<String>>>);
+pub(crate) struct Writers {
+    /// The settings whose conflicts people are asked about.
+    reported: BTreeMap<Setting, Register<Option<String>>>,
+    public_address: Register<Option<String>>,
+    phones: Register<bool>,
+    faces: Register<bool>,
+    things: Register<bool>,
+    text: Register<bool>,
+}
+
+/// Writes a new value, if there is one, and replaces it with the one that counts.
+fn merge<T: Clone + PartialEq + Into<FieldValue>>(
+    register: &mut Register<T>,
+    author: &Author,
+    value: &mut Option<T>,
+) {
+    if let Some(new) = value.take() {
+        register.write(author, new);
+        *value = register.value().cloned();
+    }
+}
 
 impl Writers {
-    /// Records the writer of a change.
-    pub(crate) fn write(&mut self, author: &Author, change: &SettingsChange) {
+    /// Records the writer of a change. Where another person's value is later, the change gets that one.
+    pub(crate) fn write(&mut self, author: &Author, change: &mut SettingsChange) {
         for (setting, value) in change.parts() {
-            self.0.entry(setting).or_default().write(author, value);
+            let register = self.reported.entry(setting.clone()).or_default();
+            register.write(author, value);
+            if !register.is_last_by(&author.stamp) {
+                change.set(&setting, register.value().cloned().flatten());
+            }
         }
+        merge(&mut self.public_address, author, &mut change.public_address);
+        merge(&mut self.phones, author, &mut change.phones);
+        merge(&mut self.faces, author, &mut change.recognition.faces);
+        merge(&mut self.things, author, &mut change.recognition.things);
+        merge(&mut self.text, author, &mut change.recognition.text);
     }
 
     pub(crate) fn conflicts(&self) -> Vec<SettingConflict> {
@@ -68,7 +97,7 @@ impl Writers {
                 replaced: replaced.into_iter().map(text).collect(),
             })
         };
-        self.0.iter().filter_map(conflict).collect()
+        self.reported.iter().filter_map(conflict).collect()
     }
 }
 
@@ -103,34 +132,40 @@ impl SettingConflict {
         let mut values = self.replaced.iter().chain([&self.kept]);
         let (value, _) = values.find(|(_, written)| written.edit == *edit)?;
         let mut change = SettingsChange::default();
-        match &self.setting {
-            Setting::Bucket => change.bucket = Some(value.clone()),
-            Setting::BucketEncrypted => {
-                change.bucket_encrypted = Some(value.as_deref() == Some("true"));
-            }
-            Setting::ScrubEvery => change.scrub_every = value.as_ref()?.parse().ok(),
-            Setting::PruneAfter => {
-                let after = value.as_deref().map(str::parse).transpose();
-                change.prune_after = Some(after.ok()?);
-            }
-            Setting::TimeZone => change.time_zone = Some(value.clone()),
-            Setting::Placement(device) => {
-                let placement = value.as_ref()?.parse().ok()?;
-                change.placements.insert(DeviceId(*device), placement);
-            }
-            Setting::Field(name) => {
-                let of = value.as_deref().and_then(field_of);
-                change.fields.insert(name.clone(), of);
-            }
-            Setting::Search(name) => {
-                change.searches.insert(name.clone(), value.clone());
-            }
-        }
+        change.set(&self.setting, value.clone())?;
         Some(change)
     }
 }
 
 impl SettingsChange {
+    /// Sets a value from its text. `None` if that is not valid.
+    fn set(&mut self, setting: &Setting, value: Option<String>) -> Option<()> {
+        match setting {
+            Setting::Bucket => self.bucket = Some(value),
+            Setting::BucketEncrypted => {
+                self.bucket_encrypted = Some(value.as_deref() == Some("true"));
+            }
+            Setting::ScrubEvery => self.scrub_every = value.as_ref()?.parse().ok(),
+            Setting::PruneAfter => {
+                let after = value.as_deref().map(str::parse).transpose();
+                self.prune_after = Some(after.ok()?);
+            }
+            Setting::TimeZone => self.time_zone = Some(value),
+            Setting::Placement(device) => {
+                let placement = value.as_ref()?.parse().ok()?;
+                self.placements.insert(DeviceId(*device), placement);
+            }
+            Setting::Field(name) => {
+                let of = value.as_deref().and_then(field_of);
+                self.fields.insert(name.clone(), of);
+            }
+            Setting::Search(name) => {
+                self.searches.insert(name.clone(), value);
+            }
+        }
+        Some(())
+    }
+
     /// Each changed setting with its new value as text.
     fn parts(&self) -> Vec<(Setting, Option<String>)> {
         let span = |span: &Span| span.to_string();

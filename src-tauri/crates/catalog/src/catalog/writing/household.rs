@@ -109,7 +109,7 @@ impl Tables<'_> {
             self.settings.insert(tables::ALBUMS_KEY, row.as_slice())?;
         }
         let mut writers = read_writers(&self.settings)?;
-        writers.write(author, &change);
+        writers.write(author, &mut change);
         let row = row::encode(&writers, "settings")?;
         self.settings.insert(tables::WRITERS_KEY, row.as_slice())?;
         let mut settings = read_settings(&self.settings)?;
