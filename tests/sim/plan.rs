@@ -26,6 +26,8 @@ pub enum Fault {
     ClockJump,
     Partition,
     OneWay,
+    /// No connection gets in at a device. It can still dial.
+    Firewall,
     LinkReset,
     DiskFull,
     SyncFails,
@@ -128,6 +130,8 @@ pub struct Plan {
     /// Messages that are lost, and that come twice, in a thousand; links then keep no order.
     pub lost: u64,
     pub doubled: u64,
+    /// Whether hellos and tips are lost and reordered after the last write, and all must agree before the next.
+    pub idles: bool,
     /// After how many bytes the log begins another segment.
     pub segment_bytes: u64,
     /// Whether a device that was put back knows so itself, by a sentinel outside its ledger.
@@ -380,6 +384,24 @@ impl Plan {
         }
     }
 
+    /// A household on a bad network, in which nobody writes after the faults.
+    pub fn idle(seed: u64) -> Self {
+        Self {
+            faults: vec![
+                Fault::Firewall,
+                Fault::Partition,
+                Fault::LinkReset,
+                Fault::Kill,
+                Fault::Crash,
+            ],
+            faults_until: 2 * SECONDS,
+            changes: false,
+            prune_after: None,
+            idles: true,
+            ..Self::of(seed)
+        }
+    }
+
     /// The plan of a seed.
     pub fn of(seed: u64) -> Self {
         let mut prng = Prng::new(seed);
@@ -411,6 +433,7 @@ impl Plan {
             lost: if disorderly { prng.below(150) } else { 0 },
             doubled: if disorderly { prng.below(150) } else { 0 },
             segment_bytes: prng.between(2, 64) << 10,
+            idles: false,
             sentinel: true,
             notes_ends: true,
             prune_after: silence

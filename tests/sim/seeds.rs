@@ -15,6 +15,7 @@ const LOSSES: u64 = 60;
 const BUCKET: u64 = 60;
 const TURNS: u64 = 150;
 const SHORT: u64 = 500;
+const IDLE: u64 = 100;
 
 /// How often it is told how far a long run is, in seeds.
 const TELL_EVERY: u64 = 50_000;
@@ -32,6 +33,8 @@ enum Kind {
     Short,
     /// Whose devices take turns.
     Turns,
+    /// That loses hellos and tips while nobody writes.
+    Idle,
 }
 
 impl Kind {
@@ -42,6 +45,7 @@ impl Kind {
             Self::Bucket => "bucket",
             Self::Short => "short",
             Self::Turns => "turns",
+            Self::Idle => "idle",
         }
     }
 
@@ -53,9 +57,10 @@ impl Kind {
             Self::Bucket,
             Self::Short,
             Self::Turns,
+            Self::Idle,
         ];
         let kind = all.into_iter().find(|kind| kind.name() == name);
-        Some(kind.expect("KINFOLIO_PLAN is mixed, losses, bucket, short or turns"))
+        Some(kind.expect("KINFOLIO_PLAN is mixed, losses, bucket, short, turns or idle"))
     }
 
     fn plan(self, seed: u64) -> Plan {
@@ -64,6 +69,7 @@ impl Kind {
             Self::Losses => Plan::with_losses(seed),
             Self::Bucket => Plan::with_bucket(seed),
             Self::Short => Plan::short(seed),
+            Self::Idle => Plan::idle(seed),
             Self::Turns => Plan::taking_turns(seed),
         }
     }
@@ -157,6 +163,15 @@ fn households_with_mixed_faults_stay_consistent_and_converge() {
     ];
     let expected: Vec<_> = faults.chain(others.map(str::to_owned)).collect();
     come_to_rest(Kind::Mixed, MIXED, &expected);
+}
+
+#[test]
+fn devices_catch_up_on_an_idle_chain_although_hellos_and_tips_are_lost() {
+    come_to_rest(
+        Kind::Idle,
+        IDLE,
+        &["faults: Firewall", "messages lost"].map(str::to_owned),
+    );
 }
 
 #[test]

@@ -167,6 +167,8 @@ pub struct World {
     links: BTreeMap<(usize, usize), Link>,
     next_link: u64,
     blocked: BTreeSet<(usize, usize)>,
+    /// The devices that cannot be dialled.
+    firewalls: BTreeSet<usize>,
     clients: Vec<Client>,
     requests: Vec<load::Asked>,
     household: Household,
@@ -232,6 +234,7 @@ impl World {
             links: BTreeMap::new(),
             next_link: 0,
             blocked: BTreeSet::new(),
+            firewalls: BTreeSet::new(),
             requests: Vec::new(),
             checker: Checker::default(),
             tally: Tally::default(),

@@ -67,6 +67,12 @@ impl World {
                 }
                 self.block(vec![(device, to)], lasts);
             }
+            Fault::Firewall => {
+                self.firewalls.insert(device);
+                for &other in running.iter().filter(|&&other| other != device) {
+                    self.reset_link(device, other);
+                }
+            }
             Fault::LinkReset => {
                 let other = running[self.prng.index(running.len())];
                 if other == device {

@@ -2,7 +2,8 @@
 //!
 //! A link keeps the order of what is said on it, as the product's streams do, until it is reset;
 //! what is under way is then lost. In disorderly plans single messages are lost, come twice or
-//! overtake each other too, which no stream does; only the greeting comes first and once.
+//! overtake each other too, which no stream does; only the greeting comes first and once,
+//! except in idle plans.
 
 use kinfolio_chain::DeviceId;
 use kinfolio_node::engine::{Engine, Event};
@@ -75,7 +76,8 @@ impl World {
 
     fn may_link(&self, (low, high): (usize, usize)) -> bool {
         let (one, other) = (&self.devices[low], &self.devices[high]);
-        one.is_up() && other.is_up() && one.admits(other.id) && other.admits(one.id)
+        let can_dial = !self.firewalls.contains(&low) || !self.firewalls.contains(&high);
+        can_dial && one.is_up() && other.is_up() && one.admits(other.id) && other.admits(one.id)
     }
 
     pub(super) fn is_linked(&self, one: usize, other: usize) -> bool {
@@ -201,7 +203,11 @@ impl World {
         };
         self.tally.one("messages");
         let is_greeting = matches!(message, PeerMessage::Hello(_));
+        let is_at_risk = self.plan.idles
+            && self.now < self.plan.faults_until + 5 * SECONDS
+            && (is_greeting || matches!(message, PeerMessage::Tip { .. }));
         let (lost, doubled) = match is_greeting || self.healed {
+            _ if is_at_risk => (400, 200),
             true => (0, 0),
             false => (self.plan.lost, self.plan.doubled),
         };
@@ -215,7 +221,10 @@ impl World {
         }
         for _ in 0..times {
             let travel = self.about(self.plan.travel);
-            let after = self.arrival(from, to, travel, is_greeting) - self.now;
+            let after = match is_at_risk {
+                true => travel + self.prng.below(100 * MILLIS),
+                false => self.arrival(from, to, travel, is_greeting) - self.now,
+            };
             let message = Box::new(message.clone());
             self.due(
                 after,

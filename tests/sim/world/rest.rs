@@ -21,6 +21,8 @@ impl World {
     pub(super) fn heal(&mut self) {
         self.healed = true;
         self.tell(|| "all faults end".to_owned());
+        // One firewall stays.
+        self.firewalls = self.firewalls.first().copied().into_iter().collect();
         let ways: Vec<_> = self.blocked.iter().copied().collect();
         self.unblock(&ways);
         for index in 0..self.devices.len() {
@@ -41,7 +43,7 @@ impl World {
 
     /// Whether all is at rest; the first time everyone is asked to write and read once more.
     pub(super) fn look_around(&mut self) -> Result<(), Violation> {
-        if !self.household.asked_last {
+        if !self.household.asked_last && (!self.plan.idles || self.unrest().is_none()) {
             self.household.asked_last = true;
             self.let_in();
             for device in self.running() {

@@ -223,6 +223,7 @@ impl<S: Store> Engine<S> {
             Event::Up(device) => {
                 self.removed_by.remove(&device);
                 self.peers.up(device);
+                self.outgoing.remind_soon(clock.now);
                 self.outgoing.without_hello.insert(device);
                 self.start_incarnation()?;
                 self.send_hellos();
@@ -318,6 +319,7 @@ impl<S: Store> Engine<S> {
             unanswered.map(|since| since + QUORUM_WAIT),
             repeats,
             self.catch_up.wake_at(),
+            self.outgoing.remind_at(),
         ];
         wakes.into_iter().flatten().min()
     }

@@ -17,6 +17,10 @@ use crate::error::NodeError;
 /// How often edits must be found missing before they are given up.
 const GAP_REPEATS: u32 = 10;
 
+/// The first and the longest pause before the tip is repeated on an idle chain.
+const REMIND_FIRST: Micros = 3_000_000;
+const REMIND_MAX: Micros = 30_000_000;
+
 /// What the other devices were told, and when to tell them more.
 #[derive(Debug, Default)]
 pub(super) struct Outgoing {
@@ -25,6 +29,8 @@ pub(super) struct Outgoing {
     /// When the tip is sent to the others next.
     pub(super) tell_at: Micros,
     pub(super) repeat_at: Micros,
+    /// When the tip is repeated next, and the pause before that.
+    reminder: Option<(Micros, Micros)>,
     /// Devices within reach that were not sent a hello yet.
     pub(super) without_hello: BTreeSet<DeviceId>,
     /// Devices that sent their hello to an earlier incarnation over a link that is still up.
@@ -32,6 +38,15 @@ pub(super) struct Outgoing {
 }
 
 impl Outgoing {
+    /// A hello or a tip is being sent, and may be lost.
+    pub(super) fn remind_soon(&mut self, now: Micros) {
+        self.reminder = Some((now + REMIND_FIRST, REMIND_FIRST));
+    }
+
+    pub(super) fn remind_at(&self) -> Option<Micros> {
+        self.reminder.map(|(at, _)| at)
+    }
+
     pub(super) fn from_tip(height: Height) -> Self {
         Self {
             told_tip: height,
@@ -68,8 +83,44 @@ impl<S: Store> Engine<S> {
             for device in self.peers.present() {
                 self.send_tip(device);
             }
+            if self
+                .peers
+                .all_up()
+                .iter()
+                .all(|&device| !self.lacks_hello(device))
+            {
+                self.outgoing.remind_soon(clock.now);
+            }
         }
+        self.remind(clock.now);
         Ok(())
+    }
+
+    /// Repeats the tip, and asks for hellos that have not come. If nobody writes, nothing else shows a device that it
+    /// is behind.
+    fn remind(&mut self, now: Micros) {
+        let Some((_, pause)) = self.outgoing.reminder.take_if(|(at, _)| *at <= now) else {
+            return;
+        };
+        let pause = (2 * pause).min(REMIND_MAX);
+        for device in self.peers.all_up() {
+            self.outgoing.reminder = Some((now + pause, pause));
+            if self.lacks_hello(device) {
+                self.outgoing.without_hello.insert(device);
+                self.outgoing.needs_hello_again.insert(device);
+            } else if self.peers.was_sent_hello(device) && !self.peers.has_other_block(device) {
+                self.send_tip(device);
+            }
+        }
+        self.send_hellos();
+    }
+
+    /// Whether no hello of a device has arrived, not even one that was refused.
+    fn lacks_hello(&self, device: DeviceId) -> bool {
+        device != self.me.device
+            && !self.peers.was_sent_hello(device)
+            && self.peers.trouble(device).is_none()
+            && !self.branches.elsewhere.contains_key(&device)
     }
 
     /// Replaces edits that a damaged disk lost before any block held them by empty ones, so that

@@ -223,6 +223,10 @@ impl Peers {
         self.known.get(&device)?.trouble.as_deref()
     }
 
+    pub(super) fn has_other_block(&self, device: DeviceId) -> bool {
+        self.disagree.contains_key(&device)
+    }
+
     pub(super) fn is_up(&self, device: DeviceId) -> bool {
         self.known.get(&device).is_some_and(|peer| peer.up)
     }

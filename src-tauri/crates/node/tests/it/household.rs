@@ -130,9 +130,10 @@ impl Household {
             }
             assert!(
                 Instant::now() < deadline,
-                "{} tips, {} of {edits} edits: {tips:?}",
+                "{} tips, {} of {edits} edits: {:#?}",
                 tips.len(),
-                texts.len()
+                texts.len(),
+                running.iter().map(|node| node.status()).collect::<Vec<_>>()
             );
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
