@@ -23,6 +23,10 @@ const TIMEOUT_MAX: Micros = 1_000_000;
 /// made any progress.
 const BACKOFF_MAX: Micros = 8_000_000;
 
+/// On a slow network, a large block takes longer than that. A device whose own ballot was slow therefore gives the
+/// winner three times as long, up to this limit.
+const SLOW_BACKOFF_MAX: Micros = 300_000_000;
+
 /// How many usual rounds to wait for a silent favourite.
 const ROUNDS: Micros = 8;
 
@@ -39,6 +43,10 @@ pub(crate) struct Pace<T: Types> {
     waiting_since: Option<Micros>,
     /// After it was outbid, this device does not bid before this time.
     not_before: Micros,
+    /// Since when its ballot has run with the same devices within reach.
+    bidding_since: Option<Micros>,
+    /// After a slow ballot, it waits until then for a favourite that is within reach.
+    patient_until: Micros,
     /// How often in a row this device was outbid.
     outbid: u32,
     /// When the message of this device's ballot was last sent, and how often.
@@ -57,6 +65,8 @@ impl<T: Types> Pace<T> {
             since: None,
             waiting_since: None,
             not_before: 0,
+            bidding_since: None,
+            patient_until: 0,
             outbid: 0,
             asked: None,
             round_usual: None,
@@ -65,11 +75,14 @@ impl<T: Types> Pace<T> {
     }
 
     pub(crate) fn present(&mut self, who: Proposer<T>) {
-        self.present.insert(who.device, who.incarnation);
+        if self.present.insert(who.device, who.incarnation).is_none() {
+            self.bidding_since = None;
+        }
     }
 
     pub(crate) fn away(&mut self, device: T::Device) {
         self.present.remove(&device);
+        self.patient_until = 0;
     }
 
     pub(crate) fn is_present(&self, device: T::Device) -> bool {
@@ -89,6 +102,7 @@ impl<T: Types> Pace<T> {
         self.order = order;
         self.since = None;
         self.not_before = 0;
+        (self.bidding_since, self.patient_until) = (None, 0);
         self.outbid = 0;
         self.asked = None;
     }
@@ -107,6 +121,7 @@ impl<T: Types> Pace<T> {
     /// This device started a ballot.
     pub(crate) fn bid(&mut self, now: Micros) {
         self.asked = Some((now, 0));
+        self.bidding_since = Some(now);
     }
 
     /// The message of this device's ballot was sent again.
@@ -121,6 +136,13 @@ impl<T: Types> Pace<T> {
         self.asked = None;
         let most = (self.timeout() << self.outbid.min(9)).min(BACKOFF_MAX);
         self.not_before = now + self.draw(most);
+        let lasted = self
+            .bidding_since
+            .take()
+            .map_or(0, |since| now.saturating_sub(since));
+        if lasted > 2 * TIMEOUT_MAX {
+            self.patient_until = now + (3 * lasted).min(SLOW_BACKOFF_MAX);
+        }
         self.since = Some(now);
     }
 
@@ -144,7 +166,10 @@ impl<T: Types> Pace<T> {
             .filter(|one| self.is_present(**one))
             .filter(|one| waited_for.is_none_or(|favourite| favourite.device != **one));
         let rank = before_me.count() as Micros + Micros::from(waited_for.is_some());
-        Some((since + rank * self.timeout()).max(self.not_before))
+        let not_before = self
+            .not_before
+            .max(waited_for.map_or(0, |_| self.patient_until));
+        Some((since + rank * self.timeout()).max(not_before))
     }
 
     /// When to send the message of this device's ballot again.

@@ -137,3 +137,14 @@ fn a_repeatedly_outbid_proposer_waits_long_enough_for_a_slow_ballot() {
     assert!(late.iter().any(|wait| *wait > 4_000_000), "{waits:?}");
     assert!(late.iter().all(|wait| *wait < 8_000_000), "{waits:?}");
 }
+
+#[test]
+fn after_a_slow_ballot_the_winner_gets_time_while_it_is_within_reach() {
+    let mut pace = pace(&[2]);
+    pace.bid(0);
+    pace.outbid(30_000_000);
+    let (me, winner) = (proposer(1, 1), Some(proposer(2, 1)));
+    assert_eq!(pace.due(me, winner), Some(120_000_000));
+    pace.away(2);
+    assert!(pace.due(me, winner) < Some(31_000_000));
+}
