@@ -162,28 +162,42 @@ impl Bucket {
             .put_multipart(&self.at(path))
             .await
             .map_err(failed)?;
-        let mut upload = WriteMultipart::new_with_chunk_size(upload, PART_BYTES);
+        let mut unfinished = Unfinished(None);
+        let upload = unfinished
+            .0
+            .insert(WriteMultipart::new_with_chunk_size(upload, PART_BYTES));
         let mut bytes = std::pin::pin!(bytes);
-        while let Some(piece) = bytes.next().await {
-            let error = match piece {
-                Ok(piece) => {
-                    let room = upload.wait_for_capacity(PARTS_AT_ONCE).await;
-                    upload.put(piece);
-                    room.map_err(failed).err()
-                }
-                Err(error) => Some(error),
-            };
-            if let Some(error) = error {
-                // Report the first error. A store eventually deletes unfinished uploads.
-                let _ = upload.abort().await;
-                return Err(error);
+        let sending = async {
+            while let Some(piece) = bytes.try_next().await? {
+                upload
+                    .wait_for_capacity(PARTS_AT_ONCE)
+                    .await
+                    .map_err(failed)?;
+                upload.put(piece);
             }
+            self.is_mounted()
+        };
+        match (sending.await, unfinished.0.take()) {
+            (Ok(()), Some(upload)) => upload.finish().await.map(drop).map_err(failed),
+            // The first error is the one to report.
+            (sent, Some(upload)) => {
+                let _ = upload.abort().await;
+                sent
+            }
+            (sent, None) => sent,
         }
-        if let Err(gone) = self.is_mounted() {
-            let _ = upload.abort().await;
-            return Err(gone);
+    }
+}
+
+/// Aborts an upload that is cancelled, as by a pause, because a cloud charges for its parts.
+struct Unfinished(Option<WriteMultipart>);
+
+impl Drop for Unfinished {
+    fn drop(&mut self) {
+        if let (Some(upload), Ok(runtime)) = (self.0.take(), tokio::runtime::Handle::try_current())
+        {
+            runtime.spawn(upload.abort());
         }
-        upload.finish().await.map(drop).map_err(failed)
     }
 }
 
