@@ -159,8 +159,12 @@ impl Emulator {
     #[must_use]
     pub fn requests(&self, method: &str, path: &str) -> Vec<String> {
         let said = self.said.lock().unwrap_or_else(PoisonError::into_inner);
-        let method = format!("\"{method} ");
-        let wanted = |line: &&String| line.contains(&method) && line.contains(path);
+        let (plain, coloured) = (format!("\"{method} "), format!("m{method} "));
+        // moto colours each request whose status is not 200.
+        let has_method = |line: &str| {
+            line.contains(&plain) || line.contains(&coloured) && line.contains("\" 204 ")
+        };
+        let wanted = |line: &&String| has_method(line) && line.contains(path);
         said.iter().filter(wanted).cloned().collect()
     }
 

@@ -339,6 +339,12 @@ impl Household {
         self.serving(&mut self.command(["serve", "--api", "127.0.0.1:0", "--peer", peer]))
     }
 
+    /// The same as behind a firewall: it dials, but nobody can connect to the broadcast address at which it listens.
+    #[must_use]
+    pub fn serve_behind_firewall(&self) -> Node {
+        self.serve_at("127.255.255.255:0")
+    }
+
     /// The same with at most so many open files and connections.
     #[must_use]
     pub fn serve_with_open_files(&self, limit: u32) -> Node {

@@ -60,7 +60,21 @@ impl Switch {
         self.ip(&["link", "set", &format!("port{machine}"), "down"]);
     }
 
-    /// Plugs it in again.
+    /// Passes no multicast to a machine, and everything else at 1 Mbit/s through a queue of two seconds.
+    pub fn weaken(&self, machine: u8) {
+        for line in [
+            "ip link set bridge type bridge mcast_snooping 0".to_owned(),
+            format!("ip link set port{machine} type bridge_slave mcast_flood off"),
+            format!("tc qdisc add dev port{machine} root tbf rate 1mbit burst 32k latency 2s"),
+        ] {
+            let words = ["netns", "exec", &self.name]
+                .into_iter()
+                .chain(line.split(' '));
+            must(&words.collect::<Vec<_>>());
+        }
+    }
+
+    /// Plugs its cable in again.
     pub fn plug(&self, machine: u8) {
         self.ip(&["link", "set", &format!("port{machine}"), "up"]);
     }

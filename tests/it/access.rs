@@ -2,7 +2,7 @@
 
 mod requests;
 mod routes;
-mod tls;
+pub mod tls;
 
 use std::fs;
 use std::io::Write;

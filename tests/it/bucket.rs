@@ -368,3 +368,32 @@ fn stored_as_it_was(home: &Household, node: &Node, originals: &std::path::Path, 
             .contains("damaged")
     );
 }
+
+#[test]
+fn uploads_to_a_cloud_follow_the_limit_and_the_pause() {
+    let emulator = Emulator::start(harness::emulator::Cloud::S3);
+    let home = Household::found();
+    home.run(["transfers", "--upload-limit", "0.1"]).succeeded();
+    let node = home.serve_with(with_bucket(&emulator));
+    let client = node.client();
+    let stored = client.ask(
+        "POST",
+        "/api/v1/files?name=large.bin",
+        &[],
+        &vec![7; 9_000_000],
+    );
+    let id = stored.is(201).json()["id"].as_str().unwrap().to_owned();
+    eventually("it takes minutes", || {
+        home.json(["transfers"])["sending"]["seconds_left"]
+            .as_u64()
+            .filter(|left| *left > 200)
+    });
+    home.run(["transfers", "--pause"]).succeeded();
+    eventually("the upload is aborted", || {
+        emulator.requests("DELETE", &id).pop()
+    });
+    assert!(verified_at(&client, &id).is_none());
+    home.run(["transfers", "--resume", "--upload-limit", "none"])
+        .succeeded();
+    all_recorded(&client, &[id]);
+}

@@ -47,6 +47,7 @@ mod monitoring;
 mod moving_in;
 mod names;
 mod namespaces;
+mod networks;
 mod offline;
 mod organise;
 mod output;

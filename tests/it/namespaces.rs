@@ -118,7 +118,7 @@ fn both_sides_of_a_partition_continue_and_converge_when_it_heals() {
         let photo = show(&ids[0]);
         assert_eq!(
             photo["caption"], "by the lonely one",
-            "the later in the chain"
+            "the later change counts"
         );
         let conflicts = photo["conflicts"].to_string();
         for value in ["by the majority", "by the lonely one"] {
@@ -224,4 +224,39 @@ fn no_acknowledged_edit_is_lost_or_duplicated_when_any_device_is_killed_or_cut_o
     let entries = history["entries"].as_array().unwrap().iter();
     let changes = entries.filter(|one| one["what"] == "changed");
     assert_eq!(changes.count(), tags.len(), "{history}");
+}
+
+#[test]
+#[ignore = "takes minutes; `make soak` runs it"]
+fn devices_with_much_to_tell_meet_on_a_slow_network_without_multicast() {
+    let Some(machines) = Machines::found(2) else {
+        return;
+    };
+    let ids = machines.photos(1);
+    machines.agree();
+    for n in 0..2 {
+        machines.switch.pull(n);
+        machines.switch.weaken(n);
+        machines.switch.move_to(n, &format!("10.77.0.10{n}"));
+    }
+    // Each has half a megabyte of edits, so that a block takes longer than any timeout of the ledger.
+    for home in &machines.homes {
+        eventually("it is alone", || {
+            let members = home.json(["status"])["members"].as_array()?.clone();
+            members.into_iter().find(|one| one["reachable"] == false)
+        });
+        for n in 0..50 {
+            home.json(["edit", &ids[0], "--caption", &format!("{n:0>10000}")]);
+        }
+    }
+    let photo = machines.homes[0].large_sample("large", 1);
+    let added = machines.homes[0].json(["import".as_ref(), photo.as_os_str()]);
+    for n in 0..2 {
+        machines.switch.plug(n);
+    }
+    let plugged = Instant::now();
+    machines.agree();
+    eprintln!("agreed after {} s", plugged.elapsed().as_secs());
+    let original = machines.homes[1].blob(added["ids"][0].as_str().unwrap());
+    eventually("the original arrives", || original.exists().then_some(()));
 }

@@ -13,6 +13,7 @@ mod household;
 mod keyboard;
 mod looks;
 mod many;
+mod networks;
 mod organise;
 mod people;
 mod phone;

@@ -31,6 +31,7 @@ impl World {
             Kind::Off | Kind::Kill => self.switch_off(step),
             Kind::On => self.switch_on(step),
             Kind::Swap => self.swap(),
+            Kind::Firewall => self.firewall(),
             Kind::Damage => self.damage(step),
             Kind::Copy => self.copy(step),
             Kind::PutBack => self.put_back(step),
@@ -151,6 +152,15 @@ impl World {
         let at = self.at(number);
         self.devices[at].start();
         Some(format!("{} is switched on", self.devices[at].name))
+    }
+
+    fn firewall(&mut self) -> Option<String> {
+        let device = self.devices.iter_mut().find(|one| one.number == 1)?;
+        assert!(device.on.take()?.0.terminate().success());
+        let node = device.home.serve_behind_firewall();
+        let client = node.client();
+        (device.on, device.read) = (Some((node, client)), None);
+        Some(format!("{} starts again behind a firewall", device.name))
     }
 
     fn swap(&mut self) -> Option<String> {

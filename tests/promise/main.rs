@@ -71,6 +71,17 @@ fn devices_that_take_turns_lose_nothing() {
     }
 }
 
+#[test]
+fn a_device_behind_a_firewall_loses_nothing() {
+    use Kind::{Damage, Drop, Firewall, Import, Settle};
+    let kinds = [
+        Firewall, Import, Import, Import, Settle, Damage, Drop, Settle,
+    ];
+    if let Err(failed) = History::with_kinds(1, &kinds).play() {
+        panic!("{failed}");
+    }
+}
+
 /// Plays one seed, of which `KINFOLIO_STEPS` may name the only steps to take.
 #[test]
 #[ignore = "replays a seed that failed"]

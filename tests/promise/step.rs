@@ -46,6 +46,8 @@ pub enum Kind {
     Swap,
     /// A device loses its power.
     Kill,
+    /// The second device starts again behind a firewall, so that only it can dial.
+    Firewall,
     /// A device loses its power in the middle of work, and is switched on again.
     KillAtWork,
     /// A stored original is damaged, of which there is another copy.
@@ -71,7 +73,7 @@ pub enum Kind {
 }
 
 /// How often each happens, in relation to the others.
-const KINDS: [(Kind, u64); 31] = [
+const KINDS: [(Kind, u64); 32] = [
     (Kind::Import, 10),
     (Kind::Again, 5),
     (Kind::AgainOverDamage, 3),
@@ -103,6 +105,7 @@ const KINDS: [(Kind, u64); 31] = [
     (Kind::Turns, 6),
     (Kind::Gone, 2),
     (Kind::Late, 2),
+    (Kind::Firewall, 5),
 ];
 
 /// One step of a plan.

@@ -61,7 +61,9 @@
       {id}
       title={t('phones.allow')}
       lead={t('phones.allow.lead')}
-      fault={acting.fault ?? (known.trouble ? t('phones.trouble', { reason: known.trouble }) : null)}
+      fault={acting.fault ??
+        (known.trouble ? t('phones.trouble', { reason: known.trouble }) : null) ??
+        (known.certificate_outdated ? t('phones.outdated') : null)}
     >
       <input
         type="checkbox"

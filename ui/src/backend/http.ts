@@ -19,6 +19,7 @@ import type {
   Change,
   Counted,
   DeviceChange,
+  TransfersChange,
   EditState,
   FaceDecision,
   FileFormat,
@@ -204,6 +205,8 @@ export class HttpClient {
 
   removeField = (name: string) => state(api.DELETE('/api/v1/fields/{name}', at({ name })));
   ledger = () => data(api.GET('/api/v1/ledger'));
+
+  changeTransfers = (change: TransfersChange) => data(api.PATCH('/api/v1/transfers', { body: change }));
 
   /** Returns `pending` while too few devices are online to agree. The same applies to removing a device. */
   changeDevice = (id: string, change: DeviceChange) =>

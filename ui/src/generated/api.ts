@@ -353,7 +353,7 @@ export interface paths {
         delete: operations["remove_device"];
         options?: never;
         head?: never;
-        /** Changes a device's name, its role, or which originals it keeps */
+        /** Changes a device's name, role or address, or which originals it keeps */
         patch: operations["change_device"];
         trace?: never;
     };
@@ -1855,6 +1855,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/transfers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Pauses or limits the copying of photos on this device
+         * @description `GET /api/v1/ledger` has the current values under `transfers`.
+         */
+        patch: operations["change_transfers"];
+        trace?: never;
+    };
     "/api/v1/undo": {
         parameters: {
             query?: never;
@@ -2307,6 +2327,11 @@ export interface components {
          * @enum {string}
          */
         Badge: "live" | "motion" | "raw" | "edited" | "extras";
+        /**
+         * @description Why a device does not have everything.
+         * @enum {string}
+         */
+        BehindBody: "no_network" | "unreachable" | "catching_up" | "paused" | "paused_elsewhere" | "copying";
         /** @description A person's birthday. */
         BirthdayBody: {
             /** @description `YYYY-MM-DD`. */
@@ -2524,7 +2549,7 @@ export interface components {
         ConflictBody: {
             /** @description The field's name, as in a change. */
             field: string;
-            /** @description The current value, which is the later one in chain order. */
+            /** @description The current value, which is the later one. */
             kept: components["schemas"]["WrittenBody"];
             /** @description The replaced values, oldest first. */
             replaced: components["schemas"]["WrittenBody"][];
@@ -2579,6 +2604,12 @@ export interface components {
         };
         /** @description A change of a device; absent fields stay unchanged. */
         DeviceChange: {
+            /**
+             * @description Where the responding device looks for it first: an IP address or a DNS name, with a port unless that is 8788.
+             *     An empty text removes it.
+             * @default null
+             */
+            address?: string | null;
             /**
              * @description The new name.
              * @default null
@@ -2947,6 +2978,24 @@ export interface components {
          * @enum {string}
          */
         FileRole: "edited" | "photo" | "raw" | "video" | "companion" | "notes" | "file";
+        /** @description The transfers in one direction. */
+        FlowBody: {
+            /**
+             * Format: int64
+             * @description About how much is left.
+             */
+            bytes_left: number;
+            /**
+             * Format: int64
+             * @description The average of the last ten seconds.
+             */
+            bytes_per_second: number;
+            /**
+             * Format: int64
+             * @description How long that takes at this speed; `null` while nothing moves.
+             */
+            seconds_left?: number | null;
+        };
         /** @description The form of exported files. */
         FormatBody: {
             /** @description `shown` by default. */
@@ -3023,7 +3072,7 @@ export interface components {
             state: components["schemas"]["State"];
             /** @description With `undone`: the edit that was undone, except for parts that had changed since. */
             undone?: string | null;
-            /** @description Values that this edit replaced without its author having seen them. */
+            /** @description Values that its author had not seen. This edit replaced those that were set earlier. */
             unseen: components["schemas"]["WrittenBody"][];
             /** @description `added`, `added_again`, `changed`, `relabelled`, `reread`, `undone` or `purged`. */
             what: string;
@@ -3290,6 +3339,8 @@ export interface components {
             id: string;
             /** @description The invitation itself, `kinfolio1…`: anyone who has it can join, once. */
             invitation: string;
+            /** @description Whether this device had no network, so that the invitation works only on this machine. */
+            no_network?: boolean;
             /** @description The invitation as a QR code in an SVG image. */
             qr: string;
             /** @description The role of the new device: `voter` or `observer`. */
@@ -3365,6 +3416,8 @@ export interface components {
         };
         /** @description This device's view of the household's chain. */
         LedgerStatus: {
+            /** @description Where other machines reach this device. */
+            addresses?: string[];
             bucket?: null | components["schemas"]["BucketBody"];
             changing?: null | components["schemas"]["ProgressBody"];
             /**
@@ -3437,6 +3490,8 @@ export interface components {
             standing: string;
             /** @description The hash of its last block. */
             tip: string;
+            /** @description The copying of photos to and from this device. */
+            transfers?: components["schemas"]["TransfersBody"];
             /** @description Settings in `library.toml` that this version does not know and ignores. */
             unknown_settings?: string[];
         };
@@ -3520,6 +3575,9 @@ export interface components {
         };
         /** @description A member of the household. */
         MemberBody: {
+            /** @description The address that a person has entered for it on the responding device. */
+            address?: string | null;
+            behind?: null | components["schemas"]["BehindBody"];
             /**
              * Format: int64
              * @description How far its clock is ahead of the other reachable devices, in seconds; negative if it is behind. `null` unless
@@ -3867,6 +3925,11 @@ export interface components {
             addresses: components["schemas"]["PhoneAddress"][];
             /** @description Whether phones may upload. */
             allowed: boolean;
+            /**
+             * @description Whether the household's certificate was made under a wrong clock, so that phones which refuse it must install it
+             *     again.
+             */
+            certificate_outdated?: boolean;
             /** @description By name. */
             phones: components["schemas"]["PhoneBody"][];
             /** @description Why this device cannot listen for them. */
@@ -4708,6 +4771,32 @@ export interface components {
              */
             white: number;
         };
+        /** @description The transfers of this device. */
+        TransfersBody: {
+            /** @description Whether copying is paused. Changes, and photos that people open, still travel. */
+            paused: boolean;
+            receiving?: null | components["schemas"]["FlowBody"];
+            sending?: null | components["schemas"]["FlowBody"];
+            /**
+             * Format: int64
+             * @description The limit of all uploads together in bytes a second; 0 if there is none.
+             */
+            upload_limit: number;
+        };
+        /** @description A change of this device's transfers; absent fields stay unchanged. */
+        TransfersChange: {
+            /**
+             * @description Whether copying is paused.
+             * @default null
+             */
+            paused?: boolean | null;
+            /**
+             * Format: int64
+             * @description Bytes a second, at least 12,500; 0 for no limit.
+             * @default null
+             */
+            upload_limit?: number | null;
+        };
         /** @description Result of an undo. */
         UndoDone: {
             /** @description When the undone action took place, by that device's clock. */
@@ -4985,6 +5074,7 @@ export type BackupFolder = components['schemas']['BackupFolder'];
 export type BackupLocation = components['schemas']['BackupLocation'];
 export type BackupTested = components['schemas']['BackupTested'];
 export type Badge = components['schemas']['Badge'];
+export type BehindBody = components['schemas']['BehindBody'];
 export type BirthdayBody = components['schemas']['BirthdayBody'];
 export type BirthdayChange = components['schemas']['BirthdayChange'];
 export type Birthdays = components['schemas']['Birthdays'];
@@ -5030,6 +5120,7 @@ export type FieldChange = components['schemas']['FieldChange'];
 export type FieldKind = components['schemas']['FieldKind'];
 export type Fields = components['schemas']['Fields'];
 export type FileRole = components['schemas']['FileRole'];
+export type FlowBody = components['schemas']['FlowBody'];
 export type FormatBody = components['schemas']['FormatBody'];
 export type FormatName = components['schemas']['FormatName'];
 export type GroupBody = components['schemas']['GroupBody'];
@@ -5158,6 +5249,8 @@ export type TokenBody = components['schemas']['TokenBody'];
 export type TokenCreated = components['schemas']['TokenCreated'];
 export type Tokens = components['schemas']['Tokens'];
 export type ToneBody = components['schemas']['ToneBody'];
+export type TransfersBody = components['schemas']['TransfersBody'];
+export type TransfersChange = components['schemas']['TransfersChange'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
@@ -9633,6 +9726,46 @@ export interface operations {
             403: components["responses"]["Problem"];
             404: components["responses"]["Problem"];
             409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    change_transfers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "upload_limit": 1250000
+                 *     }
+                 */
+                "application/json": components["schemas"]["TransfersChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TransfersBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];

@@ -6,6 +6,7 @@
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
+  import AddressDialog from './AddressDialog.svelte';
   import './card.css';
   import { isSecondCopy } from './copies';
   import {
@@ -41,6 +42,7 @@
 
   let typed = $state<string | null>(null);
   let busy = $state(false);
+  let asksAddress = $state(false);
   let fault = $state<string | null>(null);
   /** The requested change, while it waits until enough devices are online. */
   let pendingUpdate = $state.raw<DeviceChange | null>(null);
@@ -55,6 +57,9 @@
   const pending = $derived(where === 'here' ? ledger.pending : (member.pending ?? 0));
   const voter = $derived(member.role === 'voter');
   const voice = $derived(voter ? 'voter' : member.pruned ? 'silent' : 'observer');
+  /** A device is a block behind for a moment after every change. */
+  const behind = $derived(member.behind === 'catching_up' && stands.is !== 'behind' ? null : member.behind);
+  const address = $derived(where === 'here' ? ledger.addresses?.join(', ') : member.address);
   const off = $derived(clock(member));
   const quiet = $derived(silence(member));
   const short = $derived(texts.isolated(shortName(member.name, 60)));
@@ -89,6 +94,11 @@
       ...keeping(),
     ];
     if (where !== 'here') {
+      entries.push({
+        label: t('device.address.enter'),
+        testid: 'device-address',
+        choose: () => (asksAddress = true),
+      });
       const isNeeded = last && !mayBeGone(member, ledger);
       entries.push({
         label: t('device.remove'),
@@ -283,11 +293,15 @@
       </dd>
       <dt>{t('device.role')}</dt>
       <dd>{t(`device.role.${voice}`)}</dd>
+      {#if address}<dt>{t('device.address')}</dt>
+        <dd class="address">{address}</dd>{/if}
     </dl>
+    {#if behind}<p class="note" data-testid="device-behind">{t(`device.behind.${behind}`)}</p>{/if}
     {#if waits}<p class="note" role="status">{t('device.waits')}</p>{/if}
     {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
   </div>
 </article>
+{#if asksAddress}<AddressDialog {member} onclose={() => (asksAddress = false)} />{/if}
 {#if doubted !== null}
   {@const placement = doubted}
   <Confirm
@@ -381,6 +395,10 @@
   .away .dot {
     background: none;
     box-shadow: inset 0 0 0 1.5px var(--ink-faint);
+  }
+
+  .address {
+    overflow-wrap: anywhere;
   }
 
   .warning {

@@ -30,6 +30,7 @@
   import type { Risk } from './safety';
   import SettingConflicts from './SettingConflicts.svelte';
   import TokenDialog from './TokenDialog.svelte';
+  import Transfers from './Transfers.svelte';
 
   const app = getApp();
   const { household } = app;
@@ -183,6 +184,9 @@
       {/if}
     </ul>
 
+    {#if ledger.transfers && (devices.length > 1 || ledger.bucket || ledger.transfers.paused)}<Transfers
+        transfers={ledger.transfers}
+      />{/if}
     {#each household.open as given (given.id)}
       <section class="invitation" data-testid="open-invitation">
         <Icon name="ticket" />

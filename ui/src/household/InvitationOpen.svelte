@@ -14,6 +14,7 @@
 
 <div class="open" data-testid="invitation-open">
   <div class="words">
+    {#if made.no_network}<p class="fault" role="status">{t('invite.offline')}</p>{/if}
     <p>{t('invite.how')}</p>
     <CopyField name="invitation" label={t('invite.text')} text={made.invitation} rows={3} focused />
     <p class="small">{t('invite.secret')}</p>

@@ -4,6 +4,7 @@ import type { Texts } from '../i18n/i18n';
 import { isFolder, standing } from './bucket';
 import { devicesOf, keepers } from './copies';
 import { spoken } from './device';
+import { pausedDevice } from './transfers';
 
 export interface Risk {
   tone: 'waiting' | 'warning' | 'trouble';
@@ -31,7 +32,10 @@ export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
     found.push({ tone: 'trouble', sentence, advice: words.t('status.lost.advice'), query: 'is:lost' });
   }
   if (one_copy > 0) {
-    const remedy = byDevice(ledger, words) ?? byBackup(ledger, words);
+    let remedy = byDevice(ledger, words) ?? byBackup(ledger, words);
+    const paused = pausedDevice(ledger);
+    if (paused && remedy.tone === 'waiting')
+      remedy = { tone: 'warning', advice: words.t('safety.paused', { device: spoken(paused, words) }) };
     found.push({ ...remedy, sentence: sayWhere(ledger, one_copy, words, isRemote), query: 'is:only-copy' });
   }
   return found;

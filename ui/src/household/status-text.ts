@@ -4,6 +4,7 @@ import type { Ledger, Member } from '../backend/types';
 import { hasEverything, isFolder, standing as bucketStanding } from './bucket';
 import { spoken } from './device';
 import { areAllSafe, repairAdvice, risks, type Risk } from './safety';
+import { pausedDevice } from './transfers';
 
 /**
  * `good`: nothing to do. `waiting`: resolves itself, or once a device is turned on. `warning`: someone should act
@@ -79,6 +80,7 @@ export class Heights {
 export function atRest(ledger: Ledger): boolean {
   const { members, pending, quorum, standing, bucket } = ledger;
   if (ledger.indexing || ledger.changing || ledger.coming || (pending > 0 && quorum)) return false;
+  if (ledger.transfers?.sending || ledger.transfers?.receiving) return false;
   if (!areAllSafe(ledger) || (bucket && !hasEverything(bucket))) return false;
   return standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger));
 }
@@ -123,6 +125,7 @@ function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | nu
   // The index catches up with each part of a large change, so its progress would begin again and again.
   const indexing = !ledger.changing && sayIndexing(ledger, words);
   if (indexing) return ['waiting', indexing];
+  if (ledger.coming && pausedDevice(ledger)) return ['warning', words.t('status.paused')];
   return ledger.coming ? ['waiting', words.t('status.coming', { count: ledger.coming })] : null;
 }
 

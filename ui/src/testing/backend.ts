@@ -208,6 +208,7 @@ function libraryRequests(script: Script) {
     defineField: 'committed',
     removeField: 'committed',
     changeDevice: 'committed',
+    changeTransfers: { paused: false, upload_limit: 0 },
     removeDevice: 'committed',
     recover: { epoch: 'e0'.repeat(32), height: sample.CHAIN.height },
     invite: () => ({ ...sample.anInvitation(), invitation: `kinfolio1${'q'.repeat(80)}`, qr: QR }),

@@ -49,6 +49,8 @@ pub struct Status {
     /// Originals of the household that it is not known to hold, whether or not it can be reached.
     /// `None` until they are counted.
     pub waiting: Option<u64>,
+    /// The mean length of those that this device stores next.
+    pub mean_bytes: u64,
     /// Originals that are missing there although the household's records say otherwise.
     pub lost: u64,
     /// Originals that this device has stored there since it started.

@@ -124,6 +124,9 @@ async fn round(
         Marked::Now => return Ok(true),
         Marked::NotYet => return Ok(false),
     }
+    if !bucket.is_folder() && backup.node().traffic().state().paused {
+        return Ok(false);
+    }
     let limit = if after_trouble { 1 } else { CLAIMED_AT_ONCE };
     let ready = waiting.ready(limit, Instant::now());
     if ready.is_empty() && !after_trouble {
@@ -157,8 +160,9 @@ async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Resu
         Ok(looking)
     });
     *waiting = looked.await?;
-    let found = waiting.len();
-    backup.link().note(|status| status.waiting = Some(found));
+    backup.link().note(|status| {
+        (status.waiting, status.mean_bytes) = (Some(waiting.len()), waiting.mean_bytes());
+    });
     Ok(())
 }
 
@@ -242,6 +246,7 @@ async fn store(
                 renew(backup, &held).await?;
                 continue;
             }
+            () = backup.node().traffic().paused(), if !bucket.is_folder() => break Ok(()),
             uploaded = uploads.next() => match uploaded {
                 Some(uploaded) => uploaded,
                 None => break Ok(()),
@@ -294,7 +299,10 @@ async fn put(backup: &Backup, bucket: &Bucket, one: &Claimed) -> Result<(), Buck
     let opened = backup.originals().open_range(&one.id, None).await;
     let put = match opened {
         Ok(original) => {
-            let bytes = original.stream.map_err(io::Error::other);
+            let mut bytes = original.stream.map_err(io::Error::other).boxed();
+            if !bucket.is_folder() {
+                bytes = backup.node().traffic().upload(bytes);
+            }
             bucket.put_original(id, one.size, bytes).await
         }
         Err(error) => {

@@ -85,6 +85,11 @@ impl UploadQueue {
         self.originals.len() as u64
     }
 
+    /// Their mean length, or 0.
+    pub(crate) fn mean_bytes(&self) -> u64 {
+        self.originals.values().map(|one| one.size).sum::<u64>() / self.len().max(1)
+    }
+
     /// At most `limit` originals that can be tried now, with their lengths in bytes and their
     /// generations.
     pub(crate) fn ready(&self, limit: usize, now: Instant) -> Vec<(PhotoId, u64, Height)> {

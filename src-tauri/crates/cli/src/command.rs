@@ -32,6 +32,7 @@ pub(crate) mod serve;
 pub(crate) mod show;
 pub(crate) mod status;
 pub(crate) mod tokens;
+pub(crate) mod transfers;
 pub(crate) mod undo;
 pub(crate) mod verify;
 pub(crate) mod watch;
@@ -65,6 +66,8 @@ pub(crate) enum Command {
     Restore(restore::RestoreArgs),
     /// List the household's devices, or remove one
     Devices(devices::DevicesArgs),
+    /// Show, pause or limit the copying of photos to and from this device
+    Transfers(transfers::TransfersArgs),
     /// Show or change the household's settings
     Household(household::HouseholdArgs),
     /// List the household's tokens for programs, or add or revoke one
@@ -158,6 +161,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Restore(args) => restore::run(&root()?, &args, output).await,
         Command::Devices(args) => devices::run(&root()?, &args, output).await,
         Command::Household(args) => with_api!(household::run, &root()?, &args, output),
+        Command::Transfers(args) => with_api!(transfers::run, &args, output),
         Command::Tokens(args) => with_api!(tokens::run, &args, output),
         Command::Password(command) => access::password(&root()?, &command, output).await,
         Command::SignInCode(args) => with_api!(access::sign_in_code, &args, output),

@@ -8,6 +8,11 @@ use kinfolio_node::{DeviceId, MemberStatus};
 /// The start of 2026, in Unix milliseconds. No released version is older.
 const EARLIEST_MS: i64 = 1_767_225_600_000;
 
+/// Whether only a wrong clock can have shown this time.
+pub fn is_impossible(unix_ms: i64) -> bool {
+    unix_ms < EARLIEST_MS
+}
+
 /// How far the clock is behind at least, in milliseconds. `None` unless it is certainly wrong.
 fn behind_ms() -> Option<i64> {
     let behind = EARLIEST_MS.saturating_sub(now_ms());

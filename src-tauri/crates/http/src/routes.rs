@@ -90,7 +90,7 @@ api! {
     fields: fields, define_field, change_field, remove_field, searches, save_search, forget_search;
     ledger: status, blocks, block, append, proof;
     household: devices, settings, change_settings, choose_setting, change_device, remove_device,
-        recover, settle_late_changes, follow, invitations, invite, withdraw, let_in;
+        recover, settle_late_changes, follow, invitations, invite, withdraw, let_in, change_transfers;
     backup: prepare_backup;
     recovery: show, save;
     tasks: claimed;

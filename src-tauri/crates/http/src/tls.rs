@@ -17,7 +17,7 @@ use tokio_rustls::LazyConfigAcceptor;
 use tokio_rustls::server::TlsStream;
 
 pub use household::LocalName;
-pub(crate) use household::{forget_root, root_certificate};
+pub(crate) use household::{forget_root, root_certificate, root_has_wrong_dates};
 
 /// Why there is no certificate.
 #[derive(Debug, thiserror::Error)]

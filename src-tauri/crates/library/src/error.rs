@@ -14,6 +14,16 @@ pub enum HouseholdError {
     /// The setting has no open conflict that this edit could resolve.
     #[error("this setting was already decided: check the household's settings again")]
     ConflictUnknown,
+    /// The upload limit is too low.
+    #[error(
+        "the upload limit must be at least 0.1 Mbit/s (12500 bytes a second): choose a higher one, or pause"
+    )]
+    LimitTooLow,
+    /// A device cannot be dialled at this address.
+    #[error(
+        "this is not the address of a device: write it like 192.168.1.7, 192.168.1.7:8788 or home.example.org"
+    )]
+    BadAddress,
     /// The household has no such device.
     #[error(
         "the household has no device with the id {device}: run `kinfolio devices` to list them"
@@ -88,6 +98,8 @@ impl FeatureError for HouseholdError {
     fn code(&self) -> Code {
         match self {
             Self::NoPort(_) => Code::Internal,
+            Self::LimitTooLow => Code::BadInput("limit_too_low"),
+            Self::BadAddress => Code::BadInput("bad_device_address"),
             Self::ConflictUnknown => Code::NotFound("conflict_unknown"),
             Self::DeviceUnknown { .. } => Code::NotFound("device_unknown"),
             Self::OtherHousehold { .. } => Code::BadInput("other_household"),

@@ -1,5 +1,6 @@
 //! The household's devices: list, invite, rename and remove them.
 
+pub mod network;
 mod recovery;
 mod settings;
 mod voter;
@@ -77,6 +78,10 @@ pub struct Device {
     pub outdated: bool,
     /// Whether this is the local device and its clock is impossible.
     pub clock_wrong: bool,
+    /// Why it does not have everything.
+    pub behind: Option<network::Behind>,
+    /// The address that a person has entered for it on this device.
+    pub address: Option<String>,
 }
 
 /// The household's devices, this one included.
@@ -90,7 +95,8 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
     let counts = library.copy_counts().borrow().clone();
     let mut members = library.node().status().members;
     let clock_wrong = wrong_clock::put_right(here, &mut members);
-    let members = members.into_iter();
+    let own = library.node().network_addresses();
+    let belongs = library.belongs() && !is_removed(library);
     let bucket = library.backup_place().name();
     let held = |member: &MemberStatus| counts.as_ref()?.on(member.id);
     let stored = || counts.as_ref()?.bucket(bucket.as_ref()?);
@@ -108,13 +114,15 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
             originals,
             sole: held.map(|held| held.sole),
             paired: held.map(|held| held.paired),
+            behind: network::behind(&member, &members, own.as_deref()).filter(|_| belongs),
+            address: network::entered_address(library, member.id),
             clock_wrong: clock_wrong && member.id == here,
             outdated: member.id != here
                 && features::is_outdated(levels.announced_by(member.id), &member),
             member,
         }
     };
-    Ok(members.map(device).collect())
+    Ok(members.iter().cloned().map(device).collect())
 }
 
 /// Creates an invitation for one device. If this device does not listen for others yet, it starts

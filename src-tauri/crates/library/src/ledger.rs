@@ -11,7 +11,7 @@ use kinfolio_core::features::{self, Features};
 use kinfolio_core::safety::{self, SafetyCounts};
 use kinfolio_core::{changing, rebuilding};
 use kinfolio_node::{
-    Block, ConsistencyProof, EditName, InclusionProof, Receipt, Status as NodeStatus,
+    Address, Block, ConsistencyProof, EditName, InclusionProof, Receipt, Status as NodeStatus,
 };
 use kinfolio_replication::scrub;
 
@@ -56,6 +56,10 @@ pub struct Status {
     pub lost: Option<u64>,
     /// How many photos are safe. `None` until they are counted.
     pub safety: Option<SafetyCounts>,
+    /// The transfers of this device.
+    pub transfers: household::network::Transfers,
+    /// Where other machines reach it.
+    pub addresses: Vec<Address>,
 }
 
 /// This device's view of the household's ledger.
@@ -80,6 +84,8 @@ pub async fn status(library: &Library) -> Result<Status> {
         unknown_settings: library.settings().unknown.clone(),
         coming: library.download_progress().borrow().missing,
         safety: safety::counts(library),
+        transfers: household::network::transfers(library),
+        addresses: library.node().network_addresses().unwrap_or_default(),
         lost: library
             .copy_counts()
             .borrow()

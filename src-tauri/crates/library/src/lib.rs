@@ -61,7 +61,7 @@ pub use kinfolio_core::founding::{self, Founding};
 pub use kinfolio_core::layout::{self, device_name};
 pub use kinfolio_core::token::Token;
 pub use kinfolio_core::{
-    changes, checkpoint, file_names, items, labels, query, rebuilding, safety,
+    changes, checkpoint, file_names, items, labels, query, rebuilding, safety, wrong_clock,
 };
 pub use kinfolio_export as export;
 pub use kinfolio_ingest::{Origin, import, upload, watched};
@@ -91,6 +91,7 @@ struct Inner {
     albums: albums::Cache,
     conversions: videos::Conversions,
     phones: phones::State,
+    network: parking_lot::Mutex<household::network::NetworkSettings>,
     redo: Mutex<undo::RedoStack>,
 }
 

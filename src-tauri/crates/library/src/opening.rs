@@ -26,6 +26,7 @@ use tokio::runtime::Handle;
 use tokio::sync::broadcast;
 
 use crate::event::Event;
+use crate::household::network::NetworkSettings;
 use crate::{Inner, Library, videos};
 
 /// Events that a slow listener may fall behind before it misses some.
@@ -79,6 +80,7 @@ impl Library {
 /// What is read from disk before any task runs.
 struct Opened {
     parts: Parts,
+    network: NetworkSettings,
     link: Arc<Link>,
     secrets: Arc<Secrets>,
     findings: Arc<kinfolio_recognition::State>,
@@ -111,11 +113,14 @@ impl Opened {
                 runtime: Handle::current(),
             });
         }
+        let network = NetworkSettings::read(layout)?;
         let permission = Arc::new(ContinuationCheck::of(layout.root()));
         let parts = stores.with_ledger(options, Some(permission), reporter)?;
+        network.apply(&parts.node);
         let link = Arc::new(Link::new(layout, &parts)?);
         Ok(Self {
             parts,
+            network,
             link,
             secrets,
             findings,
@@ -167,6 +172,7 @@ impl Opened {
             albums: Default::default(),
             conversions: Default::default(),
             phones: Default::default(),
+            network: self.network.into(),
             redo: Default::default(),
         });
         let library = Library { inner };

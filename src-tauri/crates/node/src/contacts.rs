@@ -25,7 +25,9 @@ const FILE: &str = "household.addresses";
 #[derive(Debug)]
 pub(crate) struct Contacts {
     path: PathBuf,
-    /// From the settings: tried first, never changed.
+    /// Those that a person has entered in the app. They come before all others.
+    pub(crate) entered: BTreeMap<DeviceId, Address>,
+    /// From the settings, and never changed.
     given: BTreeMap<DeviceId, Vec<Address>>,
     heard: BTreeMap<DeviceId, Vec<Address>>,
 }
@@ -45,6 +47,7 @@ impl Contacts {
             .map(|(device, addresses)| (device, addresses.into_iter().map(Address::Ip).collect()));
         Self {
             path,
+            entered: BTreeMap::new(),
             given: given.collect(),
             heard: text.lines().filter_map(line).take(MEMBERS_MAX).collect(),
         }
@@ -54,7 +57,13 @@ impl Contacts {
     pub(crate) fn addresses(&self, device: DeviceId) -> Vec<Address> {
         let given = self.given.get(&device).into_iter().flatten();
         let heard = self.heard.get(&device).into_iter().flatten();
-        united(given.chain(heard))
+        united(
+            self.entered
+                .get(&device)
+                .into_iter()
+                .chain(given)
+                .chain(heard),
+        )
     }
 
     /// Adds the addresses that `from` reported. A device is the authority on its own addresses; its
@@ -146,6 +155,22 @@ pub(crate) fn reachable_at(local: SocketAddr, advertised: &[Address]) -> Vec<Add
         .map(|ip| SocketAddr::new(ip, local.port()).into())
         .collect();
     united(advertised.iter().chain(&addresses))
+}
+
+/// Those of a device's own addresses that another machine can use now.
+pub(crate) fn usable_by_others(mut addresses: Vec<Address>) -> Vec<Address> {
+    let interfaces = if_addrs::get_if_addrs().unwrap_or_default();
+    let is_down = |ip| {
+        interfaces
+            .iter()
+            .any(|one| one.ip() == ip && !one.is_oper_up())
+    };
+    addresses.retain(|address| {
+        address
+            .socket()
+            .is_none_or(|at| !at.ip().is_loopback() && !is_down(at.ip()))
+    });
+    addresses
 }
 
 #[cfg(test)]

@@ -1,89 +1,62 @@
-//! Finds the household's other devices on the local network by multicast DNS, and announces this
-//! one.
+//! Finds the household's other devices on the local network, and announces this one.
 //!
 //! An announcement says only that a device with this id listens here. It can be forged, so it is
 //! just an address to try: the device there must still prove its identity.
 
-use std::net::{IpAddr, SocketAddr};
+mod broadcast;
+mod multicast;
 
+use std::net::{Ipv4Addr, SocketAddr};
+
+use futures_util::future::OptionFuture;
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::Contact;
-use mdns_sd::{Receiver, ResolvedService, ServiceDaemon, ServiceEvent, ServiceInfo};
 
-/// The mDNS service type (RFC 6763).
-const SERVICE: &str = "_kinfolio._tcp.local.";
+use broadcast::Broadcast;
+use multicast::Multicast;
 
-/// Announces this device and listens for others until it is dropped.
+/// Announces this device and listens for others, in each way that works here, until it is dropped.
+#[derive(Default)]
 pub(crate) struct Discovery {
-    daemon: ServiceDaemon,
-    found: Receiver<ServiceEvent>,
+    multicast: Option<Multicast>,
+    broadcast: Option<Broadcast>,
 }
 
 impl Discovery {
-    /// Announces that `device` listens at `local`. Returns `None` if `local` is loopback, which
-    /// other machines cannot reach, or if the system has no multicast.
-    pub(crate) fn start(device: DeviceId, local: SocketAddr) -> Option<Self> {
+    /// Announces that `device` listens at `local`, unless that is loopback, which other machines cannot reach.
+    pub(crate) fn start(device: DeviceId, local: SocketAddr) -> Self {
         if local.ip().is_loopback() {
-            return None;
+            return Self::default();
         }
-        let announced = Self::announce(device, local);
-        announced
-            .inspect_err(|error| {
-                tracing::warn!(%error, "devices on this network cannot be found automatically; add their \
-                addresses to library.toml");
-            })
-            .ok()
-    }
-
-    fn announce(device: DeviceId, local: SocketAddr) -> Result<Self, mdns_sd::Error> {
-        let daemon = ServiceDaemon::new()?;
-        let (name, ip, port) = (device.to_string(), local.ip(), local.port());
-        let host = format!("kinfolio-{}.local.", &name[..8]);
-        let all = ip.is_unspecified();
-        let ips = if all { Vec::new() } else { vec![ip] };
-        let no_properties: &[(&str, &str)] = &[];
-        let mut info = ServiceInfo::new(SERVICE, &name, &host, &ips[..], port, no_properties)?;
-        if all {
-            // The daemon follows changes of the machine's addresses and announces the new ones.
-            info = info.enable_addr_auto();
+        let warn = |way: &str, error: &dyn std::error::Error| {
+            tracing::warn!(%error, "other devices cannot be found by {way}");
+        };
+        let any = (Ipv4Addr::UNSPECIFIED, broadcast::PORT).into();
+        Self {
+            multicast: Multicast::announce(device, local)
+                .inspect_err(|error| warn("multicast", error))
+                .ok(),
+            broadcast: Broadcast::bind(any, device, local.port())
+                .inspect_err(|error| warn("broadcast", error))
+                .ok(),
         }
-        daemon.register(info)?;
-        let found = daemon.browse(SERVICE)?;
-        Ok(Self { daemon, found })
     }
 
-    /// The next device that is found. Never returns once the daemon has ended.
-    pub(crate) async fn next(&self) -> Contact {
-        while let Ok(event) = self.found.recv_async().await {
-            if let ServiceEvent::ServiceResolved(service) = event
-                && let Some(contact) = contact(&service)
-            {
-                return contact;
-            }
+    /// Looks for members that multicast has not found.
+    pub(crate) fn search(&self, local: SocketAddr) {
+        if let Some(broadcast) = &self.broadcast {
+            broadcast.announce(local);
         }
-        std::future::pending().await
     }
-}
 
-impl Drop for Discovery {
-    fn drop(&mut self) {
-        // The goodbye is sent without waiting for the result.
-        let _ = self.daemon.shutdown();
+    /// The next device that is found.
+    pub(crate) async fn next(&self, is_member: impl Fn(DeviceId) -> bool) -> Contact {
+        let multicast = OptionFuture::from(self.multicast.as_ref().map(Multicast::next));
+        let broadcast = OptionFuture::from(self.broadcast.as_ref().map(|one| one.next(is_member)));
+        tokio::select! {
+            Some(contact) = multicast => contact,
+            Some(contact) = broadcast => contact,
+            else => std::future::pending().await,
+        }
     }
-}
-
-/// Parses an announcement. `None` if it is not one of ours.
-fn contact(service: &ResolvedService) -> Option<Contact> {
-    let name = service.fullname.strip_suffix(SERVICE)?.strip_suffix('.')?;
-    let device = name.parse().ok()?;
-    let addresses = service.addresses.iter().map(mdns_sd::ScopedIp::to_ip_addr);
-    // A link-local address is useless without its zone.
-    let fits = |ip: &IpAddr| !matches!(ip, IpAddr::V6(v6) if v6.is_unicast_link_local());
-    let mut addresses: Vec<_> = addresses
-        .filter(fits)
-        .map(|ip| SocketAddr::new(ip, service.port))
-        .collect();
-    addresses.sort_by_key(|address| (address.ip().is_loopback(), address.is_ipv6()));
-    let addresses = addresses.into_iter().map(Into::into).collect();
-    Some(Contact { device, addresses })
 }

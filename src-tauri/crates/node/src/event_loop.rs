@@ -20,7 +20,7 @@ use kinfolio_chain::store::{EndObserver, StoreError};
 use kinfolio_chain::{DeviceId, EditId, Height, Incarnation, Role};
 use kinfolio_common::now_ms;
 use kinfolio_consensus::Micros;
-use kinfolio_transport::{Contact, Entry, EntryReceipt, LinkEvent};
+use kinfolio_transport::{Entry, EntryReceipt, LinkEvent};
 use tokio::runtime::Runtime;
 use tokio::sync::{mpsc, oneshot};
 
@@ -95,7 +95,7 @@ enum Wakeup {
     Link(LinkEvent),
     Bucket(BucketEvent),
     IncomingEntries(IncomingEntries),
-    Found(Contact),
+    Addresses,
     Synced(Result<(), StoreError>),
     Time,
 }
@@ -183,7 +183,7 @@ impl EventLoop {
             news = self.network.next(open) => match news {
                 NetworkEvent::Link(event) => Wakeup::Link(event),
                 NetworkEvent::IncomingEntries(brought) => Wakeup::IncomingEntries(brought),
-                NetworkEvent::Found(contact) => Wakeup::Found(contact),
+                NetworkEvent::Addresses => Wakeup::Addresses,
             },
             word = self.bucket_channel.next() => Wakeup::Bucket(word),
             request = self.requests.recv() => Wakeup::Request(request),
@@ -203,7 +203,7 @@ impl EventLoop {
                 self.take(event);
             }
             Wakeup::IncomingEntries(brought) => self.brought(brought),
-            Wakeup::Found(contact) => self.network.find(&contact),
+            Wakeup::Addresses => self.published.show_contacts(&self.network),
             Wakeup::Synced(outcome) => self.synced(outcome),
             Wakeup::Time => self.attempt(|engine, clock| engine.take(clock, Event::Tick)),
         }

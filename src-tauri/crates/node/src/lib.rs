@@ -48,7 +48,7 @@ pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,
     EntryRefused, EntrySender, EntryStreamError, FetchError, FileOptions, FileRef, FileRefused,
     Files, INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile, ParseAddressError,
-    Token as EntryToken,
+    Priority, Token as EntryToken, Traffic,
 };
 pub use mempool::{EditState, Positions, Receipt, Ticket};
 pub use network::NetworkOptions;

@@ -13,13 +13,13 @@ use std::time::{Duration, Instant};
 
 use ed25519_dalek::SigningKey;
 use kinfolio_chain::config::device_id;
-use kinfolio_chain::{Configuration, DeviceId};
+use kinfolio_chain::{Configuration, DeviceId, Role};
 use kinfolio_transport::{
-    Address, Condition, Contact, DialError, Dialer, Entry, Identity, LinkEvent, Links, PeerMessage,
-    RejectReason, Replies,
+    Address, Condition, Contact, DialError, Dialer, Entry, FileConnections, Identity, LinkEvent,
+    Links, PeerMessage, RejectReason, Replies, TrafficState,
 };
 use parking_lot::RwLock;
-use tokio::sync::mpsc;
+use tokio::sync::{mpsc, watch};
 use tokio_util::sync::DropGuard;
 
 use crate::contacts::{Contacts, reachable_at};
@@ -27,15 +27,19 @@ use crate::discovery::Discovery;
 use crate::engine::Event;
 use crate::error::NodeError;
 use crate::pairing::PairingListener;
+use crate::published::Published;
 use conditions::Conditions;
 pub use options::NetworkOptions;
-use options::{EntryQueue, KnownDevices, ListenerContext};
+use options::{EntryQueue, KnownDevices, ListenerContext, admission};
 
 /// Maximum number of events that wait for the loop before the readers pause.
 const EVENTS_MAX: usize = 4096;
 
 /// How often rejected strangers are logged.
 const TELL_AGAIN: Duration = Duration::from_secs(1);
+
+/// How often this device searches while a member is missing.
+const SEARCH_EVERY: Duration = Duration::from_secs(10);
 
 /// Entries sent by a program, and the channel for the answers.
 pub(crate) type IncomingEntries = (Vec<Entry>, Replies);
@@ -44,21 +48,14 @@ pub(crate) type IncomingEntries = (Vec<Entry>, Replies);
 pub(crate) enum NetworkEvent {
     Link(LinkEvent),
     IncomingEntries(IncomingEntries),
-    Found(Contact),
+    /// The addresses of the other devices may have changed.
+    Addresses,
 }
 
 /// Waits until `moment`. `None`: for ever.
 async fn until(moment: Option<Instant>) {
     match moment {
         Some(moment) => tokio::time::sleep_until(moment.into()).await,
-        None => std::future::pending().await,
-    }
-}
-
-/// The next device that is found on the network.
-async fn found(discovery: Option<&Discovery>) -> Contact {
-    match discovery {
-        Some(discovery) => discovery.next().await,
         None => std::future::pending().await,
     }
 }
@@ -82,7 +79,11 @@ pub(crate) struct Network {
     dialers: BTreeMap<DeviceId, (Vec<Address>, Dialer)>,
     listening: Option<(SocketAddr, DropGuard)>,
     advertised: Vec<Address>,
-    discovery: Option<Discovery>,
+    discovery: Discovery,
+    /// When to search next. `None` while no member is missing.
+    search_at: Option<Instant>,
+    entered: watch::Receiver<BTreeMap<DeviceId, Address>>,
+    traffic: watch::Receiver<TrafficState>,
 }
 
 impl Network {
@@ -94,22 +95,34 @@ impl Network {
         configuration: &Configuration,
         removed: BTreeSet<DeviceId>,
         pairing_listener: PairingListener,
+        published: &Published,
     ) -> Result<Self, NodeError> {
         let (news, events) = mpsc::channel(EVENTS_MAX);
         let (queue, entries) = mpsc::unbounded_channel();
         let members = configuration.members().map(|member| member.id).collect();
-        let known = KnownDevices { members, removed };
+        let known = Arc::new(RwLock::new(KnownDevices { members, removed }));
         let mut listener = None;
         let mut given = Vec::new();
         let mut advertised = Vec::new();
         let mut frame = None;
         if let Some(options) = options {
             (listener, given, advertised) = (options.listener, options.peers, options.advertised);
+            let identity = Arc::new(Identity::new(key)?);
+            let files = options.files.map(|files| {
+                let files = FileConnections::new(
+                    identity.clone(),
+                    admission(&known),
+                    files,
+                    published.traffic.clone(),
+                );
+                published.files.get_or_init(|| Arc::downgrade(&files));
+                files
+            });
             frame = Some(ListenerContext {
-                identity: Arc::new(Identity::new(key)?),
+                identity,
                 news,
                 entries: Arc::new(EntryQueue(queue)),
-                files: options.files,
+                files,
                 token: options.token,
                 pairing_listener: Arc::new(pairing_listener),
             });
@@ -119,7 +132,7 @@ impl Network {
             links: Links::default(),
             events,
             entries,
-            known: Arc::new(RwLock::new(known)),
+            known,
             admitted: configuration.clone(),
             contacts: Contacts::read(root, given),
             conditions: Conditions::default(),
@@ -129,7 +142,10 @@ impl Network {
             dialers: BTreeMap::new(),
             listening: None,
             advertised,
-            discovery: None,
+            discovery: Discovery::default(),
+            search_at: None,
+            entered: published.entered_addresses.subscribe(),
+            traffic: published.traffic.watch(),
         };
         if let Some(listener) = listener {
             network.listen(root, listener)?;
@@ -145,6 +161,7 @@ impl Network {
             self.listening = Some((local, guard));
             self.discovery = Discovery::start(self.me, local);
             self.introduce();
+            self.dial();
         }
         Ok(())
     }
@@ -154,13 +171,26 @@ impl Network {
     pub(crate) async fn next(&mut self, entries: bool) -> NetworkEvent {
         loop {
             let due = self.conditions.due();
+            let is_member = |device| self.admitted.member(device).is_some();
             tokio::select! {
                 biased;
                 Some(event) = self.events.recv() => return NetworkEvent::Link(event),
                 Some(brought) = self.entries.recv(), if entries => return NetworkEvent::IncomingEntries(brought),
-                contact = found(self.discovery.as_ref()) => return NetworkEvent::Found(contact),
+                contact = self.discovery.next(is_member) => break self.find(&contact),
+                Ok(()) = self.entered.changed() => break self.contacts.entered.clone_from(&self.entered.borrow()),
+                Ok(()) = self.traffic.changed() => self.conditions.set_traffic(*self.traffic.borrow()),
+                () = until(self.search_at) => break self.search(),
                 () = until(due) => self.send_condition(),
             }
+        }
+        self.dial();
+        NetworkEvent::Addresses
+    }
+
+    fn search(&mut self) {
+        self.search_at = None;
+        if let Some(local) = self.listens_at() {
+            self.discovery.search(local);
         }
     }
 
@@ -180,6 +210,9 @@ impl Network {
         match event {
             LinkEvent::Up { device, link } => {
                 tracing::info!(%device, "a device is within reach");
+                if let Some(files) = self.frame.as_ref().and_then(|frame| frame.files.as_ref()) {
+                    files.add_link(&link);
+                }
                 self.links.up(link);
                 self.send(device, &self.introduction());
                 self.send(device, &PeerMessage::Condition(self.conditions.own()));
@@ -299,12 +332,11 @@ impl Network {
     }
 
     /// Adds an address that was found on the network. Strangers are ignored.
-    pub(crate) fn find(&mut self, contact: &Contact) {
+    fn find(&mut self, contact: &Contact) {
         let is_other = contact.device != self.me;
         let is_member = self.admitted.member(contact.device).is_some();
         if is_other && is_member && self.contacts.find(contact) {
             tracing::info!(device = %contact.device, "a device was found on the network");
-            self.dial();
         }
     }
 
@@ -318,13 +350,28 @@ impl Network {
         self.dialers
             .retain(|device, _| admitted.member(*device).is_some());
         let up: BTreeSet<_> = self.links.devices().collect();
+        // Every PC has the same loopback address, and this one may have got another's old address.
+        let own = self
+            .listens_at()
+            .map(|local| reachable_at(local, &[]))
+            .unwrap_or_default();
         for member in admitted.members().filter(|member| member.id != self.me) {
-            let addresses = self.contacts.addresses(member.id);
+            let mut addresses = self.contacts.addresses(member.id);
+            addresses.retain(|address| !own.contains(address));
+            if let Some(files) = &frame.files {
+                files.set_addresses(member.id, addresses.clone());
+            }
+            if member.role != Role::Bucket && !up.contains(&member.id) {
+                self.search_at
+                    .get_or_insert_with(|| Instant::now() + SEARCH_EVERY);
+            }
             let dialled = self.dialers.get(&member.id);
             let stays = dialled.is_some_and(|(at, _)| *at == addresses || up.contains(&member.id));
             if !stays && !addresses.is_empty() {
                 let dialer = frame.dial(member.id, addresses.clone());
                 self.dialers.insert(member.id, (addresses, dialer));
+            } else if !stays {
+                self.dialers.remove(&member.id);
             }
         }
     }
@@ -418,7 +465,7 @@ impl Network {
     /// the two does not reach the other.
     pub(crate) fn withdraw(&mut self) {
         self.frame = None;
-        self.discovery = None;
+        self.discovery = Discovery::default();
         self.listening = None;
         self.dialers.clear();
         self.close_links();

@@ -34,7 +34,6 @@ mod pending;
 mod tasks;
 
 pub use epoch::{Answer, NewEpoch, PermissionError, Recovered, RestorePermission};
-use files::FileLinks;
 
 pub use tasks::TaskAnswer;
 
@@ -58,8 +57,6 @@ pub struct Node {
     pub(crate) words: mpsc::UnboundedSender<BucketEvent>,
     pub(crate) published: Arc<Published>,
     invitations: Arc<Invitations>,
-    /// `None` if no other device may be contacted.
-    file_links: Option<Arc<FileLinks>>,
     entry_token: Option<crate::EntryToken>,
 }
 
@@ -129,7 +126,6 @@ impl Node {
         let published = Arc::new(Published::of(&engine, device, reader));
         published.set_cut_at_fork(identity::has_new_history(root));
         let key = identity::load(root)?;
-        let file_links = options.as_ref().map(|_| FileLinks::new(&key)).transpose()?;
         let (sender, requests) = mpsc::channel(REQUESTS_MAX);
         let (words, bucket_channel) = BucketChannel::new();
         let node = Self {
@@ -141,7 +137,6 @@ impl Node {
             words,
             published: Arc::clone(&published),
             invitations: Arc::default(),
-            file_links,
             entry_token: options.as_ref().and_then(|options| options.token.clone()),
         };
         let disk = Disk::start(root)?;
@@ -167,6 +162,7 @@ impl Node {
                 engine.trusted_devices(),
                 removed,
                 pairing_listener,
+                &published,
             )?
         };
         published.show_contacts(&network);

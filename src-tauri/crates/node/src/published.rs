@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{OnceLock, Weak};
 use std::time::Duration;
 
 use kinfolio_chain::store::Store;
@@ -11,7 +12,7 @@ use kinfolio_chain::{
     BlockHash, ConfigHash, Configuration, DeviceId, EpochStart, Height, HouseholdId, Member, Role,
 };
 use kinfolio_common::now_ms;
-use kinfolio_transport::{Address, Condition, Contact};
+use kinfolio_transport::{Address, Condition, Contact, FileConnections, Traffic};
 use parking_lot::{RwLock, RwLockWriteGuard};
 use tokio::sync::watch;
 
@@ -90,6 +91,10 @@ pub struct MemberStatus {
     /// How far its clock is ahead of the other devices, in milliseconds; negative if it is behind.
     /// `None` if the difference is small.
     pub clock_ahead_ms: Option<i64>,
+    /// Whether a person has paused copying there, as last reported.
+    pub paused: bool,
+    /// Bytes of originals that it still has to download, as last reported.
+    pub bytes_left: u64,
 }
 
 /// The state that the event loop publishes.
@@ -108,6 +113,11 @@ pub(crate) struct Published {
     household_now: RwLock<Now>,
     household_changes: watch::Sender<u64>,
     contacts: RwLock<Contacts>,
+    /// The handle writes these two, and the loop watches them.
+    pub(crate) traffic: Traffic,
+    pub(crate) entered_addresses: watch::Sender<BTreeMap<DeviceId, Address>>,
+    /// Empty if no files are exchanged. The loop owns them, so that they end with it.
+    pub(crate) files: OnceLock<Weak<FileConnections>>,
 }
 
 /// The addresses and the conditions of this device and the others.
@@ -180,6 +190,9 @@ impl Published {
             household_now: RwLock::new(now),
             household_changes: watch::Sender::new(0),
             contacts: RwLock::default(),
+            traffic: Traffic::default(),
+            entered_addresses: watch::Sender::default(),
+            files: OnceLock::new(),
         };
         published.publish(engine);
         published
@@ -253,6 +266,11 @@ impl Published {
         contacts.local = network.listens_at();
         network.advertised().clone_into(&mut contacts.advertised);
         contacts.others = network.known_contacts();
+        let paused =
+            |all: &BTreeMap<DeviceId, Condition>| all.values().filter(|one| one.paused).count();
+        if paused(&contacts.conditions) != paused(network.conditions()) {
+            self.touch_household();
+        }
         contacts.conditions.clone_from(network.conditions());
         contacts.clocks_off.clone_from(network.clocks_off());
     }
@@ -273,6 +291,17 @@ impl Published {
             addresses: reachable_at(local, &contacts.advertised),
         });
         contacts.others.iter().cloned().chain(own).collect()
+    }
+
+    /// Whether copying is paused here or on `device`.
+    pub(crate) fn is_paused_with(&self, device: DeviceId) -> bool {
+        self.traffic.state().paused
+            || self
+                .contacts
+                .read()
+                .conditions
+                .get(&device)
+                .is_some_and(|said| said.paused)
     }
 
     /// The members at the tip.
@@ -372,6 +401,11 @@ impl Published {
                 },
                 false => now.seen.get(&member.id).cloned().unwrap_or_default(),
             };
+            let own = self.traffic.state();
+            let (paused, bytes_left) = match member.id == self.me {
+                true => (own.paused, own.bytes_left),
+                false => said.map_or((false, 0), |said| (said.paused, said.bytes_left)),
+            };
             MemberStatus {
                 id: member.id,
                 name: member.name.clone(),
@@ -387,6 +421,8 @@ impl Published {
                 free_bytes,
                 disk_full,
                 clock_ahead_ms: contacts.clocks_off.get(&member.id).copied(),
+                paused,
+                bytes_left,
             }
         };
         Status {

@@ -3,9 +3,10 @@
 //!
 //! Durability: when [`OriginalStore::publish`] or one of the `put` methods returns, the file and all directory entries
 //! on its path are synced to disk. After a crash before that, the file is either missing or complete, never partial;
-//! the next open deletes leftovers in the staging folder. Only one process may open a store for writing, which the
+//! the next open cleans up the staging folder. Only one process may open a store for writing, which the
 //! library's lock ensures. This module does not know which originals are in a ledger.
 
+mod download;
 mod staging;
 
 pub use staging::{Held, Staged};
@@ -158,7 +159,7 @@ pub struct OriginalStore {
 }
 
 impl OriginalStore {
-    /// Opens or creates `root/blobs`, and deletes what an earlier process left in the staging folder.
+    /// Opens or creates `root/blobs`, and cleans up what an earlier process left in the staging folder.
     pub fn open(root: &Path) -> Result<Self, OriginalError> {
         let dir = root.join(ORIGINALS);
         let staging = dir.join(STAGING);
@@ -169,7 +170,8 @@ impl OriginalStore {
             let path = entry
                 .map_err(|source| OriginalError::store(&staging, source))?
                 .path();
-            fs::remove_file(&path).map_err(|source| OriginalError::store(&path, source))?;
+            download::clean_up(&dir, &path)
+                .map_err(|source| OriginalError::store(&path, source))?;
         }
         let objects = LocalFileSystem::new_with_prefix(&dir)
             .map_err(|source| OriginalError::store(&dir, io::Error::other(source)))?;
@@ -203,6 +205,7 @@ impl OriginalStore {
 
     /// Deletes an original; succeeds if it is not stored.
     pub fn remove(&self, id: &PhotoId) -> Result<(), OriginalError> {
+        self.remove_partial(id)?;
         let path = self.path(id);
         ignore_missing(fs::remove_file(&path)).map_err(|error| OriginalError::store(&path, error))
     }
@@ -220,22 +223,6 @@ impl OriginalStore {
         E: fmt::Display,
     {
         let staged = self.stage_stream(stream).await?;
-        let store = self.clone();
-        let stored = blocking(move || store.publish(vec![staged])).await?;
-        Ok(stored[0])
-    }
-
-    /// Stores the content of the stream only if it is the original `id`. Durable on return.
-    pub async fn put_stream_as<S, E>(&self, id: PhotoId, stream: S) -> Result<Stored, OriginalError>
-    where
-        S: Stream<Item = Result<Bytes, E>> + Send,
-        E: fmt::Display,
-    {
-        let staged = self.stage_stream(stream).await?;
-        if staged.id != id {
-            let found = staged.id;
-            return Err(OriginalError::Mismatch { id, found });
-        }
         let store = self.clone();
         let stored = blocking(move || store.publish(vec![staged])).await?;
         Ok(stored[0])

@@ -169,7 +169,7 @@ fn reachable(recognizer: &Recognizer) -> usize {
         .status()
         .members
         .iter()
-        .filter(|member| member.reachable)
+        .filter(|member| member.reachable && !member.paused)
         .count()
 }
 

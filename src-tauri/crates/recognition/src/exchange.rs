@@ -11,12 +11,12 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use futures_util::{StreamExt, TryStreamExt, stream};
+use futures_util::{StreamExt, stream};
 use kinfolio_catalog::View;
 use kinfolio_common::random;
 use kinfolio_core::error::Result;
 use kinfolio_core::files::{Cursor, StateFile};
-use kinfolio_core::peers::FileKind;
+use kinfolio_core::peers::{FileKind, read_whole};
 use kinfolio_node::{DeviceId, FileRefused, OpenedFile, Role};
 use kinfolio_vision::{Job, ModelId};
 use serde::{Deserialize, Serialize};
@@ -202,9 +202,7 @@ impl Peers {
         cursor: &mut Cursor,
     ) -> Result<Option<Plan>> {
         loop {
-            let Ok(Some(answer)) =
-                tokio::time::timeout(TIMEOUT, self.ask(recognizer, device, *cursor)).await
-            else {
+            let Some(answer) = self.ask(recognizer, device, *cursor).await else {
                 return Ok(None);
             };
             let Answer {
@@ -248,22 +246,9 @@ impl Peers {
         ]
         .concat();
         let file = FileKind::Findings.file(id.try_into().ok()?);
-        let (mut pieces, mut bytes) = (
-            recognizer
-                .node()
-                .fetch(device, file, cursor.offset)
-                .await
-                .ok()?
-                .pieces,
-            Vec::new(),
-        );
-        while let Some(piece) = pieces.try_next().await.ok()? {
-            bytes.extend(piece);
-            if bytes.len() as u64 > 2 * PIECE_BYTES {
-                return None;
-            }
-        }
-        postcard::from_bytes(&bytes).ok()
+        let opening = recognizer.node().fetch(device, file, cursor.offset);
+        let opened = tokio::time::timeout(TIMEOUT, opening).await.ok()?.ok()?;
+        postcard::from_bytes(&read_whole(opened, 2 * PIECE_BYTES).await?).ok()
     }
 
     /// The offers of the others.

@@ -3,6 +3,8 @@
 use kinfolio_catalog::{DeviceId, PhotoId};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::peers::within_reach;
+use kinfolio_core::safety::Places;
+use kinfolio_node::Priority;
 use kinfolio_photos::PreviewSize;
 
 use crate::original::fetch;
@@ -24,8 +26,11 @@ pub(crate) async fn previews(
     id: PhotoId,
     added_by: DeviceId,
 ) -> Result<Came> {
+    if is_paused(replication) {
+        return Ok(Came::Not(None));
+    }
     for size in [PreviewSize::Small, PreviewSize::Large] {
-        match preview::fetch(replication, id, size, Some(added_by)).await {
+        match preview::fetch(replication, id, size, Some(added_by), Priority::Background).await {
             Ok(_) | Err(LibraryError::NoPreview { .. }) => {}
             Err(error) if error.code() == Code::DiskFull => return Err(error),
             Err(error) => {
@@ -39,10 +44,13 @@ pub(crate) async fn previews(
 
 /// Downloads a photo's original, and generates its previews if no device can send them.
 pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<Came> {
+    if is_paused(replication) {
+        return Ok(Came::Not(None));
+    }
     let Some(photo) = replication.find_photo(id).await? else {
         return Ok(Came::Not(None));
     };
-    match fetch(replication, &photo).await {
+    match fetch(replication, &photo, Priority::Background).await {
         Ok(()) => {
             if !photo.metadata.thumbhash.is_empty() && within_reach(replication, None).is_empty() {
                 previews(replication, id, photo.added_by).await?;
@@ -57,4 +65,32 @@ pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<C
             Ok(Came::Not(Some(error.to_string())))
         }
     }
+}
+
+/// Whether a person has paused copying on this device.
+pub(crate) fn is_paused(replication: &Replication) -> bool {
+    replication.node().traffic().state().paused
+}
+
+/// Publishes how many bytes of these originals are missing. Their downloads count that down.
+pub(crate) async fn note_missing(replication: &Replication, ids: Vec<PhotoId>) -> Result<()> {
+    let (originals, places) = (replication.originals().clone(), Places::of(replication));
+    let sum = replication.read(move |view| {
+        let mut bytes = 0_u64;
+        for id in &ids {
+            // Nobody waits for an original that is lost.
+            if places.copies(view, id)?.count() == 0 {
+                continue;
+            }
+            let size = view.photo(id)?.map_or(0, |photo| photo.size);
+            bytes = bytes.saturating_add(size.saturating_sub(originals.partial_len(id)));
+        }
+        Ok(bytes)
+    });
+    let bytes = sum.await?;
+    replication
+        .node()
+        .traffic()
+        .change(|state| state.bytes_left = bytes);
+    Ok(())
 }

@@ -22,7 +22,7 @@ use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, BlockHash};
 use kinfolio_photos::PreviewSize;
 
-use crate::attempt::{AT_ONCE, Came, original, previews};
+use crate::attempt::{AT_ONCE, Came, is_paused, note_missing, original, previews};
 use crate::placement::KeptOriginals;
 use crate::recheck::is_whole;
 use crate::{Replication, records, scrub};
@@ -167,7 +167,7 @@ impl Downloads {
         let before = self.looked_at;
         self.look(replication, height).await?;
         let has_more_pending = self.look_at_pending(replication).await?;
-        let is_cut_off = is_cut_off(replication);
+        let is_cut_off = is_cut_off(replication) || is_paused(replication);
         let is_resting = is_cut_off
             && self.missing.len() > CUT_OFF_MISSING_MAX
             && self
@@ -176,7 +176,12 @@ impl Downloads {
         if !is_resting {
             self.forget_purged(replication).await?;
             self.tell(replication, false, None);
+            let before = self.missing.len();
+            self.note_missing(replication).await?;
             self.fetch(replication).await?;
+            if self.missing.len() < before {
+                self.note_missing(replication).await?;
+            }
             self.tried_cut_off = is_cut_off.then(Instant::now);
         }
         self.record_pending(replication).await?;
@@ -314,6 +319,15 @@ impl Downloads {
             }
         }
         Ok(())
+    }
+
+    async fn note_missing(&self, replication: &Replication) -> Result<()> {
+        match self.what {
+            DownloadKind::Originals => {
+                note_missing(replication, self.missing.keys().copied().collect()).await
+            }
+            DownloadKind::Previews => Ok(()),
+        }
     }
 
     /// Publishes the progress of the originals.

@@ -6,7 +6,6 @@
 
 use std::collections::VecDeque;
 use std::io;
-use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -17,8 +16,9 @@ use futures_util::{FutureExt, Stream, StreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::peers::{FileKind, PIECE_TIME_MAX, out_of_reach, within_reach};
-use kinfolio_node::{DeviceId, FetchError};
+use kinfolio_node::{DeviceId, FetchError, Priority};
 use parking_lot::Mutex;
+use tokio_util::sync::CancellationToken;
 
 use crate::Replication;
 
@@ -66,7 +66,12 @@ pub(crate) struct Incoming {
     /// The sources that can still be asked.
     sources: VecDeque<Source>,
     givers: Givers,
-    open: Option<Pieces>,
+    /// The source that is sending, and the offset at which it began.
+    open: Option<(Pieces, Source, u64)>,
+    /// The priority with which it was asked.
+    priority: Priority,
+    /// Cancelled once the download is urgent.
+    background: CancellationToken,
     /// The last error.
     failure: Option<String>,
 }
@@ -87,13 +92,21 @@ impl Givers {
 }
 
 impl Incoming {
-    pub(crate) fn new(replication: &Replication, photo: &Photo, sources: Vec<Source>) -> Self {
+    pub(crate) fn new(
+        replication: &Replication,
+        photo: &Photo,
+        sources: Vec<Source>,
+        offset: u64,
+        background: CancellationToken,
+    ) -> Self {
         Self {
             replication: replication.clone(),
             id: photo.id,
             size: photo.size,
             added_by: photo.added_by,
-            offset: 0,
+            offset,
+            priority: Priority::Background,
+            background,
             sources: sources.into(),
             givers: Givers::default(),
             open: None,
@@ -108,6 +121,9 @@ impl Incoming {
 
     /// Opens the original at the first remaining source that answers.
     pub(crate) async fn find(&mut self) -> Result<()> {
+        if self.background.is_cancelled() {
+            self.priority = Priority::Urgent;
+        }
         let mut asked = FuturesUnordered::new();
         let mut under_way = Vec::new();
         let mut trouble = None;
@@ -118,6 +134,10 @@ impl Incoming {
             let timeout = match (asked.is_empty(), self.sources.is_empty()) {
                 (true, _) => Duration::ZERO,
                 (false, false) => HEAD_START,
+                // Connecting takes several round trips, which can each take seconds.
+                (false, true) if under_way.iter().any(|one| matches!(one, Source::Device(_))) => {
+                    PIECE_TIME_MAX
+                }
                 (false, true) => ANSWER_TIME_MAX,
             };
             let answered = tokio::time::timeout(timeout, asked.next()).await;
@@ -133,7 +153,15 @@ impl Incoming {
             under_way.retain(|one| *one != source);
             match answer {
                 Ok(Some(pieces)) => {
-                    self.open = Some(pieces);
+                    let pieces = match source {
+                        Source::Device(_) => pieces,
+                        _ => self
+                            .replication
+                            .node()
+                            .traffic()
+                            .download(pieces, self.priority),
+                    };
+                    self.open = Some((pieces, source, self.offset));
                     self.givers.add(source);
                     // Sources that were only slower may be asked again if this one breaks off.
                     self.sources.extend(under_way);
@@ -155,9 +183,12 @@ impl Incoming {
     fn ask(&self, source: Source) -> BoxFuture<'static, (Source, Answer)> {
         let (replication, id, size, offset) =
             (self.replication.clone(), self.id, self.size, self.offset);
+        let priority = self.priority;
         let asking = async move {
             let answer = match source {
-                Source::Device(device) => ask_device(&replication, device, id, size, offset).await,
+                Source::Device(device) => {
+                    ask_device(&replication, device, id, size, offset, priority).await
+                }
                 Source::Bucket => replication.backup.fetch(id, size, offset).await,
                 Source::Origin => replication.backup.fetch_from_origin(id, size, offset).await,
             };
@@ -205,7 +236,7 @@ impl Incoming {
 
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         loop {
-            let Some(open) = &mut self.open else {
+            let Some((open, source, began_at)) = &mut self.open else {
                 if self.find().await.is_err() {
                     let failure = self.failure.take();
                     let failure = failure.unwrap_or_else(|| "the download broke off".to_owned());
@@ -213,8 +244,21 @@ impl Incoming {
                 }
                 continue;
             };
-            let next = pin!(open.next());
-            match tokio::time::timeout(PIECE_TIME_MAX, next).await {
+            let (traffic, is_background) = (
+                self.replication.node().traffic(),
+                self.priority == Priority::Background,
+            );
+            let next = tokio::select! {
+                biased;
+                () = self.background.cancelled(), if is_background && self.offset < self.size => {
+                    self.sources.push_front(*source);
+                    self.open = None;
+                    continue;
+                }
+                () = traffic.paused(), if is_background => return Err(io::Error::other(FetchError::Paused)),
+                next = tokio::time::timeout(PIECE_TIME_MAX, open.next()) => next,
+            };
+            match next {
                 Ok(Some(Ok(piece))) => {
                     self.offset += piece.len() as u64;
                     if self.offset > self.size {
@@ -222,12 +266,21 @@ impl Incoming {
                             "received more bytes than the original has",
                         ));
                     }
+                    if is_background {
+                        traffic.change(|state| {
+                            state.bytes_left = state.bytes_left.saturating_sub(piece.len() as u64);
+                        });
+                    }
                     return Ok(Some(piece));
                 }
                 Ok(None) if self.offset == self.size => return Ok(None),
                 Ok(None) => self.failure = Some("the download broke off".to_owned()),
                 Ok(Some(Err(error))) => self.failure = Some(error.to_string()),
                 Err(_) => self.failure = Some("the source stopped sending".to_owned()),
+            }
+            // A weak network breaks connections, so a device is asked again as long as that brings more.
+            if matches!(source, Source::Device(_)) && self.offset > *began_at {
+                self.sources.push_back(*source);
             }
             self.open = None;
         }
@@ -240,12 +293,17 @@ async fn ask_device(
     id: PhotoId,
     size: u64,
     offset: u64,
+    priority: Priority,
 ) -> Answer {
     let wanted = FileKind::Original.file(id.0);
-    let reason = match replication.node().fetch(device, wanted, offset).await {
+    let reason = match replication
+        .node()
+        .fetch_with(device, wanted, offset, priority)
+        .await
+    {
         Ok(opened) if opened.size == size => return Ok(Some(opened.pieces)),
         Ok(opened) => format!("the copy there has {} bytes instead of {size}", opened.size),
-        Err(FetchError::NotThere) => return Ok(None),
+        Err(FetchError::NotThere | FetchError::Paused) => return Ok(None),
         Err(error) => error.to_string(),
     };
     Err(LibraryError::NotFetched { id, reason })

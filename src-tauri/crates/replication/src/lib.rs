@@ -23,14 +23,16 @@ mod repair;
 pub mod scrub;
 pub mod video;
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
+use kinfolio_catalog::PhotoId;
 use kinfolio_core::services::BackupCopies;
 use kinfolio_core::{Core, background};
 use tokio::sync::{Mutex, watch};
+use tokio_util::sync::CancellationToken;
 
 use downloads::{DownloadKind, Downloads};
-use preview::fetch as preview;
 
 pub use file_provider::FileProvider;
 
@@ -48,6 +50,8 @@ struct State {
     /// Locked while originals are recorded as held, or deleted, so that the records are true.
     copies_lock: Mutex<()>,
     recently_used: recently_used::RecentlyUsed,
+    /// The originals that are being downloaded. Each token is cancelled once somebody waits for the original.
+    in_background: parking_lot::Mutex<HashMap<PhotoId, CancellationToken>>,
     /// The status of the current or latest scrub.
     scrub: watch::Sender<scrub::Status>,
 }

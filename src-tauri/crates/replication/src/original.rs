@@ -10,9 +10,11 @@ use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
+use kinfolio_node::Priority;
 use kinfolio_photos::OriginalError;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
+use tokio_util::sync::CancellationToken;
 
 use crate::Replication;
 use crate::incoming::{Incoming, Source, sources};
@@ -25,8 +27,12 @@ const PIECES_AHEAD: usize = 16;
 /// # Errors
 /// [`LibraryError::OriginalMissing`] if no reachable device has a good copy; or it cannot be
 /// stored.
-pub(crate) async fn fetch(replication: &Replication, photo: &Photo) -> Result<()> {
-    match claim(replication, photo.id, false).await {
+pub(crate) async fn fetch(
+    replication: &Replication,
+    photo: &Photo,
+    priority: Priority,
+) -> Result<()> {
+    match claim(replication, photo.id, false, priority).await {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
     }
@@ -37,7 +43,7 @@ pub(crate) async fn fetch(replication: &Replication, photo: &Photo) -> Result<()
 /// # Errors
 /// Same as [`fetch`].
 pub(crate) async fn replace(replication: &Replication, photo: &Photo) -> Result<()> {
-    match claim(replication, photo.id, true).await {
+    match claim(replication, photo.id, true, Priority::Urgent).await {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
     }
@@ -48,7 +54,17 @@ async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<()> {
     let mut sources = sources(replication, photo);
     let mut damaged = None;
     loop {
-        let mut incoming = Incoming::new(replication, photo, sources.clone());
+        let offset = replication
+            .originals()
+            .partial_len(&photo.id)
+            .min(photo.size.saturating_sub(1));
+        let mut incoming = Incoming::new(
+            replication,
+            photo,
+            sources.clone(),
+            offset,
+            claim.background.clone(),
+        );
         match (incoming.find().await, damaged.take()) {
             (Ok(()), _) => {}
             // A source has the original, but its copy is damaged.
@@ -56,7 +72,9 @@ async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<()> {
             (Err(error), None) => return Err(error),
         }
         let givers = incoming.givers();
-        match store(replication, photo.id, incoming.pieces()).await {
+        match store(replication, photo.id, offset, incoming.pieces()).await {
+            // The earlier part may have been wrong. It is deleted now.
+            Err(LibraryError::Blob(OriginalError::Mismatch { .. })) if offset > 0 => {}
             // One of the sources holds other bytes under this id.
             Err(LibraryError::Blob(OriginalError::Mismatch { .. })) => {
                 let givers = givers.all();
@@ -106,12 +124,18 @@ pub(crate) async fn stream(
     replication: &Replication,
     photo: &Photo,
 ) -> Result<BoxStream<'static, io::Result<Bytes>>> {
-    let Some(claim) = claim(replication, photo.id, false).await else {
+    let Some(claim) = claim(replication, photo.id, false, Priority::Urgent).await else {
         let opened = replication.originals().open_range(&photo.id, None).await;
         let opened = opened.map_err(|error| replication.original_error(error))?;
         return Ok(opened.stream.map_err(io::Error::other).boxed());
     };
-    let mut incoming = Incoming::new(replication, photo, sources(replication, photo));
+    let mut incoming = Incoming::new(
+        replication,
+        photo,
+        sources(replication, photo),
+        0,
+        claim.background.clone(),
+    );
     incoming.find().await?;
     let (tap, pieces) = mpsc::channel(PIECES_AHEAD);
     let (here, id) = (replication.clone(), photo.id);
@@ -133,7 +157,7 @@ pub(crate) async fn stream(
                 piece
             }
         });
-        let stored = store(&here, id, tapped).await;
+        let stored = store(&here, id, 0, tapped).await;
         let end = match stored {
             Ok(()) => last.map(Ok),
             Err(error) => {
@@ -152,22 +176,44 @@ pub(crate) async fn stream(
 struct Claim {
     replication: Replication,
     id: PhotoId,
+    /// Cancelled once the download is urgent.
+    background: CancellationToken,
 }
 
 impl Drop for Claim {
     fn drop(&mut self) {
+        self.replication.state.in_background.lock().remove(&self.id);
         self.replication.claims().release([self.id]);
     }
 }
 
 /// Claims the download of an original. `None` if the original is here, perhaps because another task
 /// has just downloaded it, unless it must be downloaded `again`.
-async fn claim(replication: &Replication, id: PhotoId, again: bool) -> Option<Claim> {
+async fn claim(
+    replication: &Replication,
+    id: PhotoId,
+    again: bool,
+    priority: Priority,
+) -> Option<Claim> {
     loop {
-        if replication.claims().take(id) {
+        let taken = {
+            let mut running = replication.state.in_background.lock();
+            let taken = replication
+                .claims()
+                .take(id)
+                .then(|| running.entry(id).or_default().clone());
+            if priority == Priority::Urgent
+                && let Some(background) = running.get(&id)
+            {
+                background.cancel();
+            }
+            taken
+        };
+        if let Some(background) = taken {
             let claim = Claim {
                 replication: replication.clone(),
                 id,
+                background,
             };
             let stored = replication.originals().path(&id).is_file();
             return (again || !stored).then_some(claim);
@@ -179,9 +225,13 @@ async fn claim(replication: &Replication, id: PhotoId, again: bool) -> Option<Cl
 async fn store(
     replication: &Replication,
     id: PhotoId,
+    offset: u64,
     pieces: impl Stream<Item = io::Result<Bytes>> + Send,
 ) -> Result<()> {
-    let stored = replication.originals().put_stream_as(id, pieces).await;
+    let stored = replication
+        .originals()
+        .put_download(id, offset, pieces)
+        .await;
     let stored = stored.map_err(|error| match error {
         OriginalError::Upload { reason } => LibraryError::NotFetched { id, reason },
         other => replication.original_error(other),

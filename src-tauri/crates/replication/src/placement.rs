@@ -28,7 +28,7 @@ use kinfolio_core::settings::placement;
 use kinfolio_core::submit::CommitState;
 
 use crate::Replication;
-use crate::attempt::{AT_ONCE, Came, original};
+use crate::attempt::{AT_ONCE, Came, note_missing, original};
 use crate::confirm::Confirmed;
 use crate::recheck::is_whole;
 use crate::records::{changed_since, record};
@@ -147,6 +147,7 @@ impl KeptOriginals {
 
     async fn fetch(&mut self, replication: &Replication) -> Result<()> {
         let wanted: Vec<_> = self.missing.iter().copied().collect();
+        note_missing(replication, wanted.clone()).await?;
         let fetched = wanted
             .into_iter()
             .map(|id| async move { (id, original(replication, id).await) });
@@ -157,7 +158,7 @@ impl KeptOriginals {
                 self.unreported.insert(id);
             }
         }
-        Ok(())
+        note_missing(replication, self.missing.iter().copied().collect()).await
     }
 
     /// Hashes the files found here.

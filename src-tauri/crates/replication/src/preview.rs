@@ -6,7 +6,7 @@ use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{LibraryError, Result, preview_error};
 use kinfolio_core::peers::{FileKind, others, read_whole, within_reach};
 use kinfolio_core::photo::is_stored;
-use kinfolio_node::{DeviceId, FetchError};
+use kinfolio_node::{DeviceId, FetchError, Priority};
 use kinfolio_photos::PreviewSize;
 
 use crate::Replication;
@@ -33,6 +33,7 @@ pub(crate) async fn fetch(
     id: PhotoId,
     size: PreviewSize,
     added_by: Option<DeviceId>,
+    priority: Priority,
 ) -> Result<Bytes> {
     let made = make(replication, id, size).await;
     let Err(LibraryError::OriginalMissing { .. }) = made else {
@@ -42,7 +43,7 @@ pub(crate) async fn fetch(
         // The original is damaged.
         replication.suspect_copies().here(id);
     }
-    match fetch_from_devices(replication, id, size, added_by).await? {
+    match fetch_from_devices(replication, id, size, added_by, priority).await? {
         Fetched::Here(jpeg) => Ok(jpeg),
         _ if replication.backup.fetch_previews(id).await? => make(replication, id, size).await,
         Fetched::NotThere => Err(LibraryError::NoPreview {
@@ -77,6 +78,7 @@ async fn fetch_from_devices(
     id: PhotoId,
     size: PreviewSize,
     added_by: Option<DeviceId>,
+    priority: Priority,
 ) -> Result<Fetched> {
     let kind = match size {
         PreviewSize::Small => FileKind::Preview256,
@@ -85,7 +87,10 @@ async fn fetch_from_devices(
     let devices = within_reach(replication, added_by);
     let mut asked = 0;
     for &device in &devices {
-        let opened = replication.node().fetch(device, kind.file(id.0), 0).await;
+        let opened = replication
+            .node()
+            .fetch_with(device, kind.file(id.0), 0, priority)
+            .await;
         let jpeg = match opened {
             Ok(opened) => read_whole(opened, PREVIEW_BYTES_MAX).await,
             Err(FetchError::NotThere) => {

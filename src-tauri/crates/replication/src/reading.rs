@@ -11,6 +11,7 @@ use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::services::{ByteStream, PhotoFiles};
+use kinfolio_node::Priority;
 use kinfolio_photos::PreviewSize;
 
 use crate::{Replication, original, repair};
@@ -38,7 +39,7 @@ pub async fn original(
             let stream = original::stream(replication, photo).await;
             return stream.inspect_err(|_| replication.suspect_copies().here(photo.id));
         }
-        let brought = original::fetch(replication, photo).await;
+        let brought = original::fetch(replication, photo, Priority::Urgent).await;
         brought.inspect_err(|_| replication.suspect_copies().here(photo.id))?;
     }
     let watched = range.is_none() && !repair::is_hashed_first(photo);
@@ -63,7 +64,7 @@ pub async fn original(
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
 /// [`LibraryError::OriginalMissing`].
 pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
-    let found = crate::preview::fetch(replication, id, size, None).await;
+    let found = crate::preview::fetch(replication, id, size, None, Priority::Urgent).await;
     let Err(missing) = found else {
         return found;
     };
@@ -80,8 +81,8 @@ pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) 
         return Err(missing);
     };
     replication.state.recently_used.note(id);
-    original::fetch(replication, &photo).await?;
-    crate::preview::fetch(replication, id, size, None).await
+    original::fetch(replication, &photo, Priority::Urgent).await?;
+    crate::preview::fetch(replication, id, size, None, Priority::Urgent).await
 }
 
 /// Makes sure that an intact original is on this device.
@@ -90,7 +91,7 @@ pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<
         return repair::ensure_intact(replication, photo).await;
     }
     replication.state.recently_used.note(photo.id);
-    original::fetch(replication, photo).await
+    original::fetch(replication, photo, Priority::Urgent).await
 }
 
 #[async_trait]
@@ -112,6 +113,6 @@ impl PhotoFiles for Replication {
     }
 
     async fn available_preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
-        crate::preview::fetch(self, id, size, None).await
+        crate::preview::fetch(self, id, size, None, Priority::Background).await
     }
 }

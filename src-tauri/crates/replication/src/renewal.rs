@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use kinfolio_catalog::{Kind, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result, preview_error};
+use kinfolio_node::Priority;
 use kinfolio_photos::{OriginalError, PreviewError, PreviewSize, Renewed};
 
 use crate::{Replication, preview};
@@ -77,7 +78,7 @@ async fn renew(replication: &Replication, id: PhotoId) -> Result<()> {
         Renewed::Drawn => replication.pause(began.elapsed()).await,
         Renewed::Missing => {
             for size in [PreviewSize::Small, PreviewSize::Large] {
-                match preview::fetch(replication, id, size, None).await {
+                match preview::fetch(replication, id, size, None, Priority::Background).await {
                     Err(error) if error.code() == Code::DiskFull => return Err(error),
                     // The preview comes when somebody opens the photo and a device has it.
                     _ => {}

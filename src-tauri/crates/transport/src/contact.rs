@@ -32,4 +32,8 @@ pub struct Condition {
     pub disk_full: bool,
     /// Its clock at the time of sending, in milliseconds since 1970.
     pub clock_ms: i64,
+    /// Whether a person has paused copying there.
+    pub paused: bool,
+    /// Bytes of originals that it still has to download.
+    pub bytes_left: u64,
 }

@@ -182,6 +182,8 @@ fn to_wire(message: &PeerMessage) -> Wire {
             misses: condition.misses.iter().map(|one| bytes(&one.0)).collect(),
             disk_full: condition.disk_full,
             clock_ms: condition.clock_ms,
+            paused: condition.paused,
+            bytes_left: condition.bytes_left,
         }),
         PeerMessage::Refused { code, detail } => Wire::Refused(proto::Refused {
             code: code_to_wire(*code).into(),
@@ -242,6 +244,8 @@ fn condition(said: &proto::Condition) -> Result<Condition, DecodeError> {
         misses: misses.collect::<Result<_, DecodeError>>()?,
         disk_full: said.disk_full,
         clock_ms: said.clock_ms,
+        paused: said.paused,
+        bytes_left: said.bytes_left,
     })
 }
 

@@ -28,7 +28,7 @@ const RETRY_MAX: Duration = Duration::from_millis(200);
 
 /// The same maximum once the device has not been reached for [`AWAY`]. It is probably switched off, and dials by
 /// itself when it starts.
-const AWAY_RETRY_MAX: Duration = Duration::from_secs(2);
+const AWAY_RETRY_MAX: Duration = Duration::from_secs(3);
 const AWAY: Duration = Duration::from_secs(15);
 
 /// The same maximum if the device is there and refuses the connection. It may be about to learn
@@ -40,6 +40,9 @@ const NAMED_RETRY_MAX: Duration = Duration::from_secs(1);
 
 /// After a link has been up for this long, the next attempt is quick again.
 const SETTLED: Duration = Duration::from_secs(2);
+
+/// How many errors are remembered, so that they are not reported again.
+const REPORTED_MAX: usize = 64;
 
 /// Why a device could not be reached.
 #[derive(Debug, thiserror::Error)]
@@ -171,15 +174,14 @@ struct Target {
 impl Target {
     async fn keep_up(&self, stop: &CancellationToken) {
         let mut delay = RETRY_MIN;
-        let mut said = String::new();
+        let mut said = Vec::new();
         let mut addrs = self.addrs.clone();
         let mut reached = Instant::now();
         while !self.events.is_closed() {
             let began = Instant::now();
-            let order = often_the_first(&addrs);
             let tried = tokio::select! {
                 () = stop.cancelled() => return,
-                tried = self.dial(&order) => tried,
+                tried = self.dial(&addrs) => tried,
             };
             let mut retry_max = match addrs.iter().any(Address::is_name) {
                 _ if reached.elapsed() >= AWAY => AWAY_RETRY_MAX,
@@ -221,7 +223,7 @@ impl Target {
     ) -> Result<(Address, Opened), (Option<SocketAddr>, DialError)> {
         let tls = self.identity.client_config(self.device, Alpn::Links);
         let tls = tls.map_err(|error| (None, error.into()))?;
-        let dialled = http2::dial_any(addrs, &tls).await;
+        let dialled = http2::dial_any(addrs, &tls, http2::Window::Large).await;
         let (address, addr, caller) = dialled.map_err(|mut errors| match errors.pop() {
             Some(error) => (error.addr(), error),
             None => (None, DialError::NoAddress),
@@ -231,7 +233,7 @@ impl Target {
     }
 
     async fn open(&self, addr: SocketAddr, caller: Caller) -> Result<Opened, DialError> {
-        let (link, sender, outbound) = Link::open(self.device);
+        let (link, sender, outbound) = Link::open(self.device, Some(addr));
         let mut client = PeerClient::with_origin(caller, http2::origin())
             .max_decoding_message_size(FRAME_READ_BYTES_MAX);
         let inbound = tokio::time::timeout(HANDSHAKE_TIME_MAX, client.link(outbound))
@@ -262,14 +264,15 @@ impl Target {
         running.await;
     }
 
-    /// Reports an error to the node, unless it is the same as the last one. The removal of this
+    /// Reports an error to the node, unless it was reported since the last link. The removal of this
     /// device is reported each time, because the node may need it from several devices.
-    async fn report(&self, addr: Option<SocketAddr>, error: DialError, said: &mut String) {
+    async fn report(&self, addr: Option<SocketAddr>, error: DialError, said: &mut Vec<String>) {
         let text = error.to_string();
-        if *said == text && !matches!(error, DialError::Removed { .. }) {
+        if said.contains(&text) && !matches!(error, DialError::Removed { .. }) {
             return;
         }
-        *said = text;
+        said.insert(0, text);
+        said.truncate(REPORTED_MAX);
         let Some(addr) = addr else {
             return tracing::warn!(device = %self.device, %error, "could not connect to a device");
         };
@@ -281,17 +284,6 @@ impl Target {
         // If the node no longer listens, it needs no events.
         let _ = self.events.send(rejected).await;
     }
-}
-
-/// Repeats the first address between any two others. If there are many addresses, most of them do
-/// not work. By the time each one was tried, the device may have been back at its first address for
-/// long. A name is not repeated, because each turn would look it up.
-fn often_the_first(addrs: &[Address]) -> Vec<Address> {
-    let Some((first @ Address::Ip(_), others)) = addrs.split_first() else {
-        return addrs.to_vec();
-    };
-    let between = others.iter().flat_map(|other| [first, other]);
-    between.chain([first]).cloned().collect()
 }
 
 /// A link that is up and was not reported yet.
@@ -308,25 +300,4 @@ fn refused(addr: SocketAddr, status: &Status) -> DialError {
     }
     let detail = format!("{} ({:?})", status.message(), status.code());
     DialError::Refused { addr, detail }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_address_is_retried_after_each_other_address() {
-        let check = |ports: &[u16], expect: &[u16]| {
-            let addrs = ports
-                .iter()
-                .map(|&port| SocketAddr::from(([127, 0, 0, 1], port)));
-            let addrs: Vec<_> = addrs.map(Address::Ip).collect();
-            let order: Vec<_> = often_the_first(&addrs).iter().map(Address::port).collect();
-            assert_eq!(order, expect);
-        };
-        check(&[], &[]);
-        check(&[1], &[1]);
-        check(&[1, 2], &[1, 2, 1]);
-        check(&[1, 2, 3], &[1, 2, 1, 3, 1]);
-    }
 }

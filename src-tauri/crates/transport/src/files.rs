@@ -4,6 +4,7 @@
 //! they contain is defined by [`Files`].
 
 pub(crate) mod client;
+pub(crate) mod connections;
 pub(crate) mod service;
 
 use std::fmt;
@@ -21,6 +22,17 @@ pub struct FileRef {
     pub kind: u32,
     /// Which file of that kind, usually a SHA-256.
     pub id: [u8; 32],
+}
+
+/// How soon a file is needed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Priority {
+    /// A person waits for it.
+    Urgent,
+    /// It keeps the devices in step. It neither waits for other files nor holds them back.
+    Normal,
+    /// It is copied while nothing is urgent, and not during a pause.
+    Background,
 }
 
 /// An open file at some offset.

@@ -18,9 +18,9 @@ use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::TlsStream;
 use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
-use tokio_rustls::server::TlsStream;
 use tonic::body::Body;
 use tonic::client::GrpcService;
 use tonic::service::Routes;
@@ -28,6 +28,7 @@ use tonic::service::Routes;
 use crate::address::Address;
 use crate::contact::ADDRESSES_MAX;
 use crate::dial::DialError;
+use crate::silence::SilenceTimeout;
 
 /// Maximum time for an unknown peer to connect or to complete the handshake.
 pub(crate) const HANDSHAKE_TIME_MAX: Duration = Duration::from_secs(5);
@@ -35,23 +36,32 @@ pub(crate) const HANDSHAKE_TIME_MAX: Duration = Duration::from_secs(5);
 /// How long only one address is tried before the next one is tried in parallel.
 const HEAD_START: Duration = Duration::from_millis(250);
 
-/// A silent connection gets a ping after this time…
-const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
+/// A silent connection gets a ping after this time. Pings are nearly all that an idle device does.
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(3);
 
-/// …and is closed if there is no answer within this time. So a disconnected cable is noticed after
-/// four seconds. Pings are nearly all that an idle device does.
-const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
+/// The answer may be late: [`SilenceTimeout`] decides when a connection is dead.
+const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(600);
 
-/// How long the other machine may take to answer a connection request. The system repeats the
-/// request after one second, then after two and four. If the device comes back in between, a new
-/// attempt finds it sooner.
-const CONNECT_TIME_MAX: Duration = Duration::from_millis(500);
+/// How long the other machine may take to answer a connection request, through full queues.
+const CONNECT_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// Maximum bytes in transit to a reader that does not read: one block of the maximum size.
 const STREAM_WINDOW_BYTES: u32 = 8 << 20;
 
 /// The same for all streams of a connection together.
 const CONNECTION_WINDOW_BYTES: u32 = 16 << 20;
+
+/// About one second at 1 Mbit/s.
+const SMALL_WINDOW_BYTES: u32 = 128 << 10;
+
+/// How much may be on its way to a client. Everything else on the network waits behind that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Window {
+    Large,
+    /// It grows with the network's speed. On a slow one with long queues it grows too far.
+    Adaptive,
+    Small,
+}
 
 /// Larger frames reduce the number of frames per block.
 const HTTP2_FRAME_BYTES_MAX: u32 = 256 << 10;
@@ -82,15 +92,16 @@ pub(crate) async fn serve(stream: TlsStream<TcpStream>, routes: Routes) -> hyper
         .max_header_list_size(HEADERS_BYTES_MAX)
         .keep_alive_interval(KEEP_ALIVE_INTERVAL)
         .keep_alive_timeout(KEEP_ALIVE_TIMEOUT)
-        .serve_connection(TokioIo::new(stream), TowerToHyperService::new(routes))
+        .serve_connection(
+            TokioIo::new(SilenceTimeout::new(stream)),
+            TowerToHyperService::new(routes),
+        )
         .await
 }
 
 /// Connects to `addr`, where the device that `tls` expects must answer.
 pub(crate) async fn dial(addr: SocketAddr, tls: ClientConfig) -> Result<Caller, DialError> {
-    tokio::time::timeout(HANDSHAKE_TIME_MAX, connect(addr, tls))
-        .await
-        .unwrap_or(Err(DialError::Slow { addr }))
+    caller(connect(addr, tls).await?, addr, Window::Large).await
 }
 
 /// Connects to the first of `addrs` at which the device that `tls` expects answers. Returns that
@@ -101,22 +112,25 @@ pub(crate) async fn dial(addr: SocketAddr, tls: ClientConfig) -> Result<Caller, 
 pub(crate) async fn dial_any(
     addrs: &[Address],
     tls: &ClientConfig,
+    window: Window,
 ) -> Result<(Address, SocketAddr, Caller), Vec<DialError>> {
     let attempts = addrs.iter().map(|address| dial_address(address, tls));
-    first_to_succeed(attempts.collect()).await
+    let (address, addr, stream) = first_to_succeed(attempts.collect()).await?;
+    let caller = caller(stream, addr, window).await;
+    Ok((address, addr, caller.map_err(|error| vec![error])?))
 }
 
 async fn dial_address(
     address: &Address,
     tls: &ClientConfig,
-) -> Result<(Address, SocketAddr, Caller), Vec<DialError>> {
+) -> Result<(Address, SocketAddr, TlsStream<TcpStream>), Vec<DialError>> {
     let found = resolve(address).await.map_err(|source| {
         let address = address.clone();
         vec![DialError::Unresolved { address, source }]
     })?;
     let attempt = |addr| {
-        dial(addr, tls.clone()).map(move |dialled| match dialled {
-            Ok(caller) => Ok((address.clone(), addr, caller)),
+        connect(addr, tls.clone()).map(move |dialled| match dialled {
+            Ok(stream) => Ok((address.clone(), addr, stream)),
             Err(error) => Err(vec![error]),
         })
     };
@@ -137,7 +151,7 @@ async fn resolve(address: &Address) -> std::io::Result<Vec<SocketAddr>> {
 
 /// Gives each attempt a head start over the next, as in RFC 8305: most addresses do not work from
 /// here, and one is enough.
-async fn first_to_succeed<T>(
+pub(crate) async fn first_to_succeed<T>(
     waiting: Vec<impl Future<Output = Result<T, Vec<DialError>>>>,
 ) -> Result<T, Vec<DialError>> {
     let mut rest = waiting.into_iter();
@@ -160,28 +174,47 @@ async fn first_to_succeed<T>(
     }
 }
 
-async fn connect(addr: SocketAddr, tls: ClientConfig) -> Result<Caller, DialError> {
+/// Makes a TLS connection.
+pub(crate) async fn connect(
+    addr: SocketAddr,
+    tls: ClientConfig,
+) -> Result<TlsStream<TcpStream>, DialError> {
     let unreachable = |source| DialError::Unreachable { addr, source };
     let connecting = tokio::time::timeout(CONNECT_TIME_MAX, TcpStream::connect(addr));
     let connected = connecting.await.map_err(|_| DialError::Slow { addr })?;
     let stream = connected.map_err(unreachable)?;
     stream.set_nodelay(true).map_err(unreachable)?;
     let name = ServerName::IpAddress(addr.ip().into());
-    let stream = TlsConnector::from(Arc::new(tls))
-        .connect(name, stream)
-        .await
-        .map_err(|source| DialError::Handshake { addr, source })?;
+    let handshake = TlsConnector::from(Arc::new(tls)).connect(name, stream);
+    match tokio::time::timeout(HANDSHAKE_TIME_MAX, handshake).await {
+        Ok(Ok(stream)) => Ok(stream.into()),
+        Ok(Err(source)) => Err(DialError::Handshake { addr, source }),
+        Err(_) => Err(DialError::Slow { addr }),
+    }
+}
+
+/// Becomes the client of a connection, whichever side has dialled.
+pub(crate) async fn caller(
+    stream: TlsStream<TcpStream>,
+    addr: SocketAddr,
+    window: Window,
+) -> Result<Caller, DialError> {
     let (calls, connection) = hyper::client::conn::http2::Builder::new(TokioExecutor::new())
         .timer(TokioTimer::new())
         .initial_stream_window_size(STREAM_WINDOW_BYTES)
-        .initial_connection_window_size(CONNECTION_WINDOW_BYTES)
+        .initial_connection_window_size(if window == Window::Small {
+            SMALL_WINDOW_BYTES
+        } else {
+            CONNECTION_WINDOW_BYTES
+        })
         .max_frame_size(HTTP2_FRAME_BYTES_MAX)
         .max_send_buf_size(SEND_BUFFER_BYTES_MAX)
         .max_header_list_size(HEADERS_BYTES_MAX)
         .keep_alive_interval(KEEP_ALIVE_INTERVAL)
         .keep_alive_timeout(KEEP_ALIVE_TIMEOUT)
         .keep_alive_while_idle(true)
-        .handshake(TokioIo::new(stream))
+        .adaptive_window(window == Window::Adaptive)
+        .handshake(TokioIo::new(SilenceTimeout::new(stream)))
         .await
         .map_err(|source| DialError::Http { addr, source })?;
     // Ends when the caller and its streams are gone, or the peer is.
@@ -196,6 +229,12 @@ async fn connect(addr: SocketAddr, tls: ClientConfig) -> Result<Caller, DialErro
 /// Makes calls on one connection, and never on another.
 #[derive(Clone, Debug)]
 pub(crate) struct Caller(SendRequest<Body>);
+
+impl Caller {
+    pub(crate) fn is_closed(&self) -> bool {
+        self.0.is_closed()
+    }
+}
 
 impl GrpcService<Body> for Caller {
     type ResponseBody = Incoming;

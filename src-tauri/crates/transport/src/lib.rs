@@ -14,6 +14,7 @@ mod dial;
 mod entry;
 mod files;
 mod http2;
+mod in_transit;
 mod link;
 mod links;
 mod message;
@@ -21,7 +22,9 @@ mod outbox;
 mod pairing;
 mod proto;
 mod serve;
+mod silence;
 mod tls;
+mod traffic;
 
 pub use address::{Address, HostName, ParseAddressError};
 pub use contact::{ADDRESSES_MAX, Condition, Contact};
@@ -33,8 +36,10 @@ pub use entry::{
     EntryRefused, Replies, Token,
 };
 pub use files::client::{FetchError, FileClient};
+pub use files::connections::FileConnections;
 pub use files::{
     Checkpoint, FileOptions, FileRef, FileRefused, Files, INSPECTED_MAX, Inspected, OpenedFile,
+    Priority,
 };
 pub use link::{LinkEvent, LinkId, RejectReason};
 pub use links::Links;
@@ -44,6 +49,7 @@ pub use pairing::client::{JoinError, join};
 pub use pairing::{JoinRefused, JoinRequest, Pairings, Proof, Welcome};
 pub use serve::{MemberState, Members, Server};
 pub use tls::{Identity, IdentityError};
+pub use traffic::{Traffic, TrafficState};
 
 #[cfg(test)]
 mod tests;

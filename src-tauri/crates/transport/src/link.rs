@@ -13,6 +13,7 @@ use tonic::{Code, Status, Streaming};
 
 use crate::convert::{DecodeError, MESSAGE_BYTES_MAX};
 use crate::dial::DialError;
+use crate::in_transit::LARGE_BYTES;
 use crate::message::PeerMessage;
 use crate::outbox::{DownReason, Link, LinkSender};
 use crate::proto::Frame;
@@ -129,7 +130,7 @@ pub(crate) async fn run(
     }
     let why = tokio::select! {
         why = link.ended() => why,
-        why = receive(device, &mut inbound, &events) => why,
+        why = receive(&link, &mut inbound, &events) => why,
     };
     link.close(why);
     let reason = link.why();
@@ -147,11 +148,11 @@ pub(crate) async fn run(
 }
 
 async fn receive(
-    device: DeviceId,
+    link: &Link,
     inbound: &mut Streaming<Frame>,
     events: &mpsc::Sender<LinkEvent>,
 ) -> DownReason {
-    let mut count = 0;
+    let (device, mut count, mut received) = (link.device, 0, 0);
     loop {
         let frame = match inbound.message().await {
             Ok(Some(frame)) => frame,
@@ -168,7 +169,12 @@ async fn receive(
                 }
             },
         };
+        link.note(&frame);
         for bytes in frame.messages {
+            received += 1;
+            if bytes.len() >= LARGE_BYTES {
+                link.confirm(received);
+            }
             let mut last = None;
             let heard = match PeerMessage::decode(bytes) {
                 Ok(message) => LinkEvent::Received { device, message },

@@ -3,20 +3,25 @@
 //! Sending never waits. If a peer is so slow that its queue is full, the link is closed, so that
 //! this device's memory does not fill up. The peer requests what it missed when it is back.
 
+use std::net::SocketAddr;
 use std::pin::Pin;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
-use std::task::{Context, Poll};
+use std::task::{Context, Poll, ready};
+use std::time::Instant;
 
 use bytes::Bytes;
+use futures_util::task::AtomicWaker;
 use futures_util::{Stream, StreamExt};
 use kinfolio_chain::DeviceId;
-use tokio::sync::mpsc;
+use parking_lot::Mutex;
+use tokio::sync::{Semaphore, mpsc};
 use tokio_stream::wrappers::UnboundedReceiverStream;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 
 use crate::coalesce::Coalesce;
 use crate::convert::{DecodeError, EncodeError, Encoded};
+use crate::in_transit::InTransit;
 use crate::link::LinkId;
 use crate::message::PeerMessage;
 use crate::proto::Frame;
@@ -27,6 +32,9 @@ pub const OUTBOX_BYTES_MAX: usize = 64 << 20;
 /// Extra bytes that each message adds to the size of the queue, so that very many tiny messages are
 /// limited, too.
 const QUEUED_OVERHEAD_BYTES: usize = 64;
+
+/// Maximum number of requests for reverse connections that wait.
+const REQUESTS_MAX: usize = 4;
 
 /// Why a message was not queued.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -84,7 +92,7 @@ pub enum DownReason {
 /// Sends to one device over one link. When the last clone is dropped, the link closes.
 #[derive(Clone, Debug)]
 pub struct LinkSender {
-    link: Arc<Link>,
+    pub(crate) link: Arc<Link>,
     queue: mpsc::UnboundedSender<Bytes>,
 }
 
@@ -117,6 +125,9 @@ impl LinkSender {
             return Err(SendError::Closed { device });
         }
         let bytes = message.into_bytes();
+        if !self.link.in_transit.lock().admit(Instant::now(), &bytes) {
+            return Ok(());
+        }
         let charge = charge(&bytes);
         let queued = self.link.queued.fetch_add(charge, Ordering::Relaxed);
         if queued + charge > OUTBOX_BYTES_MAX {
@@ -139,6 +150,15 @@ impl LinkSender {
 pub(crate) struct Link {
     pub(crate) id: LinkId,
     pub(crate) device: DeviceId,
+    /// The peer's address, if this side has dialled.
+    pub(crate) dialled: Option<SocketAddr>,
+    /// One permit for each reverse connection that the peer has asked for.
+    pub(crate) requests: Semaphore,
+    in_transit: Mutex<InTransit>,
+    /// The fields of the next frame, and the task that sends it.
+    connections_wanted: AtomicU32,
+    next: AtomicU64,
+    writer: AtomicWaker,
     queued: AtomicUsize,
     why: OnceLock<DownReason>,
     closed: CancellationToken,
@@ -146,11 +166,20 @@ pub(crate) struct Link {
 
 impl Link {
     /// Creates a link to `device`, and the queue for its writer.
-    pub(crate) fn open(device: DeviceId) -> (Arc<Link>, LinkSender, Outbound) {
+    pub(crate) fn open(
+        device: DeviceId,
+        dialled: Option<SocketAddr>,
+    ) -> (Arc<Link>, LinkSender, Outbound) {
         static NEXT: AtomicU64 = AtomicU64::new(1);
         let link = Arc::new(Link {
             id: LinkId(NEXT.fetch_add(1, Ordering::Relaxed)),
             device,
+            dialled,
+            requests: Semaphore::new(0),
+            in_transit: Mutex::default(),
+            connections_wanted: AtomicU32::new(0),
+            next: AtomicU64::new(1),
+            writer: AtomicWaker::new(),
             queued: AtomicUsize::new(0),
             why: OnceLock::new(),
             closed: CancellationToken::new(),
@@ -166,6 +195,35 @@ impl Link {
             link: link.clone(),
         };
         (link, sender, outbound)
+    }
+
+    /// Whether the link is up, and its peer is not a released version, which ignores the request.
+    pub(crate) fn may_dial_back(&self) -> bool {
+        !self.closed.is_cancelled() && self.in_transit.lock().peer_confirms
+    }
+
+    /// Asks the peer for a reverse connection, ahead of the queued messages.
+    pub(crate) fn ask_for_connection(&self) {
+        self.connections_wanted.fetch_add(1, Ordering::Relaxed);
+        self.writer.wake();
+    }
+
+    /// Tells the peer how many of its messages were read.
+    pub(crate) fn confirm(&self, received: u64) {
+        self.next.store(received + 1, Ordering::Relaxed);
+        self.writer.wake();
+    }
+
+    /// Takes what a frame says besides its messages.
+    pub(crate) fn note(&self, frame: &Frame) {
+        if let Some(received) = frame.next.checked_sub(1) {
+            self.in_transit.lock().confirm(Instant::now(), received);
+        }
+        if frame.connections_wanted > 0 {
+            let room = REQUESTS_MAX.saturating_sub(self.requests.available_permits());
+            self.requests
+                .add_permits(room.min(frame.connections_wanted as usize));
+        }
     }
 
     /// Closes the link. The first reason is kept.
@@ -203,16 +261,23 @@ impl Stream for Outbound {
         if self.closed.as_mut().poll(cx).is_ready() {
             return Poll::Ready(None);
         }
-        let Poll::Ready(messages) = self.frames.poll_next_unpin(cx) else {
-            return Poll::Pending;
+        self.link.writer.register(cx.waker());
+        let mut frame = Frame {
+            messages: Vec::new(),
+            connections_wanted: self.link.connections_wanted.swap(0, Ordering::Relaxed),
+            next: self.link.next.swap(0, Ordering::Relaxed),
         };
-        let Some(messages) = messages else {
-            self.link.close(DownReason::ClosedHere);
-            return Poll::Ready(None);
-        };
-        let charged: usize = messages.iter().map(charge).sum();
-        self.link.queued.fetch_sub(charged, Ordering::Relaxed);
-        Poll::Ready(Some(Frame { messages }))
+        // These get their own frame, because a large one is read only when it is complete.
+        if frame == Frame::default() {
+            let Some(messages) = ready!(self.frames.poll_next_unpin(cx)) else {
+                self.link.close(DownReason::ClosedHere);
+                return Poll::Ready(None);
+            };
+            let charged: usize = messages.iter().map(charge).sum();
+            self.link.queued.fetch_sub(charged, Ordering::Relaxed);
+            frame.messages = messages;
+        }
+        Poll::Ready(Some(frame))
     }
 }
 

@@ -19,7 +19,7 @@ use tokio_util::task::TaskTracker;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::entry::EntryOptions;
-use crate::files::FileOptions;
+use crate::files::connections::FileConnections;
 use crate::link::{self, LinkEvent, RejectReason};
 use crate::outbox::{DownReason, Link, Outbound};
 use crate::pairing::Pairings;
@@ -60,8 +60,8 @@ pub struct Server {
     pub events: mpsc::Sender<LinkEvent>,
     /// Accepts entries, if set.
     pub entries: Option<EntryOptions>,
-    /// Sends files, if set.
-    pub files: Option<FileOptions>,
+    /// Sends files and takes reverse connections, if set.
+    pub files: Option<Arc<FileConnections>>,
     /// Adds new devices, if set.
     pub pairings: Option<Arc<dyn Pairings>>,
 }
@@ -147,7 +147,7 @@ impl Peer for PeerService {
         request: Request<Streaming<Frame>>,
     ) -> Result<Response<Self::LinkStream>, Status> {
         let device = self.caller.member()?;
-        let (link, sender, outbound) = Link::open(device);
+        let (link, sender, outbound) = Link::open(device, None);
         let frames = with_last_word(outbound, link.clone());
         let running = link::run(
             link.clone(),

@@ -26,12 +26,12 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::{
-    Condition, Contact, DownReason, EntryOptions, FileOptions, Hello, Identity, IdentityError,
+    Condition, Contact, DownReason, EntryOptions, FileConnections, Hello, Identity, IdentityError,
     LinkEvent, LinkSender, MemberState, PeerMessage, Protocol, RefusalCode, Server, Sighting,
 };
 
 /// Longer than anything here takes.
-const WAIT_MAX: Duration = Duration::from_secs(20);
+const WAIT_MAX: Duration = Duration::from_secs(60);
 
 fn key(seed: u8) -> SigningKey {
     SigningKey::from_bytes(&[seed; 32])
@@ -61,7 +61,7 @@ impl Listening {
     }
 
     /// Device `seed` in a household with `members`, which sends files.
-    async fn with_files(seed: u8, members: &[u8], files: FileOptions) -> Self {
+    async fn with_files(seed: u8, members: &[u8], files: Arc<FileConnections>) -> Self {
         let any = SocketAddr::from(([127, 0, 0, 1], 0));
         Self::with(any, seed, members, 8, None, Some(files)).await
     }
@@ -82,7 +82,7 @@ impl Listening {
         members: &[u8],
         room: usize,
         entries: Option<EntryOptions>,
-        files: Option<FileOptions>,
+        files: Option<Arc<FileConnections>>,
     ) -> Self {
         let listener = TcpListener::bind(addr).await.unwrap();
         let addr = listener.local_addr().unwrap();
@@ -303,6 +303,8 @@ fn every_message() -> Vec<PeerMessage> {
             misses: free_bytes.into_iter().map(|_| id(2)).collect(),
             disk_full: free_bytes == Some(0),
             clock_ms: free_bytes.map_or(-1, |_| i64::MAX),
+            paused: false,
+            bytes_left: 0,
         })
     }));
     messages

@@ -36,6 +36,8 @@ pub(crate) enum Alpn {
     Links,
     /// Files.
     Files,
+    /// Files, served by the device that has dialled.
+    Reverse,
 }
 
 impl Alpn {
@@ -43,6 +45,7 @@ impl Alpn {
         match self {
             Self::Links => b"h2",
             Self::Files => b"kinfolio-files",
+            Self::Reverse => b"kinfolio-reverse",
         }
     }
 
@@ -111,7 +114,7 @@ impl Identity {
             .with_protocol_versions(&[&TLS13])?
             .with_client_cert_verifier(verifier)
             .with_single_cert(vec![self.certificate.clone()], self.key.clone_key().into())?;
-        config.alpn_protocols = [Alpn::Links, Alpn::Files]
+        config.alpn_protocols = [Alpn::Links, Alpn::Files, Alpn::Reverse]
             .map(|alpn| alpn.name().to_vec())
             .into();
         // A resumed session would not prove again that the peer still has its key.

@@ -24,6 +24,8 @@ export const arrivals: In<typeof english> = {
   'phones.allow': 'Handys im Netzwerk erlauben',
   'phones.allow.lead':
     'Verbundene Handys können Fotos an jeden Ihrer Computer senden, der gerade läuft. Die Bibliothek sehen sie nicht.',
+  'phones.outdated':
+    'Das Zertifikat des Haushalts wurde an einem Datum erstellt, das nicht zur Uhr dieses PCs passt. Prüfen Sie die Uhr und installieren Sie das Zertifikat erneut auf Handys, die sich nicht verbinden.',
   'phones.trouble': 'Handys erreichen dieses Gerät nicht: {reason}',
   'phones.connect': 'Ein Handy verbinden',
   'phones.connect.lead': 'Es lädt im Browser, mit einer WebDAV-App oder mit der Immich-App hoch.',

@@ -59,6 +59,9 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieses Gerät wurde aus dem Haushalt entfernt. Sie können hier nichts mehr ändern. Ihre Fotos liegen weiter in seinem Ordner.',
   device_superseded:
     'Eine Kopie dieses Geräts läuft anderswo, oder sein Ordner wurde aus einem Backup zurückgespielt. Sie können hier nichts ändern. Beenden Sie eine der beiden Kopien, und starten Sie die andere neu.',
+  limit_too_low: 'Die Upload-Grenze muss mindestens 0,1 Mbit/s betragen. Wählen Sie eine höhere.',
+  bad_device_address:
+    'Das ist keine Adresse eines Geräts. Schreiben Sie sie wie 192.168.1.7 oder 192.168.1.7:8788.',
   device_unknown: 'Dieses Gerät gehört nicht mehr zum Haushalt. Wählen Sie ein anderes.',
   disk_full:
     'Auf dem Datenträger ist kein Platz mehr. Es ist nichts verloren. Schaffen Sie Platz, und sehen Sie nach, ob die letzte Änderung angekommen ist, bevor Sie sie wiederholen.',

@@ -46,6 +46,32 @@ export const household: In<typeof english> = {
   },
   'device.silent.over': 'Seit {date} offline. Änderungen warten nicht mehr darauf.',
   'device.silent.over.long': 'Seit Langem offline. Änderungen warten nicht mehr darauf.',
+  'device.behind.no_network': 'Es ist erst erreichbar, wenn dieser PC mit einem Netzwerk verbunden ist.',
+  'device.behind.unreachable':
+    'Falls Kinfolio dort läuft, verbinden Sie beide PCs mit demselben Netzwerk, erlauben Sie Kinfolio in einer der Firewalls oder wählen Sie im Menü dieser Karte „Adresse eingeben“.',
+  'device.behind.catching_up': 'Es holt gerade die neuesten Änderungen.',
+  'device.behind.paused': 'Es ist pausiert und kopiert keine Fotos, bis jemand darauf „Fortsetzen“ wählt.',
+  'device.behind.paused_elsewhere': 'Ihm fehlen Originale, und vom pausierten Gerät bekommt es keine.',
+  'device.behind.copying':
+    'Es muss noch Originale holen: Lassen Sie es an, zusammen mit einem Gerät oder einer Sicherung, die sie hat.',
+  'device.address': 'Adresse',
+  'device.address.enter': 'Adresse eingeben …',
+  'device.address.title': 'Adresse von {device}',
+  'device.address.lead':
+    'Öffnen Sie diese Seite auf dem anderen PC: Seine eigene Karte zeigt die Adresse. Lassen Sie das Feld leer, um automatisch zu suchen.',
+  'device.address.save': 'Speichern',
+  'transfers.title': 'Kopieren auf diesem Gerät',
+  'transfers.idle': 'Über das Netzwerk wird gerade nichts kopiert.',
+  'transfers.paused':
+    'Pausiert: Es werden keine Fotos zwischen Geräten oder in eine Cloud kopiert. Änderungen und Fotos, die Sie öffnen, kommen weiter an.',
+  'transfers.sending': 'Senden: {left}',
+  'transfers.receiving': 'Empfangen: {left}',
+  'transfers.waiting': 'noch {size}, wartet',
+  'transfers.moving': 'noch {size}, etwa {time} bei {speed}',
+  'transfers.limit': 'Upload-Grenze',
+  'transfers.limit.none': 'Keine',
+  'transfers.pause': 'Pausieren',
+  'transfers.resume': 'Fortsetzen',
   'device.full':
     'Sein Speicher ist voll, deshalb kommen neue Fotos und Änderungen dort nicht an. Schaffen Sie dort Platz, dann geht es von selbst weiter.',
   'device.clock.ahead':

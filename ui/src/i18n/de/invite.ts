@@ -11,6 +11,8 @@ export const invite: In<typeof english> = {
   'invite.observer': 'Nicht auf dieses Gerät warten',
   'invite.make': 'Einladung erstellen',
   'invite.making': 'Wird erstellt …',
+  'invite.offline':
+    'Dieser PC ist in keinem Netzwerk, daher können andere PCs diese Einladung nicht nutzen. Verbinden Sie ihn, ziehen Sie die Einladung zurück und erstellen Sie eine neue.',
   'invite.how':
     'Starten Sie Kinfolio auf dem neuen Gerät, wählen Sie „Mit Einladung beitreten“, und fügen Sie dies ein:',
   'invite.text': 'Einladung',

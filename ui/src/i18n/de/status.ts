@@ -67,6 +67,9 @@ export const status: In<typeof english> = {
   'safety.repair': 'Das Backup hat ein Problem. Unter „Backup“ steht, woran es liegt.',
   'safety.keep':
     'Die einzige Kopie liegt im Backup. Wählen Sie für eines Ihrer Geräte „Alle Originale behalten“, und schalten Sie es ein.',
+  'status.paused': 'Das Kopieren ist pausiert',
+  'safety.paused':
+    'Auf {device} ist das Kopieren pausiert. Wählen Sie dort auf der Seite des Haushalts „Fortsetzen“.',
   'safety.copying': 'Auf {device} entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',
   'safety.copying.backup':
     'Im Backup entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',

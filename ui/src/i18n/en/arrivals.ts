@@ -17,6 +17,8 @@ export const arrivals = {
   'phones.allow': 'Allow phones on the network',
   'phones.allow.lead':
     'Phones that you connect can send photos to any of your computers that is on. They cannot see the library.',
+  'phones.outdated':
+    'The household’s certificate was made at a date that does not fit this PC’s clock. Check the clock, and install the certificate again on phones that refuse to connect.',
   'phones.trouble': 'Phones cannot reach this device: {reason}',
   'phones.connect': 'Connect a phone',
   'phones.connect.lead': 'It uploads in its browser, with a WebDAV app, or with the Immich app.',

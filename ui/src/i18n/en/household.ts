@@ -42,6 +42,32 @@ export const household = {
   },
   'device.silent.over': 'Offline since {date}. Changes no longer wait for it.',
   'device.silent.over.long': 'Offline for a long time. Changes no longer wait for it.',
+  'device.behind.no_network': 'It cannot be reached until this PC is connected to a network.',
+  'device.behind.unreachable':
+    'If Kinfolio is running there, connect both PCs to one network, allow Kinfolio in the firewall of one of them, or choose “Enter address” in this card’s menu.',
+  'device.behind.catching_up': 'It is fetching the latest changes.',
+  'device.behind.paused': 'It is paused, and copies no photos until someone chooses “Resume” on it.',
+  'device.behind.paused_elsewhere': 'It lacks originals, and gets none from the device that is paused.',
+  'device.behind.copying':
+    'It has originals to fetch: leave it on, together with a device or backup that has them.',
+  'device.address': 'Address',
+  'device.address.enter': 'Enter address…',
+  'device.address.title': 'Address of {device}',
+  'device.address.lead':
+    'Open this page on that PC: its own card shows its address. Leave the field empty to search automatically.',
+  'device.address.save': 'Save',
+  'transfers.title': 'Copying on this device',
+  'transfers.idle': 'Nothing is being copied over the network.',
+  'transfers.paused':
+    'Paused: no photos are copied between devices or to a cloud. Changes, and photos that you open, still arrive.',
+  'transfers.sending': 'Sending: {left}',
+  'transfers.receiving': 'Receiving: {left}',
+  'transfers.waiting': '{size} left, waiting',
+  'transfers.moving': '{size} left, about {time} at {speed}',
+  'transfers.limit': 'Upload limit',
+  'transfers.limit.none': 'None',
+  'transfers.pause': 'Pause',
+  'transfers.resume': 'Resume',
   'device.full':
     'Its disk is full, so new photos and changes don’t arrive there. Free some space on it, and it continues by itself.',
   'device.clock.ahead':

@@ -8,6 +8,8 @@ export const invite = {
   'invite.observer': 'Don’t wait for this device',
   'invite.make': 'Create invitation',
   'invite.making': 'Creating…',
+  'invite.offline':
+    'This PC is not in a network, so other PCs cannot use this invitation. Connect it, withdraw the invitation and make a new one.',
   'invite.how': 'On the new device, start Kinfolio, choose “Join with an invitation” and paste this:',
   'invite.text': 'Invitation',
   'invite.copy': 'Copy',

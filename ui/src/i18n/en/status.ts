@@ -61,6 +61,8 @@ export const status = {
   'safety.repair': 'The backup has a problem. See what is wrong under “Backup”.',
   'safety.keep':
     'The backup holds the only copy. Choose “Keep all originals” for one of your devices, and turn it on.',
+  'status.paused': 'Copying is paused',
+  'safety.paused': 'Copying is paused on {device}. Choose “Resume” on its household page.',
   'safety.copying': 'A second copy is being made on {device}. Keep Kinfolio running until it is done.',
   'safety.copying.backup':
     'A second copy is being made in the backup. Keep Kinfolio running until it is done.',

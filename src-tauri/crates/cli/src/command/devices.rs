@@ -5,14 +5,14 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use kinfolio_http::dto::household::{
-    HouseholdChanged, InvitationListed, InvitationState, RecoverBody, RecoveredBody,
+    DeviceChange, HouseholdChanged, InvitationListed, InvitationState, RecoverBody, RecoveredBody,
 };
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_http::dto::safety::LateChangesAnswer;
 use serde::Serialize;
 
 use super::copies::{before_removal, counted_devices};
-use super::status::troubles;
+use super::status::remarks;
 use crate::api::Api;
 use crate::failure::{Failure, Result};
 use crate::output::{Output, grouped, print_error, push_line, safe};
@@ -26,6 +26,8 @@ pub(crate) struct DevicesArgs {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum DevicesCommand {
+    /// Tell this device where to find another one
+    Address(AddressArgs),
     /// Remove a device permanently
     Remove(RemoveArgs),
     /// Continue with this device when most of the others are permanently lost
@@ -57,6 +59,14 @@ pub(crate) struct DeviceArgs {
     pub(crate) id: String,
 }
 
+#[derive(Debug, Args)]
+pub(crate) struct AddressArgs {
+    #[command(flatten)]
+    device: DeviceArgs,
+    /// Its IP address or DNS name, with a port unless that is 8788, or `none`. `kinfolio status` there prints it
+    address: String,
+}
+
 /// What `kinfolio devices --json` prints.
 #[derive(Serialize)]
 struct Listed {
@@ -77,6 +87,7 @@ pub(crate) async fn run(root: &Path, args: &DevicesArgs, output: &Output) -> Res
     };
     let done = match &args.command {
         None => list(&api, output).await,
+        Some(DevicesCommand::Address(args)) => set_address(&api, args, output).await,
         Some(DevicesCommand::Remove(args)) => remove(&api, args, output).await,
         Some(DevicesCommand::Recover) => recover(&api, output).await,
         Some(DevicesCommand::Follow(args)) => follow(&api, args, output).await,
@@ -96,6 +107,24 @@ async fn list(api: &Api, output: &Output) -> Result<()> {
         device: status.device.id,
     };
     output.print(&listed, describe)
+}
+
+async fn set_address(api: &Api, args: &AddressArgs, output: &Output) -> Result<()> {
+    let devices: Vec<MemberBody> = api.get("/api/v1/devices").await?;
+    let path = format!("/api/v1/devices/{}", named(&devices, &args.device.id)?.id);
+    let address = if args.address == "none" {
+        ""
+    } else {
+        &args.address
+    };
+    let change = DeviceChange {
+        address: Some(address.to_owned()),
+        ..DeviceChange::default()
+    };
+    let changed: HouseholdChanged = api.patch(&path, &change).await?;
+    output.print(&changed, |_| {
+        "Saved. `kinfolio devices` shows whether it can be reached.\n".to_owned()
+    })
 }
 
 async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<()> {
@@ -249,10 +278,11 @@ fn describe(listed: &Listed) -> String {
             device.role,
             safe(&device.name),
         );
+
         if let Some(silence) = silence(device) {
             push_line!(text, "    {}: {silence}", safe(&device.name));
         }
-        for trouble in troubles(device) {
+        for trouble in remarks(device) {
             push_line!(text, "    {}", safe(&trouble));
         }
     }

@@ -53,6 +53,12 @@ pub(crate) async fn run(api: &Api, args: &InviteArgs, output: &Output) -> Result
     if !output.is_json() && std::io::stdout().is_terminal() {
         show(&made, args);
     }
+    if made.no_network {
+        print_error(
+            "kinfolio: other PCs cannot use this invitation, because this one is not in a network or listens only on \
+             loopback: connect it, and invite again",
+        );
+    }
     Ok(())
 }
 

@@ -97,6 +97,10 @@ fn describe(all: &Phones) -> String {
     if let Some(trouble) = &all.trouble {
         push_line!(text, "They cannot reach this device: {}", safe(trouble));
     }
+    if all.certificate_outdated {
+        text.push_str("The household's certificate was made at a date that does not fit this clock: check the clock, \
+             and install /kinfolio-ca.crt again on phones that refuse to connect.\n");
+    }
     for address in all.addresses.iter().filter(|_| all.allowed) {
         push_line!(
             text,

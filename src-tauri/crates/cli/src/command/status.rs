@@ -3,6 +3,7 @@
 use kinfolio_http::dto::import::Imports;
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_http::dto::tasks::BucketBody;
+use kinfolio_http::dto::transfers::BehindBody;
 
 use crate::api::Api;
 use crate::failure::Result;
@@ -85,6 +86,10 @@ fn describe(status: &LedgerStatus) -> String {
             counted(coming, "original", "originals")
         );
     }
+    text.push_str(&super::transfers::describe(&status.transfers));
+    if status.members.len() > 1 && !status.addresses.is_empty() {
+        push_line!(text, "address    {}", status.addresses.join(", "));
+    }
     // A removed device counts the originals of the others, not its own.
     let counts = !status.restored && status.standing != "removed";
     if let Some(lost) = status.lost.filter(|lost| *lost > 0 && counts) {
@@ -123,7 +128,7 @@ fn describe(status: &LedgerStatus) -> String {
             member.role,
             told(member)
         );
-        for trouble in troubles(member) {
+        for trouble in remarks(member) {
             push_line!(text, "           {}", safe(&trouble));
         }
     }
@@ -279,6 +284,41 @@ pub(super) fn troubles(member: &MemberBody) -> Vec<String> {
         .then(|| format!("{name} runs an older version of Kinfolio than this device: update it"));
     let troubles = [trouble, full, clock, outdated];
     troubles.into_iter().flatten().collect()
+}
+
+/// Its problems, and why it is behind.
+pub(super) fn remarks(member: &MemberBody) -> impl Iterator<Item = String> {
+    let entered = member
+        .address
+        .as_ref()
+        .map(|address| format!("the address that was entered for it is {address}"));
+    let why = member
+        .behind
+        .map(|why| format!("{} {}", member.name, behind(why)));
+    troubles(member).into_iter().chain(why).chain(entered)
+}
+
+/// Why a device is behind. It follows the device's name.
+fn behind(why: BehindBody) -> &'static str {
+    match why {
+        BehindBody::NoNetwork => {
+            "cannot be reached, because this PC is not in a network: connect it"
+        }
+        BehindBody::Unreachable => {
+            "cannot be reached: if Kinfolio runs there, connect both PCs to one network, allow Kinfolio in the \
+             firewall of one of them, or enter its address with `kinfolio devices address`"
+        }
+        BehindBody::CatchingUp => "is fetching the latest changes",
+        BehindBody::Paused => {
+            "is paused, so it copies no photos: run `kinfolio transfers --resume` on it"
+        }
+        BehindBody::PausedElsewhere => {
+            "lacks originals, and gets none from the device that is paused"
+        }
+        BehindBody::Copying => {
+            "has originals to fetch: leave it on, together with a device or backup that has them"
+        }
+    }
 }
 
 /// A rounded duration. It is always more than ten minutes, because smaller differences can come from network delay.

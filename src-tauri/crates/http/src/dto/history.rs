@@ -46,7 +46,7 @@ pub struct HistoryItem {
     pub change: Option<ChangeBody>,
     /// With `relabelled`: the label that was renamed or removed.
     pub label: Option<MovedBody>,
-    /// Values that this edit replaced without its author having seen them.
+    /// Values that its author had not seen. This edit replaced those that were set earlier.
     pub unseen: Vec<WrittenBody>,
 }
 
@@ -55,7 +55,7 @@ pub struct HistoryItem {
 pub struct ConflictBody {
     /// The field's name, as in a change.
     pub field: String,
-    /// The current value, which is the later one in chain order.
+    /// The current value, which is the later one.
     pub kept: WrittenBody,
     /// The replaced values, oldest first.
     pub replaced: Vec<WrittenBody>,

@@ -51,6 +51,9 @@ pub struct InvitationMade {
     pub role: String,
     /// When it expires.
     pub expires_at: String,
+    /// Whether this device had no network, so that the invitation works only on this machine.
+    #[serde(default)]
+    pub no_network: bool,
 }
 
 /// An invitation that this device created, without its secret.
@@ -104,6 +107,10 @@ pub struct DeviceChange {
     /// many days, 90 by default) or `on-demand`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub placement: Option<String>,
+    /// Where the responding device looks for it first: an IP address or a DNS name, with a port unless that is 8788.
+    /// An empty text removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
 }
 
 /// A device's role.
@@ -185,8 +192,9 @@ impl From<RoleBody> for Role {
 }
 
 impl InvitationMade {
-    pub(crate) fn new(invitation: &Invitation, qr: String) -> Self {
+    pub(crate) fn new(invitation: &Invitation, qr: String, no_network: bool) -> Self {
         Self {
+            no_network,
             id: invitation.id().to_string(),
             invitation: invitation.to_string(),
             qr,

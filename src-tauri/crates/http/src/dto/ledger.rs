@@ -13,6 +13,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::safety::SafetyBody;
 use super::tasks::BucketBody;
+use super::transfers::{BehindBody, TransfersBody};
 use super::{State, moment};
 
 /// This device's view of the household's chain.
@@ -76,6 +77,12 @@ pub struct LedgerStatus {
     /// Settings in `library.toml` that this version does not know and ignores.
     #[serde(default)]
     pub unknown_settings: Vec<String>,
+    /// The copying of photos to and from this device.
+    #[serde(default)]
+    pub transfers: TransfersBody,
+    /// Where other machines reach this device.
+    #[serde(default)]
+    pub addresses: Vec<String>,
     /// All members, including this device.
     pub members: Vec<MemberBody>,
 }
@@ -187,6 +194,10 @@ pub struct MemberBody {
     /// version on all devices.
     #[serde(default)]
     pub outdated: bool,
+    /// Why it does not have everything, unless `trouble` or `disk_full` explains that.
+    pub behind: Option<BehindBody>,
+    /// The address that a person has entered for it on the responding device.
+    pub address: Option<String>,
 }
 
 /// What to prove.
@@ -413,6 +424,8 @@ impl LedgerStatus {
             newer_edits: status.features.newer_edits,
             needs_update: status.features.need_update(),
             unknown_settings: status.unknown_settings.clone(),
+            transfers: status.transfers.into(),
+            addresses: status.addresses.iter().map(ToString::to_string).collect(),
             members: status.devices.iter().map(MemberBody::new).collect(),
         }
     }
@@ -445,6 +458,8 @@ impl MemberBody {
             clock_ahead_seconds: member.clock_ahead_ms.map(|ms| ms / 1000),
             clock_wrong: device.clock_wrong,
             outdated: device.outdated,
+            behind: device.behind.map(Into::into),
+            address: device.address.clone(),
         }
     }
 }

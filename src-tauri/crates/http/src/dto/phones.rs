@@ -13,6 +13,10 @@ pub struct Phones {
     pub allowed: bool,
     /// Why this device cannot listen for them.
     pub trouble: Option<String>,
+    /// Whether the household's certificate was made under a wrong clock, so that phones which refuse it must install it
+    /// again.
+    #[serde(default)]
+    pub certificate_outdated: bool,
     /// Where they reach the household.
     pub addresses: Vec<PhoneAddress>,
     /// By name.

@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use axum::{Extension, Json};
 use kinfolio_library::catalog::{Setting, SettingConflict};
 use kinfolio_library::edit::CommitState;
-use kinfolio_library::household::{self, SettingsChange};
+use kinfolio_library::household::{self, SettingsChange, network};
 use kinfolio_library::node::{Admission, DeviceId, InvitationId, Role};
 use kinfolio_library::{HouseholdError, Library, LibraryError, backup};
 use qrcode::render::svg;
@@ -22,6 +22,7 @@ use crate::dto::household::{
 };
 use crate::dto::ledger::MemberBody;
 use crate::dto::safety::{LateChangesAnswer, RemoveQuery};
+use crate::dto::transfers::{TransfersBody, TransfersChange};
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
 
@@ -134,7 +135,7 @@ pub(crate) async fn change_settings(
     Ok(Json(settled.unwrap_or(CommitState::Committed).into()))
 }
 
-/// Changes a device's name, its role, or which originals it keeps
+/// Changes a device's name, role or address, or which originals it keeps
 #[utoipa::path(
     patch,
     path = "/api/v1/devices/{id}",
@@ -148,6 +149,10 @@ pub(crate) async fn change_device(
     extract::Json(body): extract::Json<DeviceChange>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
     let mut settled = None;
+    if let Some(address) = body.address {
+        network::set_address(&library, device, &address).await?;
+        settled = Some(CommitState::Committed);
+    }
     if let Some(name) = body.name {
         settled = Some(household::rename(&library, device, &name).await?);
     }
@@ -168,6 +173,18 @@ pub(crate) async fn change_device(
             Err(Problem::unprocessable("empty_change", detail))
         }
     }
+}
+
+/// Pauses or limits the copying of photos on this device
+///
+/// `GET /api/v1/ledger` has the current values under `transfers`.
+#[utoipa::path(patch, path = "/api/v1/transfers", tag = "household", responses((status = 200, body = TransfersBody)))]
+pub(crate) async fn change_transfers(
+    State(library): State<Library>,
+    extract::Json(body): extract::Json<TransfersChange>,
+) -> Result<Json<TransfersBody>, Problem> {
+    network::limit_transfers(&library, body.paused, body.upload_limit).await?;
+    Ok(Json(network::transfers(&library).into()))
 }
 
 /// Removes a device permanently
@@ -293,6 +310,11 @@ pub(crate) async fn invite(
     let made = InvitationMade::new(
         &invitation,
         qr(&invitation.to_string().to_ascii_uppercase())?,
+        library
+            .node()
+            .network_addresses()
+            .unwrap_or_default()
+            .is_empty(),
     );
     Ok((StatusCode::CREATED, Json(made)))
 }

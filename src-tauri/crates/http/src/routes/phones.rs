@@ -55,6 +55,7 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
     };
     Ok(Json(Phones {
         allowed: phones::are_allowed(&library),
+        certificate_outdated: crate::tls::root_has_wrong_dates(&library),
         trouble: phones::listening(&library).and_then(Result::err),
         addresses: addresses(&library),
         phones: phones::list(&library)?.into_iter().map(body).collect(),

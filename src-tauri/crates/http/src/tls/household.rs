@@ -2,18 +2,21 @@
 //!
 //! It has one root certificate, whose key is among its secrets. People install that in their browsers, so it is valid
 //! only for names and addresses of home networks: with its key, nobody can pose as a site on the internet.
+//!
+//! No clock ever replaces the root: its dates are fixed. A root of 088a1b0 has dates from the clock. While those do not
+//! fit, it is handed out with fixed dates and the same key, so that both forms stay trusted.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
 use std::str::FromStr;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use ipnet::IpNet;
 use jiff::tz::Offset;
 use jiff::{SignedDuration, Timestamp};
-use kinfolio_library::{Library, LibraryError, secrets};
+use kinfolio_common::now_ms;
+use kinfolio_library::{Library, LibraryError, secrets, wrong_clock};
 use parking_lot::Mutex;
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, DistinguishedName, DnType,
@@ -48,10 +51,11 @@ const NETWORKS: [&str; 7] = [
     "fc00::/7",
 ];
 
-const ROOT_DAYS: i64 = 20 * 365;
+const ROOT_YEARS: (i32, i32) = (2020, 2120);
+/// For how long 088a1b0 made a root valid.
+const DATED_ROOT_DAYS: i64 = 20 * 365;
 const DEVICE_DAYS: i64 = 90;
-/// A device's certificate is issued again after this time.
-const REISSUE_AFTER: Duration = Duration::from_secs(24 * 60 * 60);
+const DAY_MS: i64 = 86_400_000;
 /// Certificates that are kept for further connections.
 const KEPT_MAX: usize = 64;
 
@@ -99,12 +103,37 @@ struct Root {
     name: String,
     certificate: String,
     key: String,
+    #[serde(default)]
+    has_fixed_dates: bool,
+    #[serde(skip)]
+    written_ms: i64,
 }
 
 impl Root {
     fn oldest(library: &Library) -> Option<Self> {
         let all = secrets::all(library.access(), SECRETS).into_values();
-        serde_json::from_str(&all.min_by_key(|secret| secret.written_ms)?.value).ok()
+        let roots = all.filter_map(|secret| {
+            Some(Self {
+                written_ms: secret.written_ms,
+                ..serde_json::from_str(&secret.value).ok()?
+            })
+        });
+        // A device whose clock has jumped back must not take the place of the oldest.
+        roots.min_by_key(|root| {
+            (
+                root.has_fixed_dates && wrong_clock::is_impossible(root.written_ms),
+                root.written_ms,
+            )
+        })
+    }
+
+    fn has_wrong_dates(&self) -> bool {
+        let days = now_ms() / DAY_MS - self.written_ms / DAY_MS;
+        !self.has_fixed_dates && !(-1..DATED_ROOT_DAYS).contains(&days)
+    }
+
+    fn key(&self) -> Result<KeyPair, rcgen::Error> {
+        KeyPair::try_from(BASE64_STANDARD.decode(&self.key).unwrap_or_default())
     }
 
     async fn get(library: &Library) -> Result<Self, TlsError> {
@@ -115,7 +144,9 @@ impl Root {
         let id = hex::encode(kinfolio_common::random::<4>());
         let (name, key) = (format!("Kinfolio household {id}"), KeyPair::generate()?);
         let root = Self {
-            certificate: BASE64_STANDARD.encode(root_params(&name).self_signed(&key)?.der()),
+            certificate: sign_root(&name, &key)?,
+            has_fixed_dates: true,
+            written_ms: now_ms(),
             key: BASE64_STANDARD.encode(key.serialize_der()),
             name,
         };
@@ -129,19 +160,27 @@ impl Root {
     }
 
     fn issue(&self, names: &[LocalName]) -> Result<Arc<ServerConfig>, TlsError> {
-        let root_key = KeyPair::try_from(BASE64_STANDARD.decode(&self.key).unwrap_or_default())?;
         let names: Vec<String> = names.iter().map(|name| name.0.clone()).collect();
-        let mut params = named(
-            CertificateParams::new(names)?,
-            "Kinfolio device",
-            DEVICE_DAYS,
-        );
+        let mut params = named(CertificateParams::new(names)?, "Kinfolio device");
+        let after = |days: i64| {
+            let then = Timestamp::now().saturating_add(SignedDuration::from_hours(days * 24));
+            let day = Offset::UTC
+                .to_datetime(then.unwrap_or(Timestamp::MAX))
+                .date();
+            rcgen::date_time_ymd(
+                day.year().into(),
+                day.month().unsigned_abs(),
+                day.day().unsigned_abs(),
+            )
+        };
+        // It is valid from yesterday, because clocks differ.
+        (params.not_before, params.not_after) = (after(-1), after(DEVICE_DAYS));
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
         params.use_authority_key_identifier_extension = true;
         let key = KeyPair::generate()?;
         let certificate =
-            params.signed_by(&key, &Issuer::new(root_params(&self.name), root_key))?;
+            params.signed_by(&key, &Issuer::new(root_params(&self.name), self.key()?))?;
         super::config(
             vec![certificate.into()],
             PrivatePkcs8KeyDer::from(key.serialize_der()).into(),
@@ -153,7 +192,9 @@ fn root_params(name: &str) -> CertificateParams {
     let domains = DOMAINS.map(|domain| GeneralSubtree::DnsName(domain.to_owned()));
     let networks = networks()
         .map(|network| CidrSubnet::from_addr_prefix(network.addr(), network.prefix_len()));
-    let mut params = named(CertificateParams::default(), name, ROOT_DAYS);
+    let mut params = named(CertificateParams::default(), name);
+    params.not_before = rcgen::date_time_ymd(ROOT_YEARS.0, 1, 1);
+    params.not_after = rcgen::date_time_ymd(ROOT_YEARS.1, 1, 1);
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
     params.name_constraints = Some(NameConstraints {
@@ -166,20 +207,20 @@ fn root_params(name: &str) -> CertificateParams {
     params
 }
 
-/// Valid from yesterday, because clocks differ.
-fn named(mut params: CertificateParams, name: &str, days: i64) -> CertificateParams {
-    let after = |days: i64| {
-        let then = Timestamp::now().saturating_add(SignedDuration::from_hours(days * 24));
-        let day = Offset::UTC
-            .to_datetime(then.unwrap_or(Timestamp::MAX))
-            .date();
-        rcgen::date_time_ymd(
-            day.year().into(),
-            day.month().unsigned_abs(),
-            day.day().unsigned_abs(),
-        )
-    };
-    (params.not_before, params.not_after) = (after(-1), after(days));
+/// A root certificate as DER in base64.
+fn sign_root(name: &str, key: &KeyPair) -> Result<String, rcgen::Error> {
+    let mut params = root_params(name);
+    // Firefox refuses two certificates with one issuer and number.
+    params.serial_number = Some(u64::from_be_bytes(kinfolio_common::random()).into());
+    Ok(BASE64_STANDARD.encode(params.self_signed(key)?.der()))
+}
+
+/// Whether the root that phones may have installed is not valid by this device's clock.
+pub(crate) fn root_has_wrong_dates(library: &Library) -> bool {
+    Root::oldest(library).is_some_and(|root| root.has_wrong_dates())
+}
+
+fn named(mut params: CertificateParams, name: &str) -> CertificateParams {
     params.distinguished_name = DistinguishedName::new();
     params.distinguished_name.push(DnType::CommonName, name);
     params
@@ -187,7 +228,11 @@ fn named(mut params: CertificateParams, name: &str, days: i64) -> CertificatePar
 
 /// The household's root certificate in PEM. It is made if there is none yet.
 pub(crate) async fn root_certificate(library: &Library) -> Result<String, TlsError> {
-    let certificate = Root::get(library).await?.certificate;
+    let root = Root::get(library).await?;
+    let certificate = match root.has_wrong_dates() {
+        true => sign_root(&root.name, &root.key()?)?,
+        false => root.certificate,
+    };
     let lines: Vec<_> = certificate
         .as_bytes()
         .chunks(64)
@@ -215,7 +260,8 @@ type Issued = (String, Vec<LocalName>);
 pub(super) struct Issuing {
     library: Library,
     names: Vec<LocalName>,
-    kept: Mutex<HashMap<Issued, (Instant, Arc<ServerConfig>)>>,
+    /// Each with its day. They are issued again on any other day, also if the clock was set.
+    kept: Mutex<HashMap<Issued, (i64, Arc<ServerConfig>)>>,
 }
 
 impl Issuing {
@@ -242,7 +288,8 @@ impl Issuing {
             .chain(self.names.iter().cloned());
         let key = (root.name.clone(), names.collect::<Vec<_>>());
         let mut kept = self.kept.lock();
-        kept.retain(|_, (issued, _)| issued.elapsed() < REISSUE_AFTER);
+        let today = now_ms() / DAY_MS;
+        kept.retain(|_, (day, _)| *day == today);
         if let Some((_, config)) = kept.get(&key) {
             return Ok(Arc::clone(config));
         }
@@ -250,7 +297,7 @@ impl Issuing {
             kept.clear();
         }
         let config = root.issue(&key.1)?;
-        kept.insert(key, (Instant::now(), Arc::clone(&config)));
+        kept.insert(key, (today, Arc::clone(&config)));
         Ok(config)
     }
 }

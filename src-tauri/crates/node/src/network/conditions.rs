@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use kinfolio_chain::DeviceId;
 use kinfolio_common::now_ms;
-use kinfolio_transport::Condition;
+use kinfolio_transport::{Condition, TrafficState};
 
 /// Minimum time between two reports about this device.
 const TELL_EVERY: Duration = Duration::from_secs(1);
@@ -48,6 +48,11 @@ impl Conditions {
     /// Sets the voters that this device has not heard from for so long that they may stop counting.
     pub(super) fn set_missing_voters(&mut self, voters: BTreeSet<DeviceId>) {
         self.own.misses = voters;
+    }
+
+    /// Sets whether copying is paused, and how much is left.
+    pub(super) fn set_traffic(&mut self, state: TrafficState) {
+        (self.own.paused, self.own.bytes_left) = (state.paused, state.bytes_left);
     }
 
     /// When the next report is due, if there is anything to report.

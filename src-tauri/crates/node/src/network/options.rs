@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::{
-    Address, Dialer, Entries, Entry, EntryOptions, FileOptions, Identity, LinkEvent, MemberState,
-    Members, Replies, Server, Token,
+    Address, Dialer, Entries, Entry, EntryOptions, FileConnections, FileOptions, Identity,
+    LinkEvent, MemberState, Members, Replies, Server, Token,
 };
 use parking_lot::RwLock;
 use tokio::sync::mpsc;
@@ -29,7 +29,7 @@ pub struct NetworkOptions {
     pub advertised: Vec<Address>,
     /// Addresses of other devices, in addition to those that they report.
     pub peers: Vec<(DeviceId, Vec<SocketAddr>)>,
-    /// Serves files to the other devices, if set.
+    /// Exchanges files with the other devices, if set.
     pub files: Option<FileOptions>,
     /// The folder outside the library that is used to tell a restart from a folder that was
     /// restored or copied. `None`: nothing is checked or saved.
@@ -56,7 +56,7 @@ pub(super) struct ListenerContext {
     pub(super) identity: Arc<Identity>,
     pub(super) news: mpsc::Sender<LinkEvent>,
     pub(super) entries: Arc<EntryQueue>,
-    pub(super) files: Option<FileOptions>,
+    pub(super) files: Option<Arc<FileConnections>>,
     pub(super) token: Option<Token>,
     pub(super) pairing_listener: Arc<PairingListener>,
 }
@@ -113,7 +113,7 @@ pub(super) struct KnownDevices {
 }
 
 /// Looks up whether a device may connect, at the time of each connection.
-fn admission(known: &Arc<RwLock<KnownDevices>>) -> Members {
+pub(super) fn admission(known: &Arc<RwLock<KnownDevices>>) -> Members {
     let known = Arc::clone(known);
     Arc::new(move |device| {
         let known = known.read();

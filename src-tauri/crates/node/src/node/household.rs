@@ -1,16 +1,18 @@
 //! The members of the household, and how devices join it.
 
+use std::collections::BTreeMap;
 use std::net::TcpListener;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use kinfolio_chain::edit::Change;
-use kinfolio_chain::{InvitationId, Role};
+use kinfolio_chain::{DeviceId, InvitationId, Role};
 use kinfolio_consensus::Micros;
 use kinfolio_transport::{Address, Welcome};
 use tokio::sync::{oneshot, watch};
 
 use super::Node;
+use crate::contacts::usable_by_others;
 use crate::error::{NodeError, SubmitError};
 use crate::event_loop::Request;
 use crate::identity;
@@ -120,6 +122,16 @@ impl Node {
         own.map(|own| own.addresses)
     }
 
+    /// Those of them that other machines can use. It is empty without a network.
+    pub fn network_addresses(&self) -> Option<Vec<Address>> {
+        self.reachable_at().map(usable_by_others)
+    }
+
+    /// Sets the addresses that a person has entered for other devices. They are tried first.
+    pub fn set_entered_addresses(&self, addresses: BTreeMap<DeviceId, Address>) {
+        self.published.entered_addresses.send_replace(addresses);
+    }
+
     /// The data that a new device receives.
     pub(crate) fn welcome(&self) -> Result<Welcome, NodeError> {
         let founding = self.block(0)?.ok_or(NodeError::NoChain)?;
@@ -139,7 +151,7 @@ impl Node {
         let (published, permission) = (Arc::clone(&self.published), Arc::clone(&self.permission));
         let invitations = Arc::downgrade(&self.invitations);
         let first_write = Arc::clone(&self.first_write);
-        let (file_links, entry_token) = (self.file_links.clone(), self.entry_token.clone());
+        let entry_token = self.entry_token.clone();
         move || {
             Some(Self {
                 root: Arc::clone(&root),
@@ -150,7 +162,6 @@ impl Node {
                 words: words.clone(),
                 published: Arc::clone(&published),
                 invitations: Weak::upgrade(&invitations)?,
-                file_links: file_links.clone(),
                 entry_token: entry_token.clone(),
             })
         }

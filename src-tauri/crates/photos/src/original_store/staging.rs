@@ -18,7 +18,7 @@ use crate::original_check::{self, Hash, OriginalFault};
 use kinfolio_metadata::PhotoId;
 
 /// Number of bytes read, hashed and written at a time.
-const CHUNK: usize = 512 * 1024;
+pub(super) const CHUNK: usize = 512 * 1024;
 
 /// A hashed file without its final name in the store. Dropping it deletes the copy.
 #[derive(Debug)]
@@ -31,7 +31,7 @@ pub struct Staged {
     pub modified: Option<SystemTime>,
     /// The content, if the source was small enough to keep in memory. It may be taken once the copy is written.
     pub bytes: Option<Bytes>,
-    copy: Option<NamedTempFile>,
+    pub(super) copy: Option<NamedTempFile>,
 }
 
 /// The state of a stored original.
@@ -272,7 +272,7 @@ fn temporary(store: &OriginalStore) -> Result<NamedTempFile, OriginalError> {
 }
 
 /// Originals are never modified.
-fn make_read_only(copy: &NamedTempFile) -> Result<(), OriginalError> {
+pub(super) fn make_read_only(copy: &NamedTempFile) -> Result<(), OriginalError> {
     kinfolio_common::platform::make_read_only(copy.as_file())
         .map_err(|source| OriginalError::store(copy.path(), source))
 }

@@ -1,14 +1,15 @@
 //! Converts requests for files.
 
 use super::{DecodeError, bytes, id};
-use crate::files::{FileRef, Inspected};
+use crate::files::{FileRef, Inspected, Priority};
 use crate::proto;
 
-pub(crate) fn request(file: FileRef, offset: u64) -> proto::FetchRequest {
+pub(crate) fn request(file: FileRef, offset: u64, priority: Priority) -> proto::FetchRequest {
     proto::FetchRequest {
         kind: file.kind,
         id: bytes(&file.id),
         offset,
+        background: priority == Priority::Background,
     }
 }
 

@@ -8,11 +8,11 @@ use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_chain::DeviceId;
 use tonic::{Code, Status};
 
-use super::{Checkpoint, FileRef, Inspected, OpenedFile};
+use super::{Checkpoint, FileRef, Inspected, OpenedFile, Priority};
 use crate::address::Address;
 use crate::convert::files as convert;
 use crate::dial::{self, DialError};
-use crate::http2::{self, Caller};
+use crate::http2::{self, Caller, Window};
 use crate::proto::CheckpointRequest;
 use crate::proto::files_client::FilesClient;
 use crate::tls::{Alpn, Identity};
@@ -29,6 +29,9 @@ pub enum FetchError {
     /// The device does not have the file.
     #[error("the device does not have the file")]
     NotThere,
+    /// A person has paused copying.
+    #[error("copying is paused")]
+    Paused,
     /// The device refused the request, or the connection broke.
     #[error("the file could not be fetched: {0}")]
     Broken(String),
@@ -37,7 +40,8 @@ pub enum FetchError {
 /// A connection to one device for files. It may transfer several at the same time.
 #[derive(Clone, Debug)]
 pub struct FileClient {
-    calls: FilesClient<Caller>,
+    caller: Caller,
+    priority: Priority,
 }
 
 impl FileClient {
@@ -50,13 +54,35 @@ impl FileClient {
         device: DeviceId,
         addresses: &[Address],
     ) -> Result<Self, FetchError> {
+        let dialled =
+            Self::dial(identity, device, addresses, Priority::Normal, Window::Large).await;
+        dialled.map_err(FetchError::Unreachable)
+    }
+
+    pub(super) async fn dial(
+        identity: &Identity,
+        device: DeviceId,
+        addresses: &[Address],
+        priority: Priority,
+        window: Window,
+    ) -> Result<Self, Vec<DialError>> {
         let tls = identity.client_config(device, Alpn::Files);
-        let tls = tls.map_err(|error| FetchError::Unreachable(vec![error.into()]))?;
-        let reached = http2::dial_any(addresses, &tls).await;
-        let (_, _, caller) = reached.map_err(FetchError::Unreachable)?;
-        let calls = FilesClient::with_origin(caller, http2::origin())
-            .max_decoding_message_size(PIECE_BYTES_MAX);
-        Ok(Self { calls })
+        let tls = tls.map_err(|error| vec![DialError::from(error)])?;
+        let (_, _, caller) = http2::dial_any(addresses, &tls, window).await?;
+        Ok(Self::new(caller, priority))
+    }
+
+    pub(super) fn new(caller: Caller, priority: Priority) -> Self {
+        Self { caller, priority }
+    }
+
+    pub(super) fn is_closed(&self) -> bool {
+        self.caller.is_closed()
+    }
+
+    fn calls(&self) -> FilesClient<Caller> {
+        FilesClient::with_origin(self.caller.clone(), http2::origin())
+            .max_decoding_message_size(PIECE_BYTES_MAX)
     }
 
     /// Requests all rows of the device's catalogue.
@@ -64,7 +90,7 @@ impl FileClient {
     /// # Errors
     /// [`FetchError`]. Reading the pieces may still fail.
     pub async fn checkpoint(&self) -> Result<Checkpoint, FetchError> {
-        let answered = self.calls.clone().checkpoint(CheckpointRequest {}).await;
+        let answered = self.calls().checkpoint(CheckpointRequest {}).await;
         let replies = answered.map_err(|status| failed(&status))?.into_inner();
         let pieces = replies.map_ok(|reply| reply.data);
         let pieces = pieces.map_err(|status| io::Error::other(status.message().to_owned()));
@@ -80,7 +106,7 @@ impl FileClient {
         &self,
         ids: &[[u8; 32]],
     ) -> Result<BoxStream<'static, Result<Inspected, FetchError>>, FetchError> {
-        let answered = self.calls.clone().inspect(convert::inspect(ids)).await;
+        let answered = self.calls().inspect(convert::inspect(ids)).await;
         let replies = answered.map_err(|status| failed(&status))?.into_inner();
         let answers = replies.map(|reply| {
             let reply = reply.map_err(|status| failed(&status))?;
@@ -94,8 +120,8 @@ impl FileClient {
     /// # Errors
     /// [`FetchError`]. Reading the pieces may still fail.
     pub async fn fetch(&self, file: FileRef, offset: u64) -> Result<OpenedFile, FetchError> {
-        let request = convert::request(file, offset);
-        let answered = self.calls.clone().fetch(request).await;
+        let request = convert::request(file, offset, self.priority);
+        let answered = self.calls().fetch(request).await;
         let mut replies = answered.map_err(|status| failed(&status))?.into_inner();
         let first = replies.message().await.map_err(|status| failed(&status))?;
         let first = first.ok_or_else(|| FetchError::Broken("it has no beginning".to_owned()))?;
@@ -113,6 +139,7 @@ impl FileClient {
 fn failed(status: &Status) -> FetchError {
     match status.code() {
         Code::NotFound => FetchError::NotThere,
+        Code::FailedPrecondition => FetchError::Paused,
         _ => FetchError::Broken(status.message().to_owned()),
     }
 }

@@ -51,7 +51,7 @@ pub async fn join(
         .client_config(inviter, Alpn::Links)
         .map_err(DialError::from);
     let tls = tls.map_err(|error| JoinError::Unreachable(vec![error]))?;
-    let reached = http2::dial_any(addresses, &tls).await;
+    let reached = http2::dial_any(addresses, &tls, http2::Window::Large).await;
     let (_, _, caller) = reached.map_err(JoinError::Unreachable)?;
     let mut client = PairingClient::with_origin(caller, http2::origin())
         .max_decoding_message_size(REPLY_BYTES_MAX);

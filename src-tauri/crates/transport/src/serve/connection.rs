@@ -21,12 +21,10 @@ use tonic::{Code, Status};
 
 use super::{MemberState, PeerService, Server};
 use crate::entry::service::{self as entry, EntryService};
-use crate::files::FileOptions;
-use crate::files::service::{self as files, FilesService};
+use crate::files::service as files;
 use crate::http2::{self, HANDSHAKE_TIME_MAX};
 use crate::link::{FRAME_READ_BYTES_MAX, GOODBYE_TIME_MAX, REMOVED, RejectReason};
 use crate::pairing::service::{self as pairing, PairingService};
-use crate::proto::files_server::FilesServer;
 use crate::proto::ledger_server::LedgerServer;
 use crate::proto::pairing_server::PairingServer;
 use crate::proto::peer_server::PeerServer;
@@ -53,18 +51,21 @@ impl AcceptedConnection {
         let Some(hello) = self.in_time(until, hello).await else {
             return;
         };
+        let mut for_files = [Alpn::Files, Alpn::Reverse].into_iter();
+        let purpose = for_files
+            .find(|alpn| alpn.is_meant_by(&hello.client_hello()))
+            .unwrap_or(Alpn::Links);
         match &self.server.files {
-            Some(options) if Alpn::Files.is_meant_by(&hello.client_hello()) => {
-                let options = options.clone();
+            Some(files) if purpose != Alpn::Links => {
                 let StartHandshake { accepted, io, .. } = hello;
                 let moved = io.into_std();
                 let connections = self.connections.clone();
-                let runtime = options.runtime.clone();
+                let runtime = files.options.runtime.clone();
                 let going_on = async move {
                     match moved.and_then(TcpStream::from_std) {
                         Ok(io) => {
                             let hello = StartHandshake::from_parts(accepted, io);
-                            self.shake_hands(hello, until, Some(options)).await;
+                            self.shake_hands(hello, until, purpose).await;
                         }
                         Err(error) => {
                             tracing::warn!(%error, "a connection for files cannot be served");
@@ -73,7 +74,7 @@ impl AcceptedConnection {
                 };
                 connections.spawn_on(going_on, &runtime);
             }
-            _ => self.shake_hands(hello, until, None).await,
+            _ => self.shake_hands(hello, until, purpose).await,
         }
     }
 
@@ -94,12 +95,7 @@ impl AcceptedConnection {
         None
     }
 
-    async fn shake_hands(
-        self,
-        hello: StartHandshake<TcpStream>,
-        until: Instant,
-        files: Option<FileOptions>,
-    ) {
+    async fn shake_hands(self, hello: StartHandshake<TcpStream>, until: Instant, purpose: Alpn) {
         let handshake = hello.into_stream(self.tls.clone());
         let Some(stream) = self.in_time(until, handshake).await else {
             return;
@@ -110,16 +106,25 @@ impl AcceptedConnection {
             addr: self.addr,
             known: Arc::default(),
         };
-        let routes = match files {
-            Some(options) => file_routes(options, &caller),
-            None => self.routes(&caller),
+        let routes = match (&self.server.files, purpose) {
+            (Some(connections), Alpn::Files) => {
+                let caller = caller.clone();
+                files::routes(connections, move || caller.member().map(drop))
+            }
+            (Some(connections), Alpn::Reverse) => {
+                if let Ok(device) = caller.member() {
+                    connections.accept_reverse(device, (stream.into(), self.addr));
+                }
+                return;
+            }
+            _ => self.routes(&caller),
         };
         self.serve_calls(stream, routes, &caller).await;
     }
 
     /// Serves the calls of one connection until it ends, or the peer has not authenticated in time.
     async fn serve_calls(&self, stream: TlsStream<TcpStream>, routes: Routes, caller: &Caller) {
-        let serving = http2::serve(stream, routes);
+        let serving = http2::serve(stream.into(), routes);
         tokio::pin!(serving);
         let ended = tokio::select! {
             ended = &mut serving => ended,
@@ -167,15 +172,6 @@ impl AcceptedConnection {
         }
         routes.prepare()
     }
-}
-
-fn file_routes(options: FileOptions, caller: &Caller) -> Routes {
-    let files = FilesService {
-        options,
-        caller: caller.clone(),
-    };
-    let files = FilesServer::new(files).max_decoding_message_size(files::REQUEST_BYTES_MAX);
-    Routes::new(files).prepare()
 }
 
 /// The key that was authenticated by the handshake.

@@ -2,7 +2,6 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::Duration;
 
 use bytes::Bytes;
 use tokio::net::{TcpListener, TcpStream};
@@ -155,19 +154,30 @@ async fn a_few_unreadable_messages_pass_and_many_end_the_link() {
     let good = PeerMessage::Fetch { from: 1, limit: 2 };
     let mut messages = vec![Bytes::from_static(b"\xffgarbage"); UNREADABLE_MAX as usize];
     messages.push(good.encode().unwrap().into_bytes());
-    send.send(Frame { messages }).await.unwrap();
+    send.send(Frame {
+        messages,
+        ..Frame::default()
+    })
+    .await
+    .unwrap();
     for _ in 0..UNREADABLE_MAX {
         unreadable(&mut a.events).await;
     }
     assert_eq!(received(&mut a.events).await, good);
     let messages = vec![Bytes::from_static(b"\xffgarbage")];
-    send.send(Frame { messages }).await.unwrap();
+    send.send(Frame {
+        messages,
+        ..Frame::default()
+    })
+    .await
+    .unwrap();
     unreadable(&mut a.events).await;
     let why = down(&mut a.events).await;
     assert!(
         matches!(why, DownReason::Unreadable { count, .. } if count == UNREADABLE_MAX + 1),
         "{why:?}"
     );
+    assert_eq!(replies.message().await.unwrap().unwrap().next, 1);
     let last = replies.message().await.unwrap_err();
     assert_eq!(last.code(), Code::Aborted);
     assert!(last.message().contains("could not be read"), "{last:?}");
@@ -178,7 +188,7 @@ async fn a_peer_that_does_not_keep_up_loses_its_link() {
     let mut a = Listening::new(1, &[1, 2], 1, None).await;
     let (_dialer, mut b) = dial(2, 1, a.addr);
     let (_to_b, to_a) = (up(&mut a.events).await, up(&mut b).await);
-    let large = PeerMessage::Edits(vec![batch(&[&vec![0; 1 << 20]])])
+    let large = PeerMessage::Edits(vec![batch(&[&vec![0; 15 << 10]])])
         .encode()
         .unwrap();
     let mut sent = 0;
@@ -187,11 +197,11 @@ async fn a_peer_that_does_not_keep_up_loses_its_link() {
             Ok(()) => sent += 1,
             Err(error) => break error,
         }
-        assert!(sent < 200, "the outbox grows without an end");
-        tokio::time::sleep(Duration::from_millis(1)).await;
+        assert!(sent < 20_000, "the outbox grows without an end");
+        tokio::task::yield_now().await;
     };
     assert!(matches!(refused, SendError::Full { .. }), "{refused:?}");
-    assert!(sent >= 62, "the outbox was full after {sent} MiB");
+    assert!(sent >= 4000, "the outbox was full after {sent} messages");
     let why = down(&mut b).await;
     assert!(matches!(why, DownReason::OutboxFull { .. }), "{why:?}");
 }

@@ -199,7 +199,8 @@ fn messages(unread: &mut BytesMut) -> Vec<PeerMessage> {
         }
         unread.advance(5);
         let mut frame = unread.split_to(len).freeze();
-        while frame.has_remaining() {
+        // Field 3 confirms messages, in a frame of its own.
+        while frame.has_remaining() && frame[0] != 0x18 {
             assert_eq!(frame.get_u8(), 0x0a, "the field of a message");
             let (mut len, mut shift) = (0, 0);
             loop {

@@ -1,0 +1,93 @@
+//! `kinfolio transfers`: shows, pauses or limits the copying of photos.
+
+use clap::Args;
+use kinfolio_http::dto::ledger::LedgerStatus;
+use kinfolio_http::dto::transfers::{TransfersBody, TransfersChange};
+
+use crate::api::Api;
+use crate::failure::Result;
+use crate::output::{Output, grouped, push_line};
+
+const BYTES_PER_MEGABIT: f64 = 125_000.0;
+
+#[derive(Debug, Args)]
+pub(crate) struct TransfersArgs {
+    /// Stop copying between devices and to a cloud. Changes, and photos that people open, still travel
+    #[arg(long)]
+    pause: bool,
+    /// Continue after a pause
+    #[arg(long, conflicts_with = "pause")]
+    resume: bool,
+    /// Limit all uploads together, in Mbit/s, or `none`
+    #[arg(long, value_name = "MBIT", value_parser = limit)]
+    upload_limit: Option<u64>,
+}
+
+fn limit(text: &str) -> std::result::Result<u64, &'static str> {
+    match text.parse::<f64>() {
+        Ok(megabits) if (0.1..=1e6).contains(&megabits) => {
+            Ok((megabits * BYTES_PER_MEGABIT) as u64)
+        }
+        _ if text == "none" => Ok(0),
+        _ => Err("give a number of Mbit/s from 0.1 to 1000000, or none"),
+    }
+}
+
+pub(crate) async fn run(api: &Api, args: &TransfersArgs, output: &Output) -> Result<()> {
+    let paused = (args.pause || args.resume).then_some(args.pause);
+    let transfers = match (paused, args.upload_limit) {
+        (None, None) => api.get::<LedgerStatus>("/api/v1/ledger").await?.transfers,
+        (paused, upload_limit) => {
+            api.patch(
+                "/api/v1/transfers",
+                &TransfersChange {
+                    paused,
+                    upload_limit,
+                },
+            )
+            .await?
+        }
+    };
+    output.print(&transfers, |transfers| match describe(transfers) {
+        text if text.is_empty() => {
+            "Nothing is being copied, and there is no pause or limit.\n".to_owned()
+        }
+        text => text,
+    })
+}
+
+/// The lines about transfers, if there is anything to say.
+pub(super) fn describe(transfers: &TransfersBody) -> String {
+    let megabits = |bytes: u64| format!("{:.1} Mbit/s", bytes as f64 / BYTES_PER_MEGABIT);
+    let mut text = String::new();
+    if transfers.paused {
+        text.push_str("paused     no photos are copied between devices or to a cloud: kinfolio transfers --resume\n");
+    }
+    if transfers.upload_limit > 0 {
+        push_line!(
+            text,
+            "limit      {} for uploads",
+            megabits(transfers.upload_limit)
+        );
+    }
+    for (way, flow) in [
+        ("sending", &transfers.sending),
+        ("receiving", &transfers.receiving),
+    ] {
+        let Some(flow) = flow else { continue };
+        let pace = match flow.seconds_left {
+            Some(seconds) => format!(
+                "about {} min at {}",
+                grouped(seconds.div_ceil(60)),
+                megabits(flow.bytes_per_second)
+            ),
+            None => "waiting".to_owned(),
+        };
+        push_line!(
+            text,
+            "{way:11}{} MB left, {pace}",
+            grouped(flow.bytes_left.div_ceil(1_000_000))
+        );
+    }
+    text
+}

@@ -1,0 +1,71 @@
+//! Announces this device and finds others by multicast DNS.
+
+use std::net::{IpAddr, SocketAddr};
+
+use kinfolio_chain::DeviceId;
+use kinfolio_transport::Contact;
+use mdns_sd::{Receiver, ResolvedService, ServiceDaemon, ServiceEvent, ServiceInfo};
+
+/// The mDNS service type (RFC 6763).
+const SERVICE: &str = "_kinfolio._tcp.local.";
+
+/// Announces this device and listens for others until it is dropped.
+pub(super) struct Multicast {
+    daemon: ServiceDaemon,
+    found: Receiver<ServiceEvent>,
+}
+
+impl Multicast {
+    /// Announces that `device` listens at `local`.
+    pub(super) fn announce(device: DeviceId, local: SocketAddr) -> Result<Self, mdns_sd::Error> {
+        let daemon = ServiceDaemon::new()?;
+        let (name, ip, port) = (device.to_string(), local.ip(), local.port());
+        let host = format!("kinfolio-{}.local.", &name[..8]);
+        let all = ip.is_unspecified();
+        let ips = if all { Vec::new() } else { vec![ip] };
+        let no_properties: &[(&str, &str)] = &[];
+        let mut info = ServiceInfo::new(SERVICE, &name, &host, &ips[..], port, no_properties)?;
+        if all {
+            // The daemon follows changes of the machine's addresses and announces the new ones.
+            info = info.enable_addr_auto();
+        }
+        daemon.register(info)?;
+        let found = daemon.browse(SERVICE)?;
+        Ok(Self { daemon, found })
+    }
+
+    /// The next device that is found. Never returns once the daemon has ended.
+    pub(super) async fn next(&self) -> Contact {
+        while let Ok(event) = self.found.recv_async().await {
+            if let ServiceEvent::ServiceResolved(service) = event
+                && let Some(contact) = contact(&service)
+            {
+                return contact;
+            }
+        }
+        std::future::pending().await
+    }
+}
+
+impl Drop for Multicast {
+    fn drop(&mut self) {
+        // The goodbye is sent without waiting for the result.
+        let _ = self.daemon.shutdown();
+    }
+}
+
+/// Parses an announcement. `None` if it is not one of ours.
+fn contact(service: &ResolvedService) -> Option<Contact> {
+    let name = service.fullname.strip_suffix(SERVICE)?.strip_suffix('.')?;
+    let device = name.parse().ok()?;
+    let addresses = service.addresses.iter().map(mdns_sd::ScopedIp::to_ip_addr);
+    // A link-local address is useless without its zone.
+    let fits = |ip: &IpAddr| !matches!(ip, IpAddr::V6(v6) if v6.is_unicast_link_local());
+    let mut addresses: Vec<_> = addresses
+        .filter(fits)
+        .map(|ip| SocketAddr::new(ip, service.port))
+        .collect();
+    addresses.sort_by_key(|address| (address.ip().is_loopback(), address.is_ipv6()));
+    let addresses = addresses.into_iter().map(Into::into).collect();
+    Some(Contact { device, addresses })
+}

@@ -1,0 +1,194 @@
+//! Firewalls, slow networks and wrong clocks, with real devices on loopback.
+
+use std::fs;
+use std::path::PathBuf;
+
+use harness::library::{Household, Node, eventually, flip, ran};
+use serde_json::{Value, json};
+
+use crate::access::tls::curl;
+
+/// Imports a file of this size, and returns its id.
+fn add(home: &Household, bytes: usize) -> String {
+    let file = home.folder("file.bin");
+    fs::write(
+        &file,
+        (0..bytes).map(|n| (n % 251) as u8).collect::<Vec<_>>(),
+    )
+    .unwrap();
+    home.json(["import", file.to_str().unwrap()])["ids"][0]
+        .as_str()
+        .unwrap()
+        .to_owned()
+}
+
+fn until_holds(home: &Household, id: &str) {
+    eventually("the original arrives", || {
+        home.blob(id).exists().then_some(())
+    });
+}
+
+fn until_says(home: &Household, text: &str) {
+    eventually(text, || {
+        home.run(["status"]).stdout.contains(text).then_some(())
+    });
+}
+
+fn partial(home: &Household, id: &str) -> PathBuf {
+    home.root().join("blobs/staging").join(id)
+}
+
+#[test]
+fn originals_repairs_and_secrets_leave_a_device_behind_a_firewall() {
+    let [(desktop, node), (laptop, open)] = Household::two();
+    open.terminate();
+    let closed = laptop.serve_behind_firewall();
+    let (there, back) = (add(&desktop, 1000), add(&laptop, 2000));
+    until_holds(&laptop, &there);
+    until_holds(&desktop, &back);
+    flip(&desktop.blob(&back));
+    let repaired = node
+        .client()
+        .get(&format!("/api/v1/photos/{back}/original"))
+        .is(200);
+    assert_eq!(repaired.body, fs::read(laptop.blob(&back)).unwrap());
+    assert_eq!(closed.client().get("/kinfolio-ca.crt").status, 200);
+    eventually("the secret arrives", || {
+        fs::read_to_string(desktop.root().join("secrets.json"))
+            .ok()?
+            .find("root-certificate")
+    });
+}
+
+#[test]
+fn devices_that_cannot_find_each_other_say_so_and_meet_at_an_entered_address() {
+    let [(desktop, one), (laptop, other)] = Household::two();
+    one.terminate();
+    other.terminate();
+    let address = harness::tools::free_address();
+    let _desktop = desktop.serve_at(&address);
+    let advertised = [("KINFOLIO_ADVERTISE".to_owned(), "localhost:1".to_owned())];
+    let _laptop = laptop.serve_unfound(advertised);
+    until_says(
+        &laptop,
+        "allow Kinfolio in the firewall of one of them, or enter its address",
+    );
+    until_says(&desktop, "this PC is not in a network");
+    assert!(desktop.run(["invite"]).stderr.contains("not in a network"));
+    assert_eq!(laptop.json(["invite"])["no_network"], false);
+    for wrong in ["1.2.3", "0.0.0.0", "localhost:0", "http://localhost"] {
+        assert!(
+            laptop
+                .run(["devices", "address", "Here", wrong])
+                .stderr
+                .contains("write it like"),
+            "{wrong}"
+        );
+    }
+    laptop
+        .run(["devices", "address", "Here", &address])
+        .succeeded();
+    until_holds(&desktop, &add(&laptop, 1000));
+}
+
+#[test]
+fn a_paused_download_continues_after_a_restart_even_if_its_bytes_are_wrong() {
+    for is_damaged in [false, true] {
+        let [(desktop, _node), (laptop, node)] = Household::two();
+        desktop
+            .run(["transfers", "--upload-limit", "0.5"])
+            .succeeded();
+        let id = add(&desktop, 12_000_000);
+        until_says(&laptop, "Mbit/s");
+        eventually("the sender knows the time left", || {
+            desktop.json(["transfers"])["sending"]["seconds_left"].as_u64()
+        });
+        laptop.run(["transfers", "--pause"]).succeeded();
+        until_says(&desktop, "Laptop is paused");
+        eventually("the part is kept", || {
+            partial(&laptop, &id).exists().then_some(())
+        });
+        node.kill();
+        // The sender's beginning is spoiled, so only a download that continues can succeed.
+        if is_damaged {
+            flip(&partial(&laptop, &id));
+        } else {
+            let mut bytes = fs::read(desktop.blob(&id)).unwrap();
+            bytes[0] ^= 1;
+            fs::remove_file(desktop.blob(&id)).unwrap();
+            fs::write(desktop.blob(&id), bytes).unwrap();
+        }
+        let _node = laptop.serve();
+        assert_eq!(laptop.json(["transfers"])["paused"], true);
+        desktop
+            .run(["transfers", "--upload-limit", "none"])
+            .succeeded();
+        laptop.run(["transfers", "--resume"]).succeeded();
+        until_holds(&laptop, &id);
+        assert!(
+            fs::read(laptop.blob(&id)).unwrap() == fs::read(desktop.folder("file.bin")).unwrap()
+        );
+    }
+}
+
+#[test]
+fn a_pause_holds_back_copies_but_not_edits_or_the_photo_that_someone_opens() {
+    let [(desktop, sender), (laptop, node)] = Household::two();
+    let change = |body: Value| sender.client().send("PATCH", "/api/v1/transfers", &body);
+    change(json!({ "upload_limit": 1 })).is_problem(400, "limit_too_low");
+    assert_eq!(change(json!({ "paused": true })).json()["paused"], true);
+    let (opened, other) = (add(&desktop, 1000), add(&desktop, 2000));
+    laptop.finds("", 2);
+    until_says(&laptop, "gets none from the device that is paused");
+    assert_eq!(
+        node.client()
+            .get(&format!("/api/v1/photos/{opened}/original"))
+            .is(200)
+            .body
+            .len(),
+        1000
+    );
+    assert!(!laptop.blob(&other).exists());
+    change(json!({ "paused": false }));
+    until_holds(&laptop, &other);
+}
+
+#[test]
+fn a_clock_that_jumps_never_replaces_the_root_that_phones_trust() {
+    let home = Household::found();
+    let root = |node: &Node| node.client().get("/kinfolio-ca.crt").is(200).body;
+    let trusts = |node: &Node, root: &[u8]| {
+        fs::write(home.folder("root.crt"), root).unwrap();
+        ran(curl(&home.folder("root.crt")).arg(format!("https://{}/healthz", node.api())))
+            .succeeded();
+    };
+    let Some(node) = home.serve_at_time("@1970-01-02 00:00:00") else {
+        return;
+    };
+    let installed = root(&node);
+    node.terminate();
+    for jump in ["+10y", "-10y"] {
+        assert_eq!(root(&home.serve_at_time(jump).unwrap()), installed);
+    }
+    trusts(&home.serve(), &installed);
+    assert_eq!(home.json(["phones"])["certificate_outdated"], false);
+
+    // Without this mark, it is a root that 088a1b0 made in 1970.
+    let file = home.root().join("secrets.json");
+    fs::write(
+        &file,
+        fs::read_to_string(&file)
+            .unwrap()
+            .replace("has_fixed_dates", "unknown"),
+    )
+    .unwrap();
+    let node = home.serve();
+    assert_ne!(root(&node), installed);
+    trusts(&node, &root(&node));
+    trusts(&node, &installed);
+    assert!(
+        home.run(["phones"])
+            .stdout
+            .contains("install /kinfolio-ca.crt again")
+    );
+}
