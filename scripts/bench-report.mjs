@@ -41,6 +41,8 @@ const FIGURES = {
   "window with 100,000 photos until the first thumbnail, s": report.window && [report.window.script_s, ""],
   "one of three idle devices, % of a core": idle("cpu_percent"),
   "one of three idle devices, wake-ups a second": idle("wakeups_per_s"),
+  "originals at 1 and 10 Mbit/s, × plain TCP": report.network && [Math.min(...report.network.map((one) => one.ratio)), ""],
+  "slowest edit meanwhile, s": report.network && [Math.max(...report.network.map((one) => one.edit_s)), ""],
 };
 
 const documented = readFileSync(documentation, "utf8").split("\n").map((line) => line.split("|").map((cell) => cell.trim()));
