@@ -39,7 +39,7 @@ fn a_person_enters_an_address_and_pauses_a_slow_transfer(kind: Kind) -> Result<(
     click(page, "device-address")?;
     page.type_into(&page.wait(&named("address-input"))?, &address)?;
     session.picture("device-address")?;
-    click(page, "address-save")?;
+    click(page, "address-go")?;
     let _node = laptop.serve_at(&address);
     page.until("the speed", || {
         Ok(said(page, &named("transfers-receiving"))?
