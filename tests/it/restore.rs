@@ -408,9 +408,10 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     for file in ["identity/ledger.reached", "bucket-ledger"] {
         let _ = fs::remove_file(home.root().join(file));
     }
+    // A node would take the missing blocks from the bucket if it came first.
+    import(&home, 3);
     let node = home.serve_with(place.set());
     let client = node.client();
-    import(&home, 3);
     let told = eventually("the alarm is raised", || {
         bucket(&client)["trouble"].as_str().map(str::to_owned)
     });
