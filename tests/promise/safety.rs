@@ -39,6 +39,18 @@ impl World {
                 .iter()
                 .find(|photo| hit["id"] == *photo.id)
                 .expect("a known photo");
+            if !survives(&photo) && self.devices.iter().any(|one| one.drops) {
+                // A device may have dropped its copy since this one answered.
+                until("a dropped copy no longer counts", || {
+                    let now = device
+                        .client()
+                        .get("/api/v1/search?q=is:safe&limit=200")
+                        .json();
+                    (now.to_string().contains(&photo.id) && !survives(&photo))
+                        .then(|| format!("{} calls {} safe", device.name, photo.name()))
+                });
+                continue;
+            }
             assert!(
                 survives(&photo),
                 "{} calls {} safe, which is only in {:?}",

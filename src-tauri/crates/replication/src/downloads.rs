@@ -35,6 +35,9 @@ const MISSING_MAX: usize = 20_000;
 /// not once for each photo.
 const REPORT_AFTER: Duration = Duration::from_secs(3);
 
+/// This many reports in this time do not wait, so that a few photos count as safe as soon as they are.
+const PROMPT_REPORTS: (usize, Duration) = (4, Duration::from_secs(60));
+
 /// While there is no source, a missing file can only arrive through an import. If more than this many are missing, they
 /// are then checked only after [`CUT_OFF_PAUSE`], and not after every edit: a check of all takes seconds.
 const CUT_OFF_MISSING_MAX: usize = 500;
@@ -92,6 +95,8 @@ pub(crate) struct Downloads {
     has_unreported: bool,
     /// When the last round ended.
     quiet_since: Instant,
+    /// When the last reports were made that did not wait.
+    prompt_reports: Vec<Instant>,
     /// When the missing files were last tried, if there was no source then.
     tried_cut_off: Option<Instant>,
 }
@@ -134,6 +139,16 @@ impl Worker<Replication> for Downloads {
             return Ok(Next::Now);
         }
         self.tell(replication, true, None);
+        self.prompt_reports
+            .retain(|at| at.elapsed() < PROMPT_REPORTS.1);
+        if self.has_unreported
+            && self.missing.is_empty()
+            && self.prompt_reports.len() < PROMPT_REPORTS.0
+            && replication.node().status().quorum
+        {
+            self.prompt_reports.push(Instant::now());
+            self.record(replication).await;
+        }
         Ok(match self.has_unreported {
             _ if !self.missing.is_empty() => Next::Retry,
             true => Next::Within(REPORT_AFTER),
@@ -157,6 +172,7 @@ impl Downloads {
             here: 0,
             has_unreported: false,
             quiet_since: Instant::now(),
+            prompt_reports: Vec::new(),
             tried_cut_off: None,
         }
     }
