@@ -103,3 +103,92 @@ fn without_exif(mut rest: &[u8]) -> &[u8] {
     }
     rest
 }
+
+/// A photo, its RAW file and a video of this length, as one camera writes them at the same moment. The last two have
+/// nothing to show.
+#[must_use]
+pub fn with_raw_and_video(prng: &mut Prng, seconds: u32) -> [(&'static str, Vec<u8>); 3] {
+    // 2019-07-12 10:20:30 UTC, in seconds since 1904.
+    const TAKEN: u32 = 1_562_926_830 + 2_082_844_800;
+    let mut photo = small(prng);
+    let noise = photo.split_off(33);
+    chunk(&mut photo, *b"eXIf", &tiff(false));
+    photo.extend(&noise);
+    let atom = |kind: &[u8], content: &[u8]| {
+        [
+            &u32::try_from(content.len() + 8)
+                .expect("a small atom")
+                .to_be_bytes(),
+            kind,
+            content,
+        ]
+        .concat()
+    };
+    let mut header = [0, TAKEN, TAKEN, 1, seconds].map(u32::to_be_bytes).concat();
+    header.resize(100, 0);
+    let video = [
+        atom(b"ftyp", b"isom\0\0\0\0isommp42"),
+        atom(b"moov", &atom(b"mvhd", &header)),
+        atom(b"mdat", &noise),
+    ];
+    [
+        ("png", photo),
+        ("dng", [tiff(true), noise].concat()),
+        ("mp4", video.concat()),
+    ]
+}
+
+/// EXIF with a camera and a capture time.
+fn tiff(is_dng: bool) -> Vec<u8> {
+    // Each entry has a tag, a type, a count, and a value or its offset.
+    let directory = |entries: &[(u16, u16, u32, u32)]| {
+        let mut bytes = vec![u8::try_from(entries.len()).expect("a few entries"), 0];
+        for (tag, kind, count, value) in entries {
+            bytes.extend([tag, kind].map(|short| short.to_le_bytes()).concat());
+            bytes.extend([count, value].map(|long| long.to_le_bytes()).concat());
+        }
+        bytes.resize(46, 0);
+        bytes
+    };
+    let first = [
+        (0x110, 2, 5, 127),
+        (0x8769, 4, 1, 54),
+        (0xc612, 1, 4, 0x401),
+    ];
+    [
+        &b"II*\0\x08\0\0\0"[..],
+        &directory(&first[..2 + usize::from(is_dng)]),
+        &directory(&[(0x9003, 2, 20, 100), (0x9011, 2, 7, 120)]),
+        b"2019:07:12 10:20:30\0+00:00\0Acme\0",
+    ]
+    .concat()
+}
+
+/// An XMP sidecar with one property of the namespaces `xmp` or `exif`.
+#[must_use]
+pub fn sidecar(property: &str, value: &str) -> Vec<u8> {
+    let text = format!(
+        r#"<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+        <rdf:Description xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmlns:exif="http://ns.adobe.com/exif/1.0/"
+        {property}="{value}"/></rdf:RDF></x:xmpmeta>"#
+    );
+    text.into_bytes()
+}
+
+/// A PNG of [`small`] with XMP inside.
+#[must_use]
+pub fn with_xmp(png: &[u8], xmp: &[u8]) -> Vec<u8> {
+    let mut bytes = png[..33].to_vec();
+    chunk(
+        &mut bytes,
+        *b"iTXt",
+        &[b"XML:com.adobe.xmp\0\0\0\0\0", xmp].concat(),
+    );
+    [&bytes, &png[33..]].concat()
+}
+
+/// Writes a file, and the folders above it.
+pub fn put(path: &std::path::Path, bytes: &[u8]) {
+    std::fs::create_dir_all(path.parent().expect("a folder")).expect("a folder");
+    std::fs::write(path, bytes).expect("a file");
+}

@@ -44,7 +44,7 @@ pub struct UiSession {
 enum Running {
     Window {
         _driver: Group,
-        _desktop: Desktop,
+        desktop: Desktop,
     },
     Browser {
         _chromium: Chromium,
@@ -82,6 +82,17 @@ impl UiSession {
         Ok(session)
     }
 
+    /// Drags files onto the window with the mouse.
+    ///
+    /// # Errors
+    /// The drag fails, or this is a browser.
+    pub fn drop_files(&self, files: &[std::path::PathBuf]) -> Result<(), Failure> {
+        let Running::Window { desktop, .. } = &self.running else {
+            return Err(std::io::Error::other("only the window takes paths").into());
+        };
+        desktop.drop_files(files, "(.+ – )?Kinfolio")
+    }
+
     /// Sits down before a device that has no library yet: its window shows the doors.
     ///
     /// # Errors
@@ -99,7 +110,7 @@ impl UiSession {
             kind: Kind::Window,
             running: Running::Window {
                 _driver: driver,
-                _desktop: desktop,
+                desktop,
             },
         })
     }

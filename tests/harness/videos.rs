@@ -44,6 +44,7 @@ fn moves_from(page: &Page, from: f64) -> Result<f64, Failure> {
                 video.requestVideoFrameCallback(see);
             };
             if (video && video !== window.watched) video.requestVideoFrameCallback(see);
+            if (video?.duration < 10) video.loop = true;
             if (video?.paused) void video.play();
             window.watched = video;
             return window.seen",

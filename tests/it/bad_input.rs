@@ -79,7 +79,11 @@ fn bad_files_do_not_stop_the_import_of_a_folder() {
         .collect();
     let number = |name: &str| receipt[name].as_u64().unwrap();
     let sum = number("added") + number("duplicate") + rejected.len() as u64;
-    assert_eq!(number("found"), sum, "{receipt}");
+    assert_eq!(
+        number("found"),
+        sum + receipt["left_out"].as_array().unwrap().len() as u64,
+        "{receipt}"
+    );
     let expected = [
         ("empty.jpg", "empty"),
         ("pipe.jpg", "pipe"),

@@ -305,7 +305,7 @@ fn a_takeout_brings_its_albums_dates_and_places() {
     let done = home.json(["import", root.to_str().unwrap()]);
     assert_eq!(
         (&done["found"], &done["added"], &done["duplicate"]),
-        (&json!(4), &json!(3), &json!(1)),
+        (&json!(10), &json!(3), &json!(1)),
         "{done}"
     );
     assert_eq!(

@@ -7,6 +7,7 @@
 )]
 
 mod access;
+mod accounting;
 mod accounts;
 mod adjustments;
 mod again;
@@ -37,6 +38,7 @@ mod full_disk;
 mod household;
 mod immich;
 mod items;
+mod keeping;
 mod kill;
 mod ledger;
 mod licences;

@@ -9,6 +9,7 @@ use harness::library::{Household, ran};
 use harness::tools::{Server, free_address, project};
 use serde_json::{Value, json};
 
+use crate::accounting::names;
 use crate::adjustments::gradient;
 
 fn script(what: &str, home: &Household) -> (Command, PathBuf) {
@@ -114,9 +115,10 @@ fn a_digikam_import_includes_details_stored_only_in_its_database() {
     let folder = made("digikam", &home);
     let before = contents(&folder);
     let receipt = import(&home, &[folder.join("digikam4.db")], 3);
+    // The second collection has the same path on another disk, and a file with the same name.
     assert_eq!(
-        (&receipt["added"], &receipt["rejected"][0]["path"]),
-        (&json!(2), &json!("/unplugged")),
+        (&receipt["added"], names(&receipt["rejected"])),
+        (&json!(2), vec!["a.jpg", "c.jpg"]),
         "{receipt}"
     );
     expect(
@@ -144,7 +146,9 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
     let home = Household::found();
     let library = made("apple", &home).join("Photos Library.photoslibrary");
     let before = contents(&library.join("database"));
-    let receipt = import(&home, std::slice::from_ref(&library), 3);
+    let receipt = import(&home, &[home.folder("apple")], 3);
+    assert_eq!(names(&receipt["rejected"]), ["IMG_3.JPG", "outside.jpg"]);
+    assert!(names(&receipt["left_out"]).contains(&"shared.jpg"));
     assert_eq!(
         (&receipt["added"], &receipt["rejected"][0]["path"]),
         (&json!(2), &json!("IMG_3.JPG")),
@@ -201,7 +205,15 @@ fn immich_is_copied_once_with_albums_people_and_stacks() {
             ("tag:Archived", "2.jpg"),
         ],
     );
-    let again = import("right").exited(3).json();
+    assert!(
+        import("forgetful")
+            .exited(1)
+            .stderr
+            .contains("2 of the 5 files did not arrive")
+    );
+    let again = import("few permissions").exited(3);
+    assert!(again.stderr.contains("stack.read"));
+    let again = again.json();
     assert_eq!(
         (&again["added"], &again["duplicate"], &again["completed"]),
         (&json!(0), &json!(3), &json!(0))

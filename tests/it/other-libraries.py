@@ -53,11 +53,12 @@ def digikam() -> None:
     write("../Pictures/2019/b.jpg", PHOTOS[1])
     sqlite3.connect("digikam4.db").executescript("""
         CREATE TABLE AlbumRoots (id, identifier, specificPath);
-        INSERT INTO AlbumRoots VALUES (1, 'volumeid:?uuid=1234', '/Pictures'), (2, 'volumeid:?uuid=5678', '/unplugged');
+        INSERT INTO AlbumRoots VALUES (1, 'volumeid:?uuid=1234', '/Pictures'), (2, 'volumeid:?uuid=5678', '/Pictures');
         CREATE TABLE Albums (id, albumRoot, relativePath);
-        INSERT INTO Albums VALUES (1, 1, '/2019'), (2, 2, '/');
+        INSERT INTO Albums VALUES (1, 1, '/2019'), (2, 2, '/2019');
         CREATE TABLE Images (id, album, name);
-        INSERT INTO Images VALUES (1, 1, 'a.jpg'), (2, 1, 'b.jpg'), (3, 2, 'c.jpg'), (4, NULL, 'deleted.jpg');
+        INSERT INTO Images VALUES (1, 1, 'a.jpg'), (2, 1, 'b.jpg'), (3, 2, 'a.jpg'), (4, NULL, 'deleted.jpg'),
+            (5, 2, 'c.jpg');
         CREATE TABLE ImageInformation (imageid, rating, creationDate);
         INSERT INTO ImageInformation VALUES (1, 4, '1999-05-01T10:00:00.000'), (2, -1, NULL);
         CREATE TABLE ImagePositions (imageid, latitudeNumber, longitudeNumber);
@@ -86,7 +87,9 @@ def apple() -> None:
         CREATE TABLE ZASSET (Z_PK, ZDIRECTORY, ZFILENAME, ZFAVORITE, ZTRASHEDSTATE, ZHIDDEN, ZDATECREATED TIMESTAMP,
             ZLATITUDE, ZLONGITUDE);
         INSERT INTO ZASSET VALUES (1, 'A', '{kept}.jpeg', 1, 0, 0, 584838000, -180.0, -180.0),
-            (2, 'B', '{trashed}.jpeg', 0, 1, 0, 0, -180.0, -180.0), (3, 'C', '{remote}.jpeg', 0, 0, 0, 0, NULL, NULL);
+            (2, 'B', '{trashed}.jpeg', 0, 1, 0, 0, -180.0, -180.0), (3, 'C', '{remote}.jpeg', 0, 0, 0, 0, NULL, NULL),
+            (4, '/Volumes/Disk', 'outside.jpg', 0, 0, 0, 0, NULL, NULL),
+            (5, '100/ALBUM', 'shared.jpg', 0, 0, 0, 0, NULL, NULL);
         CREATE TABLE ZADDITIONALASSETATTRIBUTES (Z_PK, ZASSET, ZORIGINALFILENAME, ZTIMEZONEOFFSET, ZTITLE,
             ZASSETDESCRIPTION);
         INSERT INTO ZADDITIONALASSETATTRIBUTES VALUES (11, 1, 'IMG_1.JPG', 10800, 'A title', 21),
@@ -126,6 +129,7 @@ ASSETS = [
 ANSWERS = {
     "server/ping": {"res": "pong"},
     "users/me": {"id": "me"},
+    "assets/statistics": {"total": 4},
     "albums": [{"id": "a", "albumName": "Crete"}],
     "albums?shared=true": [],
     "tags": [{"id": "t", "value": "Places/Crete"}, {"id": "u", "value": "Places"}],
@@ -136,7 +140,9 @@ ANSWERS = {
 class Immich(BaseHTTPRequestHandler):
     def answer(self, body: object) -> None:
         content = body if isinstance(body, bytes) else json.dumps(body).encode()
-        self.send_response(401 if self.headers["x-api-key"] != "right" else 404 if body is None else 200)
+        key = self.headers["x-api-key"]
+        is_forbidden = key == "few permissions" and self.path.endswith("stacks")
+        self.send_response(401 if key == "wrong" else 403 if is_forbidden else 404 if body is None else 200)
         self.send_header("content-length", str(len(content)))
         self.end_headers()
         self.wfile.write(content)
@@ -146,13 +152,17 @@ class Immich(BaseHTTPRequestHandler):
         self.answer({**ANSWERS, **originals}.get(self.path.removeprefix("/api/")))
 
     def do_POST(self) -> None:
-        """Searches, with one asset on each page."""
+        """Searches, with three assets on each page. Those with equal times change places after the first page."""
         asked = json.loads(self.rfile.read(int(self.headers["content-length"])))
-        usual = {"ownerId": "me", "visibility": "timeline"}
+        usual = {"ownerId": "me", "visibility": "timeline", "fileCreatedAt": "2018-01-01T00:00:00.000Z"}
         found = [{**usual, "originalFileName": f"{one['id']}.jpg", **one} for one in ASSETS]
         found = found[:1] if "albumIds" in asked or "tagIds" in asked else found
-        found = [one for one in found if one["visibility"] == asked["visibility"]][asked["page"] - 1 :]
-        self.answer({"assets": {"items": found[:1], "nextPage": str(asked["page"] + 1) if found[1:] else None}})
+        found = [one for one in found if one["visibility"] == asked["visibility"]]
+        found = [one for one in found if str(one["fileCreatedAt"]) <= asked.get("takenBefore", "9")]
+        found = found[1:] if self.headers["x-api-key"] == "forgetful" else found
+        found = found[::-1] if asked["page"] > 1 else found
+        found = sorted(found, key=lambda one: str(one["fileCreatedAt"]), reverse=True)[3 * (asked["page"] - 1) :]
+        self.answer({"assets": {"items": found[:3], "nextPage": str(asked["page"] + 1) if found[3:] else None}})
 
     def log_message(self, *_: object) -> None:
         pass

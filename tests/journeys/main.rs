@@ -6,6 +6,7 @@
 mod access;
 mod alone;
 mod backup;
+mod checking;
 mod clock;
 mod editing;
 mod first_day;

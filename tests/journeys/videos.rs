@@ -97,6 +97,8 @@ fn short_videos_of_photos_play(kind: Kind) -> Result<(), Failure> {
             "libx264",
             "-pix_fmt",
             "yuv420p",
+            "-t",
+            "6",
             "-movflags",
             "use_metadata_tags",
             "-metadata",

@@ -5,7 +5,7 @@
   import Empty from '../design/Empty.svelte';
   import { nearViewport } from '../design/near-viewport';
   import Page from '../design/Page.svelte';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
   import { AlikeState, type Group } from './alike.svelte';
   import AlikeGroup from './AlikeGroup.svelte';
 
@@ -35,7 +35,8 @@
   }
 
   function onKept(index: number, done: Bulk, merged: number) {
-    app.undoable(t('alike.done', { count: merged }), done.state);
+    const names = done.stayed?.map((name) => texts.isolated(name)).join(', ');
+    app.undoable(names ? t('alike.stayed', { names }) : t('alike.done', { count: merged }), done.state);
     void goOn(index);
   }
 

@@ -7,6 +7,7 @@
   import Confirm from '../design/Confirm.svelte';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
+  import FileGroup from '../import/FileGroup.svelte';
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
   import PhoneCode from './PhoneCode.svelte';
@@ -91,6 +92,17 @@
         >
       </Row>
     {/each}
+    {#if known.left_out_count}
+      {@const { left_out: files, left_out_count: count } = known}
+      <Row title={t('phones.inbox')} lead={t('phones.inbox.lead')}
+        >{#snippet below()}<FileGroup
+            title={t('import.left-out', { count })}
+            {files}
+            {count}
+            testid="phones-left-out"
+          />{/snippet}</Row
+      >
+    {/if}
   </Section>
 {/if}
 {#if naming !== null}

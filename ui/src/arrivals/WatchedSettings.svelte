@@ -5,6 +5,7 @@
   import type { WatchedFolder } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t, texts } from '../i18n/i18n';
+  import FileGroup from '../import/FileGroup.svelte';
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
 
@@ -57,6 +58,20 @@
       lead={folder.missing ? '' : details(folder)}
       fault={fault(folder)}
     >
+      {#snippet below()}
+        {@const { rejected = [], left_out, left_out_count: count = 0 } = folder}
+        <FileGroup
+          title={t('check.rejected', { count: rejected.length })}
+          files={rejected}
+          testid="watched-rejected"
+        />
+        <FileGroup
+          title={t('import.left-out', { count })}
+          files={left_out}
+          {count}
+          testid="watched-left-out"
+        />
+      {/snippet}
       <button
         class="button"
         data-testid="watched-remove"

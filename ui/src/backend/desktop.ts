@@ -5,7 +5,7 @@ import { save } from '@tauri-apps/plugin-dialog';
 import type { Backend, Desktop } from './backend';
 import { chooseFiles, chooseFolder } from './desktop-choose';
 import { DesktopShell } from './desktop-shell';
-import { HttpClient, api, data, request } from './http';
+import { HttpClient, api, at, data, request } from './http';
 import type { Shell } from './shell';
 import type {
   BackendEvent,
@@ -38,6 +38,14 @@ export class DesktopClient {
   startImport = (paths: string[], tags: string[]) =>
     data(api.POST('/api/v1/imports', { body: { paths, tags } }));
 
+  /** Compares files with the library, and imports nothing. */
+  startCheck = (paths: string[]) => data(api.POST('/api/v1/checks', { body: { paths } }));
+  checkJob = (id: string) => data(api.GET('/api/v1/checks/{id}', at({ id })));
+  cancelCheck = (id: string) => data(api.DELETE('/api/v1/checks/{id}', at({ id })));
+  /** Writes the complete lists of imports or checks to the file at `to`. */
+  saveFileList = async (jobs: string[], to: string): Promise<void> => {
+    await api.POST('/api/v1/file-list', { body: { jobs, to } });
+  };
   /** Exports originals to a folder. `template` sets the path below it. */
   startExport = (which: PhotoSelection, to: string, template: string, details: ExportDetails) =>
     data(api.POST('/api/v1/exports', { body: { ...which, group: true, to, template, ...details } }));

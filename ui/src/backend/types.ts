@@ -22,6 +22,7 @@ export type {
   ChangeBody as Change,
   ClusterBody as Cluster,
   ConflictBody as Conflict,
+  CheckJob,
   EditsDone as Bulk,
   FacetsBody as Facets,
   FieldBody as OwnField,

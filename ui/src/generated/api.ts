@@ -141,7 +141,7 @@ export interface paths {
         put?: never;
         /**
          * Keeps one of several photos and merges the others into it
-         * @description The photo gets the tags, albums and people of the others, and the highest rating. The others move to the trash.
+         * @description The photo gets their labels, captions and edits, and the best date, place and rating. They move to the trash.
          *     `POST /undo` undoes all of it.
          */
         post: operations["keep_best"];
@@ -293,6 +293,41 @@ export interface paths {
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Starts to check whether files of this machine are safe in the library; imports nothing */
+        post: operations["start_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/checks/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns one check */
+        get: operations["check_job"];
+        put?: never;
+        post?: never;
+        /** Cancels a check */
+        delete: operations["cancel_check"];
         options?: never;
         head?: never;
         patch?: never;
@@ -579,6 +614,26 @@ export interface paths {
         head?: never;
         /** Changes the type of a field; existing values stay */
         patch: operations["change_field"];
+        trace?: never;
+    };
+    "/api/v1/file-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Lists all files of checks, or all that imports have rejected or left out
+         * @description Each line is a JSON object with `path`, `reason` and `said`.
+         */
+        post: operations["file_list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/api/v1/files": {
@@ -2518,6 +2573,39 @@ export interface components {
             /** @description Whether the list begins at the start, because this device's ledger is shorter than `since`. */
             restarted: boolean;
         };
+        /** @description What to check. */
+        CheckBody: {
+            /** @description Files, folders and archives, as for an import. */
+            paths: string[];
+        };
+        /** @description Progress and result of a check. */
+        CheckJob: {
+            /** @description Whether it is done, has found files, and all of them are safe or left out. */
+            all_safe: boolean;
+            /**
+             * Format: int64
+             * @description The number of files so far. Each is in one of the lists.
+             */
+            found: number;
+            /** @description Sixteen hex digits. */
+            id: string;
+            /** @description The worst first. */
+            lists: components["schemas"]["CheckedFiles"][];
+            /** @description Its current state. */
+            state: components["schemas"]["ImportState"];
+        };
+        /** @description The files with one verdict. */
+        CheckedFiles: {
+            /**
+             * Format: int64
+             * @description Their number.
+             */
+            count: number;
+            /** @description The first thousand, once the check has ended. */
+            files: components["schemas"]["Rejected"][];
+            /** @description The verdict. */
+            name: components["schemas"]["ListName"];
+        };
         /** @description What opens a cloud. */
         CloudCredentials: {
             /** @description The access key id of S3, or the storage account of Azure. */
@@ -2690,6 +2778,11 @@ export interface components {
             photos: number;
             /** @description Whether it is in the chain. */
             state: components["schemas"]["State"];
+            /**
+             * @description When the best of several photos is kept: the names of the files that did not go to the trash, because the kept
+             *     photo has no such RAW file, video or original.
+             */
+            stayed?: string[];
             /** @description Whether all of them had these values already. Undo passes over such an edit. */
             unchanged?: boolean;
         };
@@ -2973,6 +3066,14 @@ export interface components {
              */
             offered?: components["schemas"]["FieldBody"][];
         };
+        /** @description Which files to list, and where. */
+        FileListBody: {
+            /** @description The ids of imports or checks. */
+            jobs: string[];
+            list?: null | components["schemas"]["ListName"];
+            /** @description The absolute path of a text file to write, with a path and its reason on each line. */
+            to?: string | null;
+        };
         /**
          * @description What a file is to the photo or video that it belongs to.
          * @enum {string}
@@ -3232,6 +3333,13 @@ export interface components {
              * @description Files that were found but not imported, because the import was cancelled.
              */
             left: number;
+            /** @description The first thousand of those, each with the reason. */
+            left_out?: components["schemas"]["Rejected"][];
+            /**
+             * Format: int64
+             * @description Number of files that were left out on purpose, or only read with their photos.
+             */
+            left_out_count?: number;
             /**
              * Format: int64
              * @description How many of the duplicates were damaged on this device; their originals are repaired.
@@ -3243,14 +3351,14 @@ export interface components {
             paths: string[];
             /**
              * Format: int64
-             * @description Processed files: `added + duplicate + rejected`.
+             * @description Processed files: `added + duplicate + left_out_count + rejected_count`.
              */
             processed: number;
             /** @description Files that could not be imported, each with the reason. */
             rejected: components["schemas"]["Rejected"][];
             /**
              * Format: int64
-             * @description Number of rejected files; `rejected` may contain only the last of them.
+             * @description Number of rejected files; `rejected` has the first thousand.
              */
             rejected_count: number;
             /**
@@ -3558,6 +3666,11 @@ export interface components {
              */
             to?: string | null;
         };
+        /**
+         * @description A list of a check. An import has `rejected` and `left_out`.
+         * @enum {string}
+         */
+        ListName: "not_in_library" | "rejected" | "one_copy" | "trashed" | "left_out" | "safe";
         /** @description The clusters in a part of the map. */
         MapBody: {
             /** @description Largest first; at most 2,000. */
@@ -3930,6 +4043,13 @@ export interface components {
              *     again.
              */
             certificate_outdated?: boolean;
+            /** @description The first thousand of those, each with the reason. */
+            left_out?: components["schemas"]["Rejected"][];
+            /**
+             * Format: int64
+             * @description Number of files in this device's WebDAV inboxes that are neither in the library nor in the backup.
+             */
+            left_out_count?: number;
             /** @description By name. */
             phones: components["schemas"]["PhoneBody"][];
             /** @description Why this device cannot listen for them. */
@@ -4444,7 +4564,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "this folder holds snapshots of the disk, and was not opened" | "it is a link to a folder that is read anyway" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "the household has only one copy: connect the backup or start another PC" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "its photo is in the trash" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -4957,10 +5077,19 @@ export interface components {
             added_at?: string | null;
             /** @description Albums for its photos. */
             albums: string[];
+            /** @description The first thousand of those, each with the reason. */
+            left_out?: components["schemas"]["Rejected"][];
+            /**
+             * Format: int64
+             * @description Number of files that are left out on purpose. A folder that is not entered counts once.
+             */
+            left_out_count?: number;
             /** @description Whether it is not there. Watching continues when it is back. */
             missing: boolean;
             /** @description Its absolute path. */
             path: string;
+            /** @description The first thousand of those files. */
+            rejected?: components["schemas"]["Rejected"][];
             /** @description Tags for its photos. */
             tags: string[];
             /** @description Why files could not be imported. They are tried again. */
@@ -5086,6 +5215,9 @@ export type Cameras = components['schemas']['Cameras'];
 export type Cards = components['schemas']['Cards'];
 export type ChangeBody = components['schemas']['ChangeBody'];
 export type ChangesBody = components['schemas']['ChangesBody'];
+export type CheckBody = components['schemas']['CheckBody'];
+export type CheckJob = components['schemas']['CheckJob'];
+export type CheckedFiles = components['schemas']['CheckedFiles'];
 export type CloudCredentials = components['schemas']['CloudCredentials'];
 export type ClusterBody = components['schemas']['ClusterBody'];
 export type ConflictBody = components['schemas']['ConflictBody'];
@@ -5119,6 +5251,7 @@ export type FieldBody = components['schemas']['FieldBody'];
 export type FieldChange = components['schemas']['FieldChange'];
 export type FieldKind = components['schemas']['FieldKind'];
 export type Fields = components['schemas']['Fields'];
+export type FileListBody = components['schemas']['FileListBody'];
 export type FileRole = components['schemas']['FileRole'];
 export type FlowBody = components['schemas']['FlowBody'];
 export type FormatBody = components['schemas']['FormatBody'];
@@ -5153,6 +5286,7 @@ export type LinkBody = components['schemas']['LinkBody'];
 export type LinkCreated = components['schemas']['LinkCreated'];
 export type Links = components['schemas']['Links'];
 export type ListBody = components['schemas']['ListBody'];
+export type ListName = components['schemas']['ListName'];
 export type MapBody = components['schemas']['MapBody'];
 export type MemberBody = components['schemas']['MemberBody'];
 export type ModelProblem = components['schemas']['ModelProblem'];
@@ -5899,6 +6033,114 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    start_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "paths": [
+                 *         "/media/anna/CARD"
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["CheckBody"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckJob"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    check_job: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The check's id
+                 * @example 5d41402abc4b2a76
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckJob"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    cancel_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The check's id
+                 * @example 5d41402abc4b2a76
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckJob"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     devices: {
         parameters: {
             query?: never;
@@ -6579,6 +6821,56 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Defined"];
                 };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    file_list: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "jobs": [
+                 *         "0123456789abcdef"
+                 *       ],
+                 *       "list": "left_out"
+                 *     }
+                 */
+                "application/json": components["schemas"]["FileListBody"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            /** @description Written to the file */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: components["responses"]["Problem"];
             401: components["responses"]["Problem"];

@@ -46,7 +46,8 @@
       else if (drop.type === 'leave') held = null;
       else if (drop.type === 'drop') {
         held = null;
-        void app.imports.startPaths(drop.paths);
+        if (app.imports.checking) app.imports.checking = drop.paths;
+        else void app.imports.startPaths(drop.paths);
       }
     }),
   );
@@ -85,7 +86,7 @@
 
 <svelte:window ondragenter={onEnter} ondragover={onOver} ondragleave={onLeave} ondrop={onDrop} />
 
-{#if held !== null}
+{#if held !== null && !app.imports.checking}
   <div class="overlay" data-testid="drop-overlay" role="status">
     <div class="frame">
       <span class="disc"><Icon name="import" size={44} /></span>

@@ -21,6 +21,13 @@
       choose: () => void chooseFiles(app),
     },
   ];
+  if (app.backend.desktop)
+    items.push({
+      label: t('check.menu'),
+      icon: 'check',
+      testid: 'menu-check',
+      choose: () => (app.imports.checking = []),
+    });
 </script>
 
 <Menu testid="import-button" label={t('import.button')} look="button" {items}>

@@ -3,6 +3,7 @@
   import type { ImportJob } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import CheckDialog from './CheckDialog.svelte';
   import Outcome from './Outcome.svelte';
   import { isOver, isWaiting, roughly, share } from './progress';
   import { receiptLine } from './receipt';
@@ -10,6 +11,7 @@
 
   const app = getApp();
   const { imports } = app;
+  const { desktop } = app.backend;
 
   /** Next to the viewer's information panel, so that neither covers the other. */
   const aside = $derived(app.viewer.row !== null);
@@ -27,6 +29,7 @@
     if (waiting) return t('import.waiting');
     if (job.state === 'scanning') return t('import.scanning');
     if (job.state === 'running') return t('import.running', { count: job.found });
+    if (job.state === 'done' && rejected > 0) return t('import.incomplete');
     return t(`import.${job.state}`);
   });
 
@@ -151,11 +154,37 @@
     {#if begun || !waiting}
       {#key job.id}<Outcome {job} added={imports.added} />{/key}
     {/if}
+    {#if over}<footer>
+        {#if desktop && job.paths.length > 0}<button
+            class="button"
+            data-testid="import-check"
+            onclick={() => (imports.checking = job.paths)}>{t('check.title')}</button
+          >{/if}
+        {#if rejected > 0 || job.left_out_count}<button
+            class="button"
+            data-testid="import-save"
+            onclick={() => void imports.saveList()}>{t('import.save')}</button
+          >{/if}
+      </footer>{/if}
   </section>
 {/if}
+{#if desktop && imports.checking}{#key imports.checking}<CheckDialog
+      {desktop}
+      paths={imports.checking}
+    />{/key}{/if}
 <p class="visually-hidden" aria-live="polite">{over ? `${title}. ${receipt}` : waiting ? title : ''}</p>
 
 <style>
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-2);
+  }
+
+  footer button {
+    margin-top: var(--space-2);
+  }
+
   .panel,
   .disc {
     position: fixed;

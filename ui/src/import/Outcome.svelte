@@ -1,8 +1,8 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
-  import { messageOf } from '../backend/backend';
-  import type { ImportJob, Rejected } from '../backend/types';
+  import type { ImportJob } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
+  import Files from './Files.svelte';
   import { isOver, telling, TABS, type Tab } from './progress';
 
   interface Props {
@@ -12,8 +12,7 @@
   }
 
   const { job, added }: Props = $props();
-  const app = getApp();
-  const { backend, shell } = app;
+  const { backend } = getApp();
 
   let chosen = $state<Tab | null>(null);
   let list: HTMLElement;
@@ -22,7 +21,7 @@
   const counts = $derived<Record<Tab, number>>({
     added: job.added,
     duplicate: job.duplicate,
-    rejected: job.rejected_count,
+    rejected: job.rejected_count + (job.left_out_count ?? 0),
   });
 
   function onKey(event: KeyboardEvent) {
@@ -32,38 +31,7 @@
     chosen = TABS[(TABS.indexOf(tab) + step + TABS.length) % TABS.length] ?? 'added';
     list.querySelector<HTMLElement>(`#import-tab-${chosen}`)?.focus();
   }
-
-  /** Shows a file in the file manager. */
-  async function show(path: string) {
-    try {
-      await shell?.desktop.showFile(path);
-    } catch (error) {
-      app.notify(t('import.show.failed', { name: fileName(path), reason: messageOf(error) }));
-    }
-  }
-
-  function fileName(path: string): string {
-    return path.slice(path.lastIndexOf('/') + 1) || path;
-  }
 </script>
-
-{#snippet files(named: readonly Rejected[], testid: string)}
-  <ul>
-    {#each named as { path, reason, said }, index (index)}
-      <li data-testid={testid} title={path}>
-        <strong>{fileName(path)}</strong>
-        <span>{texts.capitalised(texts.messages(said, reason))}</span>
-        {#if shell}
-          <button
-            data-testid="show-file"
-            aria-label={t('import.show.of', { name: fileName(path) })}
-            onclick={() => void show(path)}>{t('import.show')}</button
-          >
-        {/if}
-      </li>
-    {/each}
-  </ul>
-{/snippet}
 
 <div bind:this={list} class="tabs" role="tablist" tabindex="-1" onkeydown={onKey}>
   {#each TABS as name (name)}
@@ -76,16 +44,16 @@
       onclick={() => (chosen = name)}
     >
       {t(`import.tab.${name}`)}
-      <span class:alarming={name === 'rejected' && counts.rejected > 0}>{texts.number(counts[name])}</span>
+      <span class:alarming={name === 'rejected' && job.rejected_count > 0}>{texts.number(counts[name])}</span>
     </button>
   {/each}
 </div>
-<div id="import-outcome" class="outcome" role="tabpanel" aria-labelledby="import-tab-{tab}">
+<div id="import-outcome" class="outcome" role="tabpanel" tabindex="0" aria-labelledby="import-tab-{tab}">
   {#if tab === 'added'}
     <!-- During the import, only the number of added photos is known. -->
     {#if job.warned.length > 0}
       <p class="warned">{t('import.warned.text', { count: job.warned_count })}</p>
-      {@render files(job.warned, 'warned-item')}
+      <Files files={job.warned} testid="warned-item" />
     {/if}
     {#if added.length > 0}
       <div class="thumbs">
@@ -114,12 +82,18 @@
     {#if job.trashed > 0}<p>{t('import.duplicate.trashed', { count: job.trashed })}</p>{/if}
     {#if job.differing_count}
       <p class="warned">{t('import.duplicate.differing', { count: job.differing_count })}</p>
-      {@render files(job.differing ?? [], 'differing-item')}
+      <Files files={job.differing ?? []} testid="differing-item" />
     {/if}
-  {:else if job.rejected.length === 0}
+  {:else if counts.rejected === 0}
     <p>{t('import.rejected.none')}</p>
   {:else}
-    {@render files(job.rejected, 'rejected-item')}
+    {#if job.rejected_count}<Files
+        files={job.rejected}
+        count={job.rejected_count}
+        testid="rejected-item"
+      />{/if}
+    {#if job.left_out_count}<p class="warned">{t('import.left-out', { count: job.left_out_count })}</p>
+      <Files files={job.left_out ?? []} count={job.left_out_count} testid="left-out-item" />{/if}
   {/if}
 </div>
 
@@ -171,7 +145,8 @@
     margin-top: var(--space-1);
   }
 
-  ul + .thumbs {
+  .thumbs:not(:first-child),
+  .warned:not(:first-child) {
     margin-top: var(--space-2);
   }
 
@@ -193,36 +168,5 @@
   .warned {
     margin-bottom: var(--space-2);
     color: var(--ink);
-  }
-
-  li {
-    display: grid;
-    padding: 6px 0;
-    border-top: 1px solid var(--line);
-  }
-
-  li:first-child {
-    border-top: 0;
-    padding-top: 0;
-  }
-
-  strong {
-    overflow: hidden;
-    color: var(--ink);
-    font-weight: 500;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-
-  li span {
-    overflow-wrap: anywhere;
-  }
-
-  li button {
-    justify-self: start;
-    border-radius: 4px;
-    color: var(--ink);
-    text-decoration: underline;
-    text-underline-offset: 3px;
   }
 </style>

@@ -1,8 +1,10 @@
 /** The imports of this session, both on the library's computer and as uploads from this browser. */
 import { messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, ImportJob } from '../backend/types';
+import { save } from '../export/download';
 import { t } from '../i18n/i18n';
 import { addSample, combine, isOver, isWaiting, secondsLeft, shown, type Sample } from './progress';
+import { listLines } from './receipt';
 import { uploadAll, type Found } from './uploads';
 
 /** Maximum number of thumbnails in the panel. */
@@ -12,6 +14,8 @@ export class ImportState {
   /** Null closes the panel. */
   job = $state.raw<ImportJob | null>(null);
   minimised = $state(false);
+  /** The paths in the dialog "Can I delete this?", which also takes drops. Null closes it. */
+  checking = $state.raw<string[] | null>(null);
   /** Null while it is not known. */
   secondsLeft = $state<number | null>(null);
   /** Ids of added photos for the thumbnails. Imports on the library's computer report them at the end. */
@@ -94,6 +98,18 @@ export class ImportState {
     }
   }
 
+  /** Saves the files that the shown imports did not take, or all files of a check. */
+  async saveList(jobs = shown([...this.jobs.values()]).map(({ id }) => id)): Promise<void> {
+    const [{ desktop }, name] = [this.backend, t('import.save.name')];
+    if (!desktop) return save(new Blob(this.job ? listLines(this.job) : []), name);
+    try {
+      const to = await desktop.chooseSave(t('import.save'), name);
+      if (to !== null) await desktop.saveFileList(jobs, to);
+    } catch (error) {
+      this.notice(t('import.save.failed', { reason: messageOf(error) }));
+    }
+  }
+
   /** Closes the result. Waiting imports appear again. */
   close(): void {
     if (this.running) return;
@@ -153,7 +169,7 @@ export class ImportState {
     this.secondsLeft = secondsLeft(this.samples, job.found - job.processed);
   }
 
-  /** Events carry no ids and at most a hundred rejected files. The finished job has all of them. */
+  /** Events carry no ids and at most a hundred rejected files. The finished job has more. */
   private async finish(job: ImportJob): Promise<void> {
     const whole = this.uploads.has(job.id) ? job : await this.backend.importJob(job.id).catch(() => job);
     if (!this.jobs.has(job.id)) return;

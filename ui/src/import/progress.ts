@@ -55,9 +55,9 @@ export const TABS = ['added', 'duplicate', 'rejected'] as const;
 export type Tab = (typeof TABS)[number];
 
 /** The tab to show first. If nothing was added, it explains why. */
-export function telling({ state, added, duplicate, rejected_count }: ImportJob): Tab {
+export function telling({ state, added, duplicate, rejected_count, left_out_count }: ImportJob): Tab {
   if (!isOver(state) || added > 0) return 'added';
-  if (rejected_count > 0) return 'rejected';
+  if (rejected_count > 0 || (duplicate === 0 && left_out_count)) return 'rejected';
   return duplicate > 0 ? 'duplicate' : 'added';
 }
 
@@ -89,6 +89,8 @@ export function combine(jobs: readonly ImportJob[]): ImportJob | null {
       notes: [...(sum.notes ?? []), ...(job.notes ?? [])],
       left: sum.left + job.left,
       rejected_count: sum.rejected_count + job.rejected_count,
+      left_out_count: (sum.left_out_count ?? 0) + (job.left_out_count ?? 0),
+      left_out: [...(sum.left_out ?? []), ...(job.left_out ?? [])],
       warned_count: sum.warned_count + job.warned_count,
       warned: [...sum.warned, ...job.warned],
       rejected: [...sum.rejected, ...job.rejected],

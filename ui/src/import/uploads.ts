@@ -77,7 +77,8 @@ export async function uploadAll(
     else tell({ ...nothing, state: 'failed', error: messageOf(error) });
     return;
   }
-  tell({ found: queue.length });
+  const left_out = leftOut(found, queue);
+  tell({ left_out, left_out_count: left_out.length, processed: left_out.length });
   const name = randomId();
   const worker = async () => {
     for (let next = queue.shift(); next && !signal.aborted; next = queue.shift()) {
@@ -94,6 +95,19 @@ export async function uploadAll(
   if (signal.aborted)
     tell({ state: 'cancelled', current: null, found: processed, left: job.found - processed });
   else tell({ state: 'done', current: null });
+}
+
+/** The files without an upload of their own. */
+function leftOut(found: readonly Found[], uploads: readonly FileWithSidecars[]): Rejected[] {
+  const sent = new Set(uploads.map(({ file, path }) => file ?? path));
+  const read = new Set<File | null>(uploads.flatMap(({ beside }) => beside));
+  return found
+    .filter(({ file, path }) => !sent.has(file ?? path))
+    .map(({ file, path }) => ({
+      path,
+      reason: t(read.has(file) ? 'import.sidecar' : 'import.passed-over'),
+      said: [],
+    }));
 }
 
 /** Sixteen random hex digits. The library undoes all files with the same id together. */

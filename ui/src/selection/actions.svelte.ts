@@ -181,7 +181,10 @@ export class PhotoActions {
     try {
       const done = await this.backend.purge(subject.which, lastCopies);
       this.asking = null;
-      this.around.notify(t('actions.purged', { count: done.photos }), 'done');
+      this.around.notify(
+        t(done.state === 'pending' ? 'actions.purged.later' : 'actions.purged', { count: done.photos }),
+        'done',
+      );
       this.forget(opened);
     } catch (error) {
       this.around.trouble(error);

@@ -7,10 +7,12 @@
     id?: string;
     lead?: string;
     fault?: string | null;
+    /** More below the texts. */
+    below?: Snippet;
     children?: Snippet;
   }
 
-  const { title, id, lead, fault = null, children }: Props = $props();
+  const { title, id, lead, fault = null, below, children }: Props = $props();
 </script>
 
 <div class="row">
@@ -18,6 +20,7 @@
     <h4 {id}>{title}</h4>
     {#if lead}<p>{lead}</p>{/if}
     {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
+    {@render below?.()}
   </div>
   <div class="control">{@render children?.()}</div>
 </div>

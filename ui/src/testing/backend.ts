@@ -329,6 +329,10 @@ function desktopRequests({ outage }: Script) {
       chooseFiles: unscripted,
       chooseSave: (_title, name) => `/home/anna/${name}`,
       startImport: sample.RUNNING_IMPORT,
+      startCheck: unscripted,
+      checkJob: unscripted,
+      cancelCheck: unscripted,
+      saveFileList: undefined,
       startExport: sample.RUNNING_EXPORT,
       savePhotoList: undefined,
       openVideo: (photo, converted, motion) => ({

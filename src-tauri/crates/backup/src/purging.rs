@@ -16,9 +16,10 @@ use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::pending;
-use kinfolio_core::purge_conflict::{add_again, is_wanted};
+use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_node::MemberStatus;
 use kinfolio_node::{TaskName, TaskState};
 
 use crate::claim::{Turn, claim, finish, while_held};
@@ -39,7 +40,7 @@ pub(crate) struct Purging;
 impl Worker<Backup> for Purging {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Purge, error));
-    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(address) = backup.link().name() else {
@@ -52,6 +53,8 @@ impl Worker<Backup> for Purging {
         if !backup.node().status().quorum {
             return Ok(Next::Within(LATER));
         }
+        let mut others = purge_conflict::others(backup);
+
         let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
@@ -65,6 +68,8 @@ impl Worker<Backup> for Purging {
         if !bundles::fetch_all(backup, &bucket).await? || !pending::has_heard_all(backup).await? {
             return Ok(Next::After(LATER));
         }
+        // A device may have left before it was asked.
+        others.extend(purge_conflict::others(backup));
         let task = format!(
             "delete purged originals from {address} (block {})",
             lot.since
@@ -84,7 +89,7 @@ impl Worker<Backup> for Purging {
             _ => return Ok(Next::Now),
         };
         let count = lot.originals.len();
-        let deleting = delete(backup, &bucket, &address, (lot, seen));
+        let deleting = delete(backup, &bucket, &address, (lot, seen), &others);
         let gone = while_held(backup, &task, token, deleting).await?;
         if gone < count {
             // Some are still being uploaded. The claim itself changes the ledger. It must not trigger
@@ -103,13 +108,21 @@ impl Worker<Backup> for Purging {
     }
 }
 
-/// The first batch to delete, and the ledger height that it is based on.
+/// The first batch of which not all has to wait, and the ledger height that it is based on.
 async fn first(backup: &Backup, address: &str) -> Result<Option<(Leftovers, Height)>> {
     let address = address.to_owned();
-    let look = backup.read(move |catalog| {
-        let catalog = catalog.snapshot();
-        let first = catalog.leftovers(&address)?;
-        Ok(first.map(|first| (first, catalog.height().unwrap_or(0))))
+    let others = purge_conflict::others(backup);
+    let look = backup.read(move |view| {
+        let mut from = 0;
+        while let Some(lot) = view.snapshot().leftovers(&address, from)? {
+            for (id, _) in &lot.originals {
+                if fate(view, &others, id)? != Fate::Wait {
+                    return Ok(Some((lot, view.height().unwrap_or(0))));
+                }
+            }
+            from = lot.since + 1;
+        }
+        Ok(None)
     });
     look.await
 }
@@ -121,10 +134,11 @@ async fn delete(
     bucket: &Bucket,
     address: &str,
     (lot, seen): (Leftovers, Height),
+    others: &[MemberStatus],
 ) -> Result<usize> {
     let mut gone = Vec::with_capacity(lot.originals.len());
     let mut deletions = stream::iter(lot.originals.iter().copied())
-        .map(|one| async move { (one, delete_one(backup, bucket, address, one).await) })
+        .map(|one| async move { (one, delete_one(backup, bucket, address, one, others).await) })
         .buffer_unordered(AT_ONCE);
     let mut failed = None;
     while let Some((one, deleted)) = deletions.next().await {
@@ -156,8 +170,9 @@ async fn delete_one(
     bucket: &Bucket,
     address: &str,
     (id, generation): (PhotoId, Height),
+    others: &[MemberStatus],
 ) -> Result<bool> {
-    if is_needed(backup, bucket, id, generation).await? {
+    if is_needed(backup, bucket, id, generation, others.to_vec()).await? {
         return Ok(false);
     }
     let at = address.to_owned();
@@ -182,23 +197,23 @@ async fn is_needed(
     bucket: &Bucket,
     id: PhotoId,
     generation: Height,
+    others: Vec<MemberStatus>,
 ) -> Result<bool> {
     let name = bucket.to_string();
     let look = backup.read(move |view| {
         let is_back = !view.not_stored(&name, &[id])?.is_empty();
-        let is_rescued = !view.contains_unpurged(&id)? && is_wanted(&view.history(&id)?);
+        let fate = fate(view, &others, &id)?;
         Ok((
-            is_back,
-            view.added(&id)?.filter(|_| is_rescued),
-            is_wanted(&view.snapshot().history(&id)?),
+            is_back || fate == Fate::Wait,
+            view.added(&id)?.filter(|_| fate == Fate::Restore),
         ))
     });
-    let (is_back, rescued, is_decided) = look.await?;
+    let (stays, rescued) = look.await?;
     let Some(photo) = rescued else {
-        return Ok(is_back);
+        return Ok(stays);
     };
     // A device that has the file adds it by itself.
-    if is_decided && !backup.originals().path(&id).is_file() {
+    if !backup.originals().path(&id).is_file() {
         match bucket
             .verify_original(original_id(id, generation), photo.size)
             .await

@@ -4,7 +4,7 @@
 //! assigned to an album when it is read, by the renames since. If a rename or a removal is undone, the settings return
 //! with it. The later value of a setting counts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::mem::discriminant;
 
 use serde::{Deserialize, Serialize};
@@ -82,6 +82,13 @@ pub enum AlbumSetting {
     Search(Option<String>),
     /// [`Album::sequence`]
     Sequence(Vec<PhotoId>),
+    /// How the sequence in the same edit came about, so that the moves of several people all count.
+    Moved {
+        /// The photos that were moved.
+        photos: Vec<PhotoId>,
+        /// Whether the order was manual before.
+        was_manual: bool,
+    },
     /// Creates a link, or revokes it (`None`).
     Link(LinkHash, Option<Link>),
 }
@@ -106,7 +113,9 @@ impl AlbumSetting {
             {
                 Err(SettingsError::AlbumSearch)
             }
-            Self::Sequence(photos) if photos.len() > SEQUENCE_MAX => Err(SettingsError::Sequence),
+            Self::Sequence(photos) | Self::Moved { photos, .. } if photos.len() > SEQUENCE_MAX => {
+                Err(SettingsError::Sequence)
+            }
             Self::Link(_, Some(link)) if is_too_long(&link) => Err(SettingsError::Album),
             valid => Ok(valid),
         }
@@ -156,13 +165,32 @@ impl AlbumLog {
         settings: Vec<(String, AlbumSetting)>,
         renames: &Renames,
     ) {
+        let mut last_move = None;
         for (album, setting) in settings {
-            let by = match setting {
-                // A revoked link stays revoked, whatever the clocks say.
-                AlbumSetting::Link(..) => Writer::of(author).untimed(),
-                _ => Writer::of(author),
+            let mut entry = Entry {
+                by: Writer::of(author),
+                album,
+                setting,
             };
-            let entry = Entry { by, album, setting };
+            match &entry.setting {
+                // A revoked link stays revoked, whatever the clocks say.
+                AlbumSetting::Link(..) => entry.by = entry.by.untimed(),
+                AlbumSetting::Moved { photos, was_manual } => {
+                    last_move = Some((photos.clone(), *was_manual));
+                    continue;
+                }
+                AlbumSetting::Sequence(result) => {
+                    if let Some((photos, was_manual)) = last_move.take()
+                        && let Some((by, current)) =
+                            self.sequence(entry.album(renames).as_deref(), renames)
+                        && (was_manual || !author.has_seen(by))
+                    {
+                        entry.setting = AlbumSetting::Sequence(with_move(current, &photos, result));
+                        entry.by = entry.by.untimed();
+                    }
+                }
+                _ => {}
+            }
             let at = supersede(&mut self.0, &entry.by, |other| {
                 entry.is_same_setting(other, renames).then_some(&other.by)
             });
@@ -170,6 +198,16 @@ impl AlbumLog {
                 self.0.insert(at, entry);
             }
         }
+    }
+
+    /// The sequence that counts for an album, with the edit that wrote it.
+    fn sequence(&self, album: Option<&str>, renames: &Renames) -> Option<(&Stamp, &[PhotoId])> {
+        self.0.iter().rev().find_map(|entry| match &entry.setting {
+            AlbumSetting::Sequence(photos) if entry.album(renames).as_deref() == album => {
+                Some((&entry.by.stamp, &photos[..]))
+            }
+            _ => None,
+        })
     }
 
     /// The albums that have settings, by their current names.
@@ -186,9 +224,36 @@ impl AlbumLog {
                 AlbumSetting::Folder(folder) => album.folder = folder,
                 AlbumSetting::Search(search) => album.search = search,
                 AlbumSetting::Sequence(sequence) => album.sequence = sequence,
+                AlbumSetting::Moved { .. } => {}
                 AlbumSetting::Link(hash, link) => album.links.extend(link.map(|link| (hash, link))),
             }
         }
         albums
     }
+}
+
+/// Repeats a move in the `current` sequence. `result` is what the move gave its author.
+fn with_move(current: &[PhotoId], moved: &[PhotoId], result: &[PhotoId]) -> Vec<PhotoId> {
+    let mut placed: HashSet<_> = moved.iter().collect();
+    let next = result
+        .iter()
+        .rev()
+        .take_while(|id| !placed.contains(id))
+        .last();
+    let mut all: Vec<_> = current
+        .iter()
+        .chain(result)
+        .filter(|id| placed.insert(id))
+        .copied()
+        .collect();
+    let at = all
+        .iter()
+        .position(|id| Some(id) == next)
+        .unwrap_or(all.len());
+    all.splice(at..at, moved.iter().copied());
+    if all.len() > SEQUENCE_MAX {
+        let members: HashSet<_> = result.iter().collect();
+        all.retain(|id| members.contains(id));
+    }
+    all
 }

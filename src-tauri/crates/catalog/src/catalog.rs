@@ -16,6 +16,7 @@ mod labels;
 mod layers;
 mod listing;
 mod pending;
+mod removal;
 mod replay;
 mod rights;
 mod row;

@@ -21,6 +21,10 @@ const PHOTO_TOLERANCE_MS: i64 = 2_000;
 /// How far the times of a photo and its video may differ. The video starts before the photo, and its file may have
 /// the time at which it was finished.
 const VIDEO_TOLERANCE_MS: i64 = 5_000;
+/// The video of a Live Photo takes about three seconds. One above this limit stands for itself.
+const LIVE_MS_MAX: u64 = 7_000;
+/// The same for a video whose length was not recorded.
+const LIVE_BYTES_MAX: u64 = 20_000_000;
 /// Files with the same name are looked for in the same period of this length and in those beside it. Two clocks in
 /// different time zones differ by no more.
 const PERIOD_MS: i64 = 26 * 3_600_000;
@@ -68,6 +72,10 @@ pub(crate) struct Clues {
     content: u64,
     /// The capture time, if the camera recorded it.
     taken: Option<(i64, Option<i16>)>,
+    /// Whether it is too long to be the video of a Live Photo.
+    is_long: bool,
+    /// Whether an editor has put it aside as the original of a photo in the folder above. `place` is that folder then.
+    is_put_aside: bool,
 }
 
 /// Where to look for the files that may belong together with one.
@@ -82,14 +90,24 @@ impl Clues {
     pub(crate) fn of(photo: &PhotoAdded) -> Clues {
         let (role, stem) = role_and_stem(&photo.name, photo.metadata.kind);
         let import = photo.import.to_string();
-        let folder = hash(&["folder", &import, &photo.folder]);
+        let (above, last) = photo.folder.rsplit_once('/').unwrap_or(("", &photo.folder));
+        let is_put_aside = kinfolio_metadata::ORIGINALS_FOLDERS
+            .iter()
+            .any(|name| last.eq_ignore_ascii_case(name));
+        let path = if is_put_aside { above } else { &photo.folder };
+        let folder = hash(&["folder", &import, path]);
         let mut clues = Clues {
             role,
             stem: hash(&["stem", &stem]),
-            place: prefixed(folder, hash(&["place", &import, &photo.folder, &stem])),
+            place: prefixed(folder, hash(&["place", &import, path, &stem])),
             camera: 0,
             content: 0,
             taken: None,
+            is_long: photo
+                .metadata
+                .duration_ms
+                .map_or(photo.size > LIVE_BYTES_MAX, |ms| ms > LIVE_MS_MAX),
+            is_put_aside,
         };
         clues.take(&photo.metadata);
         clues
@@ -133,7 +151,7 @@ impl Clues {
 
     /// How well the evidence says that this file belongs to `head`; the lowest value is the best. `None`: it does not.
     fn belongs_to(&self, head: &Clues) -> Option<(u8, i64)> {
-        if head.role >= self.role {
+        if (head.role, head.is_put_aside) >= (self.role, self.is_put_aside) {
             return None;
         }
         let apart_ms = self.apart_ms(head);
@@ -141,7 +159,8 @@ impl Clues {
         let near = |tolerance| apart_ms.filter(|apart| *apart <= tolerance);
         let is_same_camera = self.camera != 0 && self.camera == head.camera;
         match (self.role, head.role) {
-            (Role::Photo, Role::Edited) | (Role::Raw, Role::Edited | Role::Photo) => {
+            (Role::Photo, Role::Photo) if is_beside => Some((0, 0)),
+            (Role::Photo | Role::Raw, Role::Edited | Role::Photo) => {
                 let apart = near(PHOTO_TOLERANCE_MS)?;
                 (self.stem == head.stem && is_same_camera)
                     .then_some((1 + u8::from(!is_beside), apart))
@@ -152,7 +171,7 @@ impl Clues {
                     let is_same = self.content == head.content;
                     return is_same.then_some((u8::from(!is_beside), apart));
                 }
-                let apart = near(VIDEO_TOLERANCE_MS)?;
+                let apart = near(VIDEO_TOLERANCE_MS).filter(|_| !self.is_long)?;
                 // Many phones do not name themselves in videos. Such a video has to lie beside the photo.
                 let is_likely = is_same_camera || (is_beside && self.camera == 0);
                 (self.stem == head.stem && is_likely).then_some((2 + u8::from(!is_beside), apart))

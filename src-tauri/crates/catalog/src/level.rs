@@ -50,6 +50,11 @@ impl FeatureLevel {
     pub const BACKUP_FOLDERS: Self = Self(3);
     /// Of values that people set without knowing of each other, the one with the latest recorded time counts.
     pub const LATER_CHANGE_COUNTS: Self = Self(3);
+    /// Any work on one file of a photo keeps all its files, and
+    /// [`LibraryEdit::Delivered`](crate::LibraryEdit::Delivered) is supported.
+    pub const WHOLE_PHOTOS: Self = Self(3);
+    /// [`AlbumSetting::Moved`](crate::album::AlbumSetting::Moved) is supported.
+    pub const ALBUM_MOVES: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

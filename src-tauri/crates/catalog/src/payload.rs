@@ -125,6 +125,12 @@ pub enum LibraryEdit {
         /// The photos to purge.
         photos: Vec<PhotoId>,
     },
+    /// A further source has brought the files of these photos, and was told that they are there. Undoing their import
+    /// no longer moves them to the trash. Needs [`FeatureLevel::WHOLE_PHOTOS`].
+    Delivered {
+        /// Which photos.
+        photos: Vec<PhotoId>,
+    },
     /// Notes about the uploads of phones. Needs [`FeatureLevel::PHONES`].
     Uploads(Vec<UploadNote>),
     /// The author has found the backup in a folder. Needs [`FeatureLevel::BACKUP_FOLDERS`].

@@ -4,6 +4,7 @@ pub(crate) mod access;
 pub(crate) mod alike;
 pub(crate) mod bench;
 pub(crate) mod blocks;
+mod check;
 pub(crate) mod chosen;
 mod copies;
 pub(crate) mod devices;
@@ -83,6 +84,8 @@ pub(crate) enum Command {
     Webhooks(webhooks::WebhooksArgs),
     /// Import files and folders, recursively
     Import(import::ImportArgs),
+    /// Say whether a folder, card or archive can be deleted; ends with 0 only if all its files are safe
+    Check(check::CheckArgs),
     /// Search, with the same syntax as the app's search box
     Search(search::SearchArgs),
     /// Show a photo's details, or its edit history
@@ -168,6 +171,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::SignOut => with_api!(access::sign_out, output),
         Command::Webhooks(args) => with_api!(webhooks::run, &args, output),
         Command::Import(args) => import::run(&root()?, &args, output).await,
+        Command::Check(args) => check::run(&root()?, &args, output).await,
         Command::Search(args) => with_api!(search::run, &args, output),
         Command::Show(args) => with_api!(show::run, &args, output),
         Command::Export(args) => export::run(&root()?, &args, output).await,

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use kinfolio_http::dto::check::CheckJob;
 use kinfolio_http::dto::export::{ExportJob, ExportState};
 use kinfolio_http::dto::import::ImportJob;
 use serde::Serialize;
@@ -19,6 +20,8 @@ const LOOK_LATER: Duration = Duration::from_millis(250);
 pub(crate) trait Job: DeserializeOwned {
     /// Route that lists the jobs of this kind.
     const PATH: &str;
+    /// The template of its progress bar.
+    const BAR: &str = "{bar:30} {human_pos}/{human_len}  {per_sec}  {eta} left  {wide_msg}";
 
     /// The job's id on that route.
     fn id(&self) -> &str;
@@ -62,6 +65,27 @@ impl Job for ImportJob {
     }
 }
 
+impl Job for CheckJob {
+    const PATH: &str = "/api/v1/checks";
+    const BAR: &str = "{spinner} {human_pos} files checked";
+
+    fn id(&self) -> &str {
+        &self.id
+    }
+
+    fn is_over(&self) -> bool {
+        self.state.is_over()
+    }
+
+    fn progress(&self) -> (u64, u64) {
+        (self.found, self.found)
+    }
+
+    fn current(&self) -> Option<&str> {
+        None
+    }
+}
+
 impl Job for ExportJob {
     const PATH: &str = "/api/v1/exports";
 
@@ -90,7 +114,7 @@ pub(crate) async fn watched<J: Job>(
 ) -> Result<J> {
     let mut job: J = api.post(J::PATH, body).await?;
     let path = format!("{}/{}", J::PATH, job.id());
-    let bar = output.bar("{bar:30} {human_pos}/{human_len}  {per_sec}  {eta} left  {wide_msg}");
+    let bar = output.bar(J::BAR);
     let interrupted = tokio::signal::ctrl_c();
     tokio::pin!(interrupted);
     let mut pause = LOOK_FIRST;

@@ -6,6 +6,7 @@
 mod api;
 mod command;
 mod failure;
+mod file_list;
 mod job;
 mod output;
 mod progress;

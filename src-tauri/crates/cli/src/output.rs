@@ -89,6 +89,23 @@ impl Output {
         }
     }
 
+    /// As [`Output::print`], for a value that may not fit into memory. The library must be closed.
+    pub(crate) fn print_large<T: Serialize>(
+        &self,
+        value: &T,
+        text: impl FnOnce(&T) -> String,
+    ) -> Result<()> {
+        if !self.json {
+            return self.print(value, text);
+        }
+        let mut out = io::BufWriter::new(io::stdout().lock());
+        serde_json::to_writer_pretty(&mut out, value)
+            .map_err(io::Error::from)
+            .and_then(|()| writeln!(out))
+            .and_then(|()| out.flush())
+            .map_err(Failure::Print)
+    }
+
     /// Writes what was held back. The reader of a pipe may be slow or run `kinfolio`, so close the library first.
     pub(crate) fn flush(&self) -> Result<()> {
         let mut out = io::stdout().lock();

@@ -72,6 +72,8 @@ paths! {
     pub spooled_manifest = "bucket-checkpoint.card";
     /// What was read again from the files of photos, and is not in the ledger yet.
     pub reread = "reread";
+    /// Purges that wait because a device runs an older version.
+    pub held_purges = "purges.json";
     /// The progress of the latest scrub.
     pub scrub = "scrub.json";
     /// A node's log files, as JSON lines.

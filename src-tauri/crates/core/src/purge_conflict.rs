@@ -1,21 +1,63 @@
 //! Keeps a photo that one device deleted for good while another one edited it.
 
-use kinfolio_catalog::{HistoryEntry, HistoryEvent, LibraryEdit, PhotoAdded};
+use kinfolio_catalog::{FeatureLevel, Levels, LibraryEdit, PhotoAdded, PhotoId, View};
+use kinfolio_node::{MemberStatus, Role};
 
 use crate::Core;
 use crate::error::Result;
 use crate::submit::send;
 
-/// Whether somebody edited a photo after it was purged, without knowing of the purge.
-pub fn is_wanted(history: &[HistoryEntry]) -> bool {
-    let is_purge = |entry: &HistoryEntry| entry.what == HistoryEvent::Purged;
-    let is_work = |entry: &HistoryEntry| match &entry.what {
-        HistoryEvent::Changed { change, .. } => change.trash != Some(true),
-        HistoryEvent::AddedAgain | HistoryEvent::Found(_) => true,
-        _ => false,
+/// What becomes of the copies of a purged original.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// They are deleted.
+    Delete,
+    /// Somebody worked on the photo without knowing of the purge, so it is added again.
+    Restore,
+    /// Such work is not decided yet, or may be on a device that is off and has no copy of its own.
+    Wait,
+}
+
+/// The other devices of the household.
+pub fn others(core: &Core) -> Vec<MemberStatus> {
+    let mut members = core.node().status().members;
+    members.retain(|one| one.id != core.device() && one.role != Role::Bucket);
+    members
+}
+
+/// Those that cannot be asked for their edits now.
+pub fn away(core: &Core) -> Vec<MemberStatus> {
+    others(core)
+        .into_iter()
+        .filter(|one| !one.reachable)
+        .collect()
+}
+
+/// Whether a member is not known to judge purges as this device does.
+pub fn is_older(levels: &Levels, member: &MemberStatus) -> bool {
+    member.first_release || levels.announced_by(member.id) < Some(FeatureLevel::WHOLE_PHOTOS)
+}
+
+/// Decides about a purged original, for devices and backups alike. The view must have the edits of those `others`
+/// that are in reach.
+pub fn fate(view: &View, others: &[MemberStatus], id: &PhotoId) -> Result<Fate> {
+    let (unheard, levels) = (view.snapshot().unheard_since_purge(id)?, view.levels()?);
+    // Older versions do not confirm a purge.
+    let is_awaited = |one: &MemberStatus| {
+        unheard.contains(&one.id) && !(one.reachable && is_older(&levels, one))
     };
-    let mut since = history.iter().rev().take_while(|entry| !is_purge(entry));
-    since.any(is_work)
+    Ok(
+        match (
+            view.is_purge_contested(id)?,
+            view.snapshot().is_purge_contested(id)?,
+        ) {
+            (true, true) => Fate::Restore,
+            // If the photo were added again before that edit, the conflict between the two would not be visible.
+            (true, false) => Fate::Wait,
+            (false, _) if others.iter().any(is_awaited) => Fate::Wait,
+            (false, _) => Fate::Delete,
+        },
+    )
 }
 
 /// Adds a purged photo again whose original is still here or in the backup. Its metadata is still in the ledger.

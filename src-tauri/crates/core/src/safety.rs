@@ -35,7 +35,8 @@ pub struct Copies {
     pub devices: Vec<(DeviceId, i64)>,
     /// By the name of the backup or its disk.
     pub backups: Vec<(String, i64)>,
-    pub(crate) safety: Safety,
+    /// What they amount to.
+    pub safety: Safety,
 }
 
 /// How many of the photos outside the trash are safe. Each file counts.

@@ -29,6 +29,7 @@ pub mod albums;
 pub mod alike;
 pub mod backup;
 pub mod change;
+pub mod check;
 pub mod export;
 pub mod faces;
 pub mod foreseen;

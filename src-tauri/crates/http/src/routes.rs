@@ -4,6 +4,7 @@ mod albums;
 mod alike;
 pub(crate) mod backup;
 mod changes;
+mod checks;
 mod conditions;
 mod edits;
 mod events;
@@ -95,6 +96,7 @@ api! {
     recovery: show, save;
     tasks: claimed;
     imports: list, start, give_up, get, cancel;
+    checks: start_check, check_job, cancel_check, file_list;
     watched: watched_folders, watch, unwatch, cards;
     phones: list_phones, allow_phones, connect_phone, this_phone, known_photos, own_uploads;
     exports: exports, start_export, export_job, cancel_export, photo_list;

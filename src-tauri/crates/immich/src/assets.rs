@@ -155,7 +155,7 @@ struct Check {
 
 pub(crate) async fn check(
     State(library): State<Library>,
-    _: User,
+    user: User,
     Json(Checks { assets }): Json<Checks>,
 ) -> Answer {
     let sha1 = |Check { checksum, .. }: &Check| {
@@ -169,6 +169,12 @@ pub(crate) async fn check(
     };
     let found =
         uploads::with_sha1(&library, assets.iter().map(sha1).collect::<Result<_, _>>()?).await?;
+    kinfolio_library::delivered::record(
+        &library,
+        Some(user.sender.id),
+        found.iter().flatten().map(|(photo, _)| photo.id).collect(),
+    )
+    .await?;
     let results = assets
         .iter()
         .zip(found)

@@ -1,15 +1,17 @@
 //! Copies the photos of one user from an Immich server, with albums, people, tags, favourites and descriptions. It only
 //! reads there. In Kinfolio, people cannot stack photos, so the photos of a stack get a tag below `Stacks`.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::error::Error;
 use std::io;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::Offset;
 use kinfolio_library::import::{Download, Job};
+use kinfolio_library::messages::of_imports;
 use kinfolio_library::upload::Upload;
 use kinfolio_library::{Library, LibraryEntry};
 use reqwest::{Client, Response, StatusCode, redirect};
@@ -26,6 +28,12 @@ const PARALLEL: usize = 3;
 /// The videos of Live Photos are hidden. Locked photos are not available with a key.
 const VISIBILITIES: [&str; 3] = ["timeline", "archive", "hidden"];
 
+const REFUSED: &str = "Immich refuses the key: create one in its account settings with the permissions user.read, \
+                       asset.read and asset.download";
+
+/// The most assets that Immich puts on a page.
+const PAGE: u32 = 1000;
+
 /// Starts the import and returns at once. Its photos get these tags and albums too.
 pub fn start(library: &Library, address: &str, key: &str, labels: LibraryEntry) -> Job {
     let (download, server) = (Download::begin(library.ingest()), Server::at(address, key));
@@ -41,6 +49,8 @@ struct Server {
     client: Client,
     api: String,
     key: String,
+    /// Whether two pages of one search have overlapped, so that they have also skipped assets.
+    has_skipped: AtomicBool,
 }
 
 impl Server {
@@ -63,6 +73,7 @@ impl Server {
             client: client.build().map_err(reason)?,
             api: format!("{address}/api"),
             key: key.trim().to_owned(),
+            has_skipped: AtomicBool::new(false),
         })
     }
 
@@ -86,9 +97,7 @@ impl Server {
         })?;
         match response.status() {
             status if status.is_success() => Ok(response),
-            StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {
-                Err("Immich refuses the key: create one in its account settings that may read and download".to_owned())
-            }
+            StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => Err(REFUSED.to_owned()),
             status => Err(format!("Immich answered {status}: check its address")),
         }
     }
@@ -104,24 +113,63 @@ impl Server {
             .map_err(|_| "the answer is not from Immich: check its address".to_owned())
     }
 
-    /// Calls `each` for every asset that a search finds.
+    /// A list without which the photos can still be copied. It is empty if the key lacks the permission.
+    async fn details(
+        &self,
+        path: &str,
+        permission: &str,
+        download: &Download,
+    ) -> Result<Value, String> {
+        match self.json(path, None).await {
+            Err(error) if error == REFUSED => {
+                download.note(of_imports::NOT_PERMITTED.with("permission", permission));
+                Ok(Value::Null)
+            }
+            answer => answer,
+        }
+    }
+
+    /// Calls `each` once for every asset that a search finds.
+    ///
+    /// Immich orders only by capture time, so assets with equal times can change places between two pages. Each request
+    /// therefore asks for the first page from the last time on. Only a time that fills a whole page needs further ones.
     async fn search(
         &self,
-        mut filter: Value,
+        filter: Value,
         download: &Download,
         mut each: impl FnMut(&Value),
     ) -> Result<(), String> {
         for visibility in VISIBILITIES {
-            for page in 1.. {
+            let (mut filter, mut met, mut until, mut page) =
+                (filter.clone(), HashSet::new(), Timestamp::MAX, 1);
+            let mut on_these_pages = HashSet::new();
+            loop {
                 (filter["visibility"], filter["page"], filter["size"]) =
-                    (visibility.into(), page.into(), 500.into());
-                let found = self.json("search/metadata", Some(&filter)).await?;
-                list(&found["assets"]["items"]).for_each(&mut each);
-                if found["assets"]["nextPage"].is_null()
-                    || found["assets"]["items"][0].is_null()
-                    || download.is_stopped()
-                {
+                    (visibility.into(), page.into(), PAGE.into());
+                let found = &self.json("search/metadata", Some(&filter)).await?["assets"];
+                list(&found["items"])
+                    .filter(|asset| met.insert(text(&asset["id"])))
+                    .for_each(&mut each);
+                if !list(&found["items"]).all(|asset| on_these_pages.insert(text(&asset["id"]))) {
+                    self.has_skipped.store(true, Ordering::Relaxed);
+                }
+                let has_more =
+                    !found["nextPage"].is_null() && !download.is_stopped() && page <= met.len();
+                let Some(last) = list(&found["items"]).last().filter(|_| has_more) else {
                     break;
+                };
+                match text(&last["fileCreatedAt"]).parse() {
+                    Ok(time) if time < until => {
+                        (until, page) = (time, 1);
+                        on_these_pages.clear();
+                        // The database has microseconds, and the answer only milliseconds.
+                        filter["takenBefore"] = format!(
+                            "{:.3}",
+                            until.checked_add(Duration::from_millis(1)).unwrap_or(until)
+                        )
+                        .into();
+                    }
+                    _ => page += 1,
                 }
             }
         }
@@ -149,11 +197,32 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
     let mut assets = HashMap::new();
     let everything = json!({ "withExif": true, "withPeople": true });
     // A search also finds the photos of partners.
+    let (mut of_partners, mut visible) = (0, 0);
     let add = |asset: &Value| {
-        assets.extend((asset["ownerId"] == me).then(|| (text(&asset["id"]), entry(asset, labels))));
+        if asset["ownerId"] == me {
+            visible += usize::from(asset["visibility"] != "hidden");
+            assets.insert(text(&asset["id"]), entry(asset, labels));
+        } else {
+            of_partners += 1;
+            download.leave_out(
+                text(&asset["originalFileName"]),
+                of_imports::OF_PARTNER.into(),
+            );
+        }
     };
     server.search(everything, download, add).await?;
-    let mut albums = server.json("albums", None).await?;
+    download.note(of_imports::NOT_OFFERED.into());
+    // It counts the timeline and the archive of this account.
+    let total = server
+        .json("assets/statistics", None)
+        .await
+        .unwrap_or_default()["total"]
+        .as_u64();
+    if total.is_none() {
+        download.note(of_imports::NOT_COUNTED.into());
+    }
+    let unlisted = (total.unwrap_or(0) as usize).saturating_sub(visible);
+    let mut albums = server.details("albums", "album.read", download).await?;
     let shared = server
         .json("albums?shared=true", None)
         .await
@@ -173,7 +242,7 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
             .search(json!({ "albumIds": [album["id"]] }), download, add)
             .await?;
     }
-    for tag in list(&server.json("tags", None).await?) {
+    for tag in list(&server.details("tags", "tag.read", download).await?) {
         let parts: Vec<_> = text(&tag["value"]).split('/').map(str::to_owned).collect();
         let add = |asset: &Value| {
             assets.entry(text(&asset["id"])).and_modify(|(_, entry)| {
@@ -189,7 +258,7 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
             .search(json!({ "tagIds": [tag["id"]] }), download, add)
             .await?;
     }
-    for stack in list(&server.json("stacks", None).await?) {
+    for stack in list(&server.details("stacks", "stack.read", download).await?) {
         let Some((name, _)) = assets.get(&text(&stack["primaryAssetId"])) else {
             continue;
         };
@@ -208,7 +277,7 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
                 .and_modify(|(_, entry)| entry.tags.push(tag.clone()));
         }
     }
-    download.found(assets.len());
+    download.found(unlisted.saturating_add(assets.len() + of_partners));
     let wanted = stream::iter(assets)
         .take_while(|_| std::future::ready(!download.is_stopped()))
         .map(Ok);
@@ -216,7 +285,9 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
         .try_for_each_concurrent(PARALLEL, |(id, (name, entry))| {
             fetch(server, download, id, name, entry)
         })
-        .await
+        .await?;
+    match server.has_skipped.load(Ordering::Relaxed) {
+true => Err("Immich has not listed all photos with equal capture times: update it, and import again".to_owned()), false => Ok(()), }
 }
 
 async fn fetch(

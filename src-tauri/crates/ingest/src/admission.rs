@@ -7,12 +7,12 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, EditContext, ImportId, PhotoId};
+use kinfolio_catalog::{ActionId, EditContext, ImportId, Photo, PhotoId, SenderId};
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::settings::{self, settings};
-use kinfolio_core::submit::{Sent, edit_context, send};
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, Sent, edit_context, send};
 use kinfolio_messages::Message;
 use kinfolio_photos::{Described, Pipeline, PipelineOptions, Prepared};
 
@@ -56,6 +56,8 @@ pub(crate) struct Duplicate {
     pub(crate) returned: bool,
     /// Whether its record waits for a majority.
     pub(crate) is_pending: bool,
+    /// Whether it has come from another source before.
+    is_further_source: bool,
 }
 
 /// What was written so far.
@@ -77,6 +79,7 @@ pub(crate) struct Admission {
     ingest: Ingest,
     import: ImportId,
     rights: Rights,
+    sender: Option<SenderId>,
     /// The folder of all new photos, instead of their own.
     folder: Option<&'static str>,
     /// Tags for new photos, in normal form.
@@ -85,6 +88,8 @@ pub(crate) struct Admission {
     pub(crate) albums: Vec<String>,
     batch: Batch,
     merger: MetadataMerger,
+    /// Existing photos whose files this source has brought too, until that is written.
+    delivered: Vec<PhotoId>,
     pub(crate) written: Written,
 }
 
@@ -103,6 +108,7 @@ impl Admission {
             ingest: ingest.clone(),
             import,
             rights: origin.rights(),
+            sender: origin.sender(),
             folder: matches!(origin, Origin::Guest(_)).then_some(Guest::FOLDER),
             tags: Vec::new(),
             albums: match origin {
@@ -111,6 +117,7 @@ impl Admission {
             },
             batch: Batch::default(),
             merger: MetadataMerger::default(),
+            delivered: Vec::new(),
             written: Written::default(),
         }
     }
@@ -219,11 +226,17 @@ impl Admission {
             self.merger
                 .note(id, path, change_of(&self.ingest, described), &self.albums);
         }
-        let here = self.ingest.device();
+        let (here, import, rights) = (self.ingest.device(), self.import, self.rights);
         let look = self.ingest.read(move |view| {
             let copies = view.copy_locations(&[id], here)?;
+            let photo = view.photo(&id)?;
+            // People who undo an import know what else they have imported on that device.
+            let is_own = |photo: &Photo| {
+                photo.import == import || rights.is_undoable && photo.added_by == here
+            };
             Ok(Duplicate {
-                trashed: view.photo(&id)?.is_some_and(|photo| photo.trashed),
+                is_further_source: !photo.as_ref().is_none_or(is_own),
+                trashed: photo.is_some_and(|photo| photo.trashed),
                 returned: copies
                     .iter()
                     .any(|(_, known)| !known.held && !known.held_elsewhere),
@@ -231,6 +244,9 @@ impl Admission {
             })
         });
         let duplicate = look.await?;
+        if duplicate.is_further_source {
+            self.delivered.push(id);
+        }
         if duplicate.returned || repaired {
             // The check records that this device holds it.
             self.ingest.suspect_copies().here(id);
@@ -248,7 +264,7 @@ impl Admission {
         if self.batch.is_due(Instant::now(), is_idle) {
             self.write_records().await?;
         }
-        if self.merger.is_due() {
+        if self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD {
             self.write_merged().await?;
         }
         Ok(())
@@ -293,6 +309,12 @@ impl Admission {
     /// Writes what files say about existing photos, including photos that were added just now.
     async fn write_merged(&mut self) -> Result<()> {
         self.write_records().await?;
+        crate::delivered::record(
+            &self.ingest,
+            self.sender,
+            std::mem::take(&mut self.delivered),
+        )
+        .await?;
         while !self.merger.is_empty() {
             let (waiting, context) = (self.merger.take(), self.context());
             let merged = self

@@ -9,7 +9,7 @@ mod download;
 mod journal;
 pub mod path_text;
 mod run;
-mod source_snapshot;
+pub(crate) mod source_snapshot;
 
 use std::path::PathBuf;
 
@@ -23,6 +23,7 @@ use tokio::sync::watch;
 
 use crate::Ingest;
 use crate::error::IngestError;
+use crate::file_list::FileList;
 use journal::Plan;
 use source_snapshot::SourceSnapshot;
 
@@ -42,7 +43,7 @@ pub struct Request {
     pub albums: Vec<String>,
 }
 
-/// The status of an import. Once it is done, `added + duplicate + rejected_count = found`.
+/// The status of an import. Once it is done, `added + duplicate + left_out + rejected = found`.
 #[derive(Clone, Debug)]
 pub struct Job {
     /// Its id, which is part of every record that it adds.
@@ -70,9 +71,9 @@ pub struct Job {
     /// Files that were found but not imported, because the import was cancelled.
     pub left: u64,
     /// Files that could not be imported.
-    pub rejected_count: u64,
-    /// Those files, as escaped paths with the reason. Events list only the last 100.
-    pub rejected: Vec<(String, Message)>,
+    pub rejected: FileList,
+    /// Files that were left out on purpose.
+    pub left_out: FileList,
     /// Files that were imported, although some of their data could not be read.
     pub warned_count: u64,
     /// The first [`WARNED_MAX`] of those, as escaped paths with the warnings. Empty in events.
@@ -122,12 +123,26 @@ impl JobState {
 impl Job {
     /// Files processed.
     pub fn processed(&self) -> u64 {
-        self.added + self.duplicate + self.rejected_count
+        self.added + self.duplicate + self.left_out.count() + self.rejected.count()
     }
 
     /// Whether it waits for a removed card, disk or folder.
     pub fn is_waiting(&self) -> bool {
         !self.state.is_over() && !self.waiting_for.is_empty()
+    }
+
+    /// Ends it as done, if each of the files that were found has a result.
+    fn finish(&mut self, found: u64) {
+        self.state = JobState::Done;
+        self.found = self.processed();
+        self.left = found.saturating_sub(self.found);
+        if self.left > 0 {
+            (self.state, self.error_code) = (JobState::Failed, Some("import_failed"));
+            self.error = Some(format!(
+                "{} of the {found} files did not arrive: keep the source, and import it again",
+                self.left
+            ));
+        }
     }
 
     fn new(plan: &Plan) -> Self {
@@ -144,8 +159,8 @@ impl Job {
             differing_count: 0,
             differing: Vec::new(),
             left: 0,
-            rejected_count: 0,
-            rejected: Vec::new(),
+            rejected: FileList::default(),
+            left_out: FileList::default(),
             warned_count: 0,
             warned: Vec::new(),
             bytes: 0,

@@ -4,7 +4,10 @@
 
 mod admission;
 mod batch;
+pub mod check;
+pub mod delivered;
 mod error;
+pub mod file_list;
 mod hashing;
 pub mod import;
 mod merge;
@@ -38,6 +41,7 @@ pub struct Ingest {
 #[derive(Default)]
 struct State {
     imports: import::Imports,
+    checks: check::Checks,
     uploads: upload::resumable::Active,
     watched: watched::State,
 }
@@ -58,13 +62,13 @@ impl Ingest {
         ingest
     }
 
-    /// Whether an import is running.
+    /// Whether an import is running, and does not wait for its source.
     pub fn is_importing(&self) -> bool {
         self.state
             .imports
             .list()
             .iter()
-            .any(|job| !job.state.is_over())
+            .any(|job| !job.state.is_over() && !job.is_waiting())
     }
 
     fn tell(&self, job: import::Job) {

@@ -13,4 +13,13 @@ kinfolio_messages::messages! {
     UNDEFINED_FIELDS = "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields";
     NOT_DOWNLOADED = "it could not be downloaded ({error}): import again, which skips what is here";
     CLOCK = "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+    HAS_TWO_COPIES = "it has a second copy";
+    HAS_ONE_COPY = "the household has only one copy: connect the backup or start another PC";
+    COPY_DAMAGED = "its copy in the library is missing or damaged: import it again";
+    NOT_IN_LIBRARY = "it is not in the library: import it";
+    IN_TRASH = "its photo is in the trash";
+    OF_PARTNER = "it belongs to another account: import it with the key of that account";
+    NOT_PERMITTED = "some details are missing, because the key lacks the permission {permission}: add it, and import again";
+    NOT_COUNTED = "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics";
+    NOT_OFFERED = "photos in the trash and in the locked folder of Immich are not copied";
 }

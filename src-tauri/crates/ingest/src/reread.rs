@@ -132,9 +132,13 @@ async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
     let here = ingest.clone();
     let began = Instant::now();
     let read = ingest.blocking(move || {
-        let Some(photo) = here.shown().view().photo(&id)? else {
+        let Some(mut photo) = here.shown().view().photo(&id)? else {
             return Ok(None);
         };
+        if kinfolio_core::features::level(&here)? < FeatureLevel::WHOLE_PHOTOS {
+            // Older devices would skip the whole result.
+            photo.metadata.duration_ms = None;
+        }
         let recorded = Recorded {
             id,
             name: &photo.name,

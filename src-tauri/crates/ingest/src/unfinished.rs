@@ -1,11 +1,12 @@
 //! Some formats do not say how long they are, so a file that arrives by itself can be imported before it is whole.
-//! When the whole file follows, the unfinished one goes to the trash. No byte is lost that way.
+//! When the whole file follows, the unfinished one goes to the trash. No byte is lost that way, and a
+//! photo that somebody has worked on stays.
 
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use kinfolio_catalog::{Change, Photo, PhotoId, View};
+use kinfolio_catalog::{Change, HistoryEvent, Photo, PhotoId, View};
 use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
 use kinfolio_core::file_names;
@@ -53,7 +54,11 @@ async fn trash(
                 let may_be =
                     part.id != whole.id && part.size <= whole.size && !part.trashed && is_recent;
                 // An original that is not on this device cannot be compared, and stays.
-                if may_be && is_part_of(&path(&part), &path(whole)).unwrap_or(false) {
+                if may_be
+                    && says_no_more(&part, whole)
+                    && is_untouched(&view, &part)?
+                    && is_part_of(&path(&part), &path(whole)).unwrap_or(false)
+                {
                     found.push(part.id);
                 }
             }
@@ -69,22 +74,49 @@ async fn trash(
     write(ingest, edits, found.len() as u64).await.map(drop)
 }
 
-/// Whether each byte of `part` is that of `whole`, or still zero because the file was created at its full size.
+/// Whether `whole` has all the details that `part` has got from its import.
+fn says_no_more(part: &Photo, whole: &Photo) -> bool {
+    let lists = [
+        (&part.tags, &whole.tags),
+        (&part.albums, &whole.albums),
+        (&part.people, &whole.people),
+    ];
+    lists
+        .iter()
+        .all(|(ours, theirs)| ours.iter().all(|label| theirs.contains(label)))
+        && whole.caption.contains(&part.caption)
+        && part.rating <= whole.rating
+        && part.favorite <= whole.favorite
+        && part.fields.iter().all(|field| whole.fields.contains(field))
+}
+
+/// Whether all that is recorded about a photo comes from files.
+fn is_untouched(view: &View, photo: &Photo) -> Result<bool> {
+    Ok(view.history(&photo.id)?.iter().all(|entry| {
+        matches!(
+            entry.what,
+            HistoryEvent::Added
+                | HistoryEvent::AddedAgain
+                | HistoryEvent::Found(_)
+                | HistoryEvent::Reread(_)
+        )
+    }))
+}
+
+/// Whether `part` is the beginning of `whole`, followed by zeros if the file was created at its full size. Zeros in the
+/// middle are something else: Android hides a photo's position that way.
 fn is_part_of(part: &Path, whole: &Path) -> io::Result<bool> {
     let (mut part, mut whole) = (File::open(part)?, File::open(whole)?);
     let (mut ours, mut theirs) = (vec![0; CHUNK_BYTES], vec![0; CHUNK_BYTES]);
-    loop {
-        let length = part.read(&mut ours)?;
-        if length == 0 {
-            return Ok(true);
-        }
+    let mut has_ended = false;
+    while let length @ 1.. = part.read(&mut ours)? {
         whole.read_exact(&mut theirs[..length])?;
-        if ours[..length]
-            .iter()
-            .zip(&theirs)
-            .any(|(our, their)| *our != 0 && our != their)
-        {
-            return Ok(false);
+        for (our, their) in ours[..length].iter().zip(&theirs) {
+            has_ended |= our != their;
+            if has_ended && *our != 0 {
+                return Ok(false);
+            }
         }
     }
+    Ok(true)
 }

@@ -1,6 +1,7 @@
 //! Watched folders: this device imports the photos and videos that appear in them. The list is this device's own,
 //! because paths mean nothing on others.
 
+mod left_out;
 mod scanner;
 mod seen;
 
@@ -19,6 +20,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use tokio_util::sync::CancellationToken;
 
+use crate::file_list::FileList;
 use crate::import::{self, JobState, Request};
 use crate::{Ingest, unfinished};
 use scanner::Scanner;
@@ -44,7 +46,7 @@ pub struct Folder {
 }
 
 /// How watching a folder goes.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct Status {
     /// Whether the folder is not there. Watching continues when it is back.
     pub is_missing: bool,
@@ -56,6 +58,10 @@ pub struct Status {
     pub added_ms: Option<i64>,
     /// Why files could not be imported. They are tried again.
     pub trouble: Option<String>,
+    /// The files and folders that cannot be read now.
+    pub rejected: FileList,
+    /// What is in the folder now and is left out on purpose.
+    pub left_out: FileList,
 }
 
 /// Why a folder cannot be watched, or no longer be watched.
@@ -252,14 +258,21 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             failure.clone_from(&job.error);
             if job.state == JobState::Done {
                 let note = move || {
-                    scanner.imported(&job.paths, &job.rejected);
+                    scanner.imported(&job.paths, job.rejected.first(), job.left_out.first());
                     scanner
                 };
                 scanner = tokio::task::spawn_blocking(note).await.ok()?;
             }
         }
         (status.is_missing, status.waiting) = (scanner.is_missing(), scanner.waiting());
-        status.trouble = failure.or_else(|| scanner.trouble());
+        (status.rejected, status.left_out) = (scanner.rejected(), scanner.left_out.list());
+        status.trouble = failure.or_else(|| {
+            status
+                .rejected
+                .first()
+                .first()
+                .map(|(path, reason)| format!("{path}: {reason}"))
+        });
         if (status.is_missing, &status.trouble) != (before.is_missing, &before.trouble) {
             let path = folder.path.display();
             tracing::info!(%path, is_missing = status.is_missing, trouble = status.trouble, "a watched folder changed");

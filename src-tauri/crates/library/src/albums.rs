@@ -192,21 +192,21 @@ pub async fn reorder(
             .filter(|id| !moved.contains(id))
             .collect::<Vec<_>>()
     };
-    let moving = now
+    let photos: Vec<_> = now
         .iter()
         .copied()
         .filter(|id| moved.contains(id))
         .collect();
-    let sequence = [staying(&now[..at]), moving, staying(&now[at..])].concat();
-    write(
-        library,
-        &name,
-        vec![
-            AlbumSetting::Order(AlbumOrder::Manual),
-            AlbumSetting::Sequence(sequence),
-        ],
-    )
-    .await
+    let sequence = [staying(&now[..at]), photos.clone(), staying(&now[at..])].concat();
+    let was_manual = settings(library)?
+        .get(&name)
+        .is_some_and(|album| album.order == AlbumOrder::Manual);
+    let mut changed = vec![AlbumSetting::Order(AlbumOrder::Manual)];
+    if features::level(library)? >= FeatureLevel::ALBUM_MOVES {
+        changed.push(AlbumSetting::Moved { photos, was_manual });
+    }
+    changed.push(AlbumSetting::Sequence(sequence));
+    write(library, &name, changed).await
 }
 
 /// Up to `limit` photos of an album in its order, after skipping `from`. Files that belong together are one photo.

@@ -1,15 +1,18 @@
 //! Lists photos that look alike, and keeps the best of them.
 //!
-//! The photo that is kept gets the albums, tags and people of the others and the highest rating.
-//! The others go to the trash. The decision to keep a photo is also recorded. So if two people keep
+//! The photo that is kept gets the best of what is recorded about the others. These go to the trash, except for files
+//! that it has no equivalent of. The decision to keep a photo is also recorded. So if two people keep
 //! different photos of a group without knowing of each other, both photos stay. All of this is one
 //! action and can be undone in one step. The index decides which photos look alike.
 
-use std::cmp::Reverse;
+mod gains;
 
-use kinfolio_catalog::{Change, ChangeError, LabelKind, LibraryEdit, Photo, PhotoId};
+use std::cmp::Reverse;
+use std::collections::{BTreeSet, HashMap};
+
+use kinfolio_catalog::{Change, ChangeError, Kind, LibraryEdit, Photo, PhotoId, Role, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::items;
+use kinfolio_core::selection::known;
 use kinfolio_core::submit::{Done, send, undoable_context};
 
 use crate::Library;
@@ -56,7 +59,11 @@ pub async fn groups(
                 let mut photos = view.photos(ids)?;
                 // The index may not include the latest changes yet.
                 photos.retain(|photo| !photo.trashed && !photo.purged);
-                photos.sort_by_key(|photo| Reverse(worth(photo)));
+                let mut files = HashMap::new();
+                for photo in &photos {
+                    files.insert(photo.id, view.parts(&photo.id)?.len());
+                }
+                photos.sort_by_key(|photo| Reverse(worth(photo, files[&photo.id])));
                 if photos.len() > 1 {
                     groups.push(Group { photos });
                 }
@@ -67,114 +74,119 @@ pub async fn groups(
         .await
 }
 
-/// The order of photos that look alike, the best highest: by pixels, then bytes, then rating and
-/// favourites, then the earlier date.
-fn worth(photo: &Photo) -> impl Ord + use<> {
+/// The order of photos that look alike, the best highest: by pixels, then by the number of other files and
+/// motion, then bytes, then rating and favourites, then the earlier date.
+fn worth(photo: &Photo, parts: usize) -> impl Ord + use<> {
     let pixels = u64::from(photo.metadata.width) * u64::from(photo.metadata.height);
     let liked = (photo.rating, photo.favorite);
     let first = (Reverse(photo.taken_at.wall_ms), photo.id);
-    (pixels, photo.size, liked, first)
+    (
+        pixels,
+        parts + usize::from(photo.metadata.motion.is_some()),
+        photo.size,
+        liked,
+        first,
+    )
 }
 
-/// Keeps one of several photos. It gets the others' labels and rating, and they go to the trash. With `of_items`, this
-/// applies to all files that belong to them.
+/// Keeps one of several photos, and moves the others to the trash. With `of_items`, this applies to all files that
+/// belong to them. Also returns the names of the files that stay because the kept photo has nothing like them.
 ///
 /// # Errors
 /// A photo is unknown or purged, no other photo is given, or the ledger cannot write.
 pub async fn keep(
     library: &Library,
     kept: PhotoId,
-    others: Vec<PhotoId>,
+    mut others: Vec<PhotoId>,
     of_items: bool,
-) -> Result<Done> {
-    let mut others = others;
+) -> Result<(Done, Vec<String>)> {
     others.sort_unstable();
     others.dedup();
     others.retain(|id| *id != kept);
     if others.is_empty() {
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
-    let asked = others.clone();
-    let read = library.read(move |view| {
-        let photo = |id: PhotoId| match view.photo(&id)? {
-            None => Err(LibraryError::PhotoUnknown { id }),
-            Some(photo) if photo.purged => Err(LibraryError::Purged { id }),
-            Some(photo) => Ok(photo),
+    let count = 1 + others.len() as u64;
+    let plan = library.read(move |view| {
+        let files = |id: PhotoId| {
+            if of_items {
+                view.item(&id)
+            } else {
+                Ok(vec![id])
+            }
         };
-        let others = asked
-            .into_iter()
-            .map(photo)
-            .collect::<Result<Vec<_>, _>>()?;
-        Ok((photo(kept)?, others))
-    });
-    let (photo, merged) = read.await?;
-    let mut kept = vec![kept];
-    if of_items {
-        kept = items::of(library, kept).await?.files;
-        others = items::of(library, others).await?.files;
-        others.retain(|id| !kept.contains(id));
-    }
-    let context = undoable_context();
-    let trash = Change {
-        trash: Some(true),
-        ..Change::default()
-    };
-    let edits = [(kept, gains(&photo, &merged)), (others, trash)];
-    let edits = edits.into_iter();
-    let payloads =
-        edits.map(|(photos, change)| LibraryEdit::Change { photos, change }.encode_on(context));
-    let sent = send(library, payloads.collect()).await?;
-    Ok(Done {
-        settled: sent.settled,
-        height: sent.height,
-        photos: 1 + merged.len() as u64,
-    })
-}
-
-/// The change that marks a photo as kept and adds what only the others have.
-fn gains(photo: &Photo, others: &[Photo]) -> Change {
-    let lacking = |list: LabelKind| {
-        let mut labels = Vec::new();
-        for other in others {
-            for label in of(other, list) {
-                if !of(photo, list).contains(label) && !labels.contains(label) {
-                    labels.push(label.clone());
-                }
+        known(view, [&[kept], &others[..]].concat())?;
+        let own = files(kept)?;
+        let mut theirs = BTreeSet::new();
+        for id in others {
+            theirs.extend(files(id)?.into_iter().filter(|file| !own.contains(file)));
+        }
+        let mut remaining = view.photos(&view.item(&kept)?)?;
+        remaining.retain(|file| !theirs.contains(&file.id));
+        let theirs = view.photos(&Vec::from_iter(theirs))?;
+        let mut edits = gains::edits(view, kept, own, &theirs)?;
+        let (mut photos, mut stayed) = (Vec::new(), Vec::new());
+        for file in theirs {
+            match is_replaced(view, &file, &remaining)? {
+                true => photos.push(file.id),
+                false => stayed.push(file.name),
             }
         }
-        labels
-    };
-    let rating = others.iter().map(|other| other.rating).max().unwrap_or(0);
-    let favorite = others.iter().any(|other| other.favorite);
-    let mut captions = others.iter().map(|other| &other.caption);
-    let caption = captions.find(|caption| !caption.is_empty());
-    let own = others.iter().flat_map(|other| &other.fields);
-    let own = own.filter(|(name, _)| photo.fields.iter().all(|(known, _)| known != name));
-    Change {
-        add_tags: lacking(LabelKind::Tags),
-        add_albums: lacking(LabelKind::Albums),
-        add_people: lacking(LabelKind::People),
-        rating: (rating > photo.rating).then_some(rating),
-        favorite: (favorite && !photo.favorite).then_some(true),
-        caption: caption.filter(|_| photo.caption.is_empty()).cloned(),
-        position: photo
-            .position
-            .is_none()
-            .then(|| others.iter().find_map(|other| other.position))
-            .flatten()
-            .map(Some),
-        fields: own
-            .map(|(name, value)| (name.clone(), Some(value.clone())))
-            .collect(),
-        trash: Some(false),
-        ..Change::default()
-    }
+        if !photos.is_empty() {
+            edits.push(LibraryEdit::Change {
+                photos,
+                change: Change {
+                    trash: Some(true),
+                    ..Change::default()
+                },
+            });
+        }
+        Ok((edits, stayed))
+    });
+    let ((edits, stayed), context) = (plan.await?, undoable_context());
+    let sent = send(
+        library,
+        edits.iter().map(|edit| edit.encode_on(context)).collect(),
+    )
+    .await?;
+    Ok((sent.done(count), stayed))
 }
 
-fn of(photo: &Photo, list: LabelKind) -> &[String] {
-    match list {
-        LabelKind::Tags => &photo.tags,
-        LabelKind::Albums => &photo.albums,
-        LabelKind::People => &photo.people,
-    }
+/// Whether the `kept` files have all that a file offers: its RAW data, its motion, an edited version or its
+/// original.
+fn is_replaced(view: &View, file: &Photo, kept: &[Photo]) -> Result<bool> {
+    let of_kind = |kind| kept.iter().filter(move |one| one.metadata.kind == kind);
+    let has_motion = kept
+        .iter()
+        .any(|one| one.metadata.motion.is_some() || one.metadata.kind == Kind::Video);
+    let is_as_long = |one: &Photo| match one.metadata.duration_ms.zip(file.metadata.duration_ms) {
+        Some((kept_ms, other_ms)) => kept_ms.saturating_add(1000) >= other_ms,
+        None => one.size >= file.size,
+    };
+    let is_part = view.is_part(&file.id)?;
+    Ok(match Role::of(&file.name, file.metadata.kind) {
+        Role::Raw => of_kind(Kind::Raw).next().is_some(),
+        Role::Video if is_part => has_motion,
+        Role::Video => of_kind(Kind::Video).any(is_as_long),
+        Role::Photo if is_part => of_kind(Kind::Photo).count() > 1,
+        Role::Edited
+            if kept
+                .iter()
+                .all(|one| Role::of(&one.name, one.metadata.kind) != Role::Edited) =>
+        {
+            false
+        }
+        Role::Photo | Role::Edited => {
+            kept.iter().any(Photo::is_picture) && (has_motion || file.metadata.motion.is_none())
+        }
+        // These stay if any file that they may be about does.
+        Role::Companion | Role::Notes => {
+            let mut main = view.photos(&view.item(&file.id)?)?;
+            main.retain(|one| Role::of(&one.name, one.metadata.kind) < Role::Companion);
+            return main
+                .iter()
+                .try_fold(true, |all, one| Ok(all && is_replaced(view, one, kept)?));
+        }
+        Role::File => true,
+    })
 }

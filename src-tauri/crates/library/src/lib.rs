@@ -64,7 +64,7 @@ pub use kinfolio_core::{
     changes, checkpoint, file_names, items, labels, query, rebuilding, safety, wrong_clock,
 };
 pub use kinfolio_export as export;
-pub use kinfolio_ingest::{Origin, import, upload, watched};
+pub use kinfolio_ingest::{Origin, check, delivered, file_list, import, upload, watched};
 pub use kinfolio_node as node;
 pub use kinfolio_photos::other_libraries::LibraryEntry;
 pub use kinfolio_photos::sample;

@@ -1,5 +1,6 @@
 //! Texts for people, which the UI translates.
 
+pub use kinfolio_ingest::messages as of_imports;
 pub use kinfolio_messages::{Message, MessageText, united};
 
 /// The messages of all crates.

@@ -177,6 +177,7 @@ impl Opened {
         });
         let library = Library { inner };
         background::start(&library, videos::Converting::default());
+        background::start(&library, crate::purge::held::ReleasingPurges);
         Ok(library)
     }
 }

@@ -5,15 +5,18 @@
 //! individually. So the user can tell a photo that other devices may still have from one that would
 //! be lost.
 
+pub(crate) mod held;
+
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::items::Items;
+use kinfolio_core::purge_conflict;
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::{Selection, resolve};
 use kinfolio_core::submit::{CommitState, Done, PHOTOS_PER_PAYLOAD, edit_context, send};
-use kinfolio_node::{MemberStatus, Role};
+use kinfolio_node::MemberStatus;
 
 use crate::Library;
 use crate::error::EditError;
@@ -44,17 +47,27 @@ pub async fn purge(
         let count = last.len() as u64;
         return Err(EditError::LastCopy { count, id }.into());
     }
+    let done = match held::older_members(library)?.is_empty() {
+        true => record(library, &files).await?,
+        false => held::hold(library, files).await?,
+    };
+    Ok(Done {
+        photos: count,
+        ..done
+    })
+}
+
+async fn record(library: &Library, files: &[PhotoId]) -> Result<Done> {
     let context = edit_context();
     let payloads = files.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
-        let photos = photos.to_vec();
-        LibraryEdit::Purged { photos }.encode_on(context)
+        LibraryEdit::Purged {
+            photos: photos.to_vec(),
+        }
+        .encode_on(context)
     });
-    let sent = send(library, payloads.collect()).await?;
-    Ok(Done {
-        settled: sent.settled,
-        height: sent.height,
-        photos: count,
-    })
+    Ok(send(library, payloads.collect())
+        .await?
+        .done(files.len() as u64))
 }
 
 /// A preview of a purge.
@@ -75,9 +88,7 @@ pub struct Consequences {
 /// A photo is unknown or not in the trash, or the query is invalid.
 pub async fn consequences(library: &Library, selection: Selection) -> Result<Consequences> {
     let Items { files, count } = resolve(library.searcher(), selection).await?;
-    let here = library.device();
-    let mut away = library.node().status().members;
-    away.retain(|one| one.id != here && one.role != Role::Bucket && !one.reachable);
+    let away = purge_conflict::away(library);
     Ok(Consequences {
         photos: count,
         last_copies: last_copies_of(library, files).await?,

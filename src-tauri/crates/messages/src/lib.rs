@@ -23,7 +23,10 @@ pub struct Message {
 #[macro_export]
 macro_rules! messages {
     ($($name:ident = $text:literal;)+) => {
-        $(pub(crate) const $name: $crate::MessageText = $crate::MessageText($text);)+
+        $(
+            #[doc = concat!("`` ", $text, " ``")]
+            pub const $name: $crate::MessageText = $crate::MessageText($text);
+        )+
 
         /// All messages of this list.
         pub const ALL: &[$crate::MessageText] = &[$($name),+];

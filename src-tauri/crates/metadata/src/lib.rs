@@ -40,6 +40,9 @@ pub const ALBUM_JSONS: [&str; 16] = [
     "메타데이터",
 ];
 
+/// The folders into which Picasa and ACDSee move the untouched original when they save an edited photo.
+pub const ORIGINALS_FOLDERS: [&str; 2] = [".picasaoriginals", "[originals]"];
+
 /// Details from a file's content, name and time, and from its sidecars.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Metadata {
@@ -78,6 +81,8 @@ pub struct Metadata {
     pub content_id: String,
     /// The video inside the file of a motion photo.
     pub motion: Option<EmbeddedVideo>,
+    /// The length of a video in milliseconds. The released versions did not record it.
+    pub duration_ms: Option<u64>,
     /// Problems that did not prevent the import, for the user.
     pub warnings: Vec<Message>,
     /// The [`READING_REVISION`] that read the file; 0 for the first released version.

@@ -5,11 +5,14 @@ use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
 use std::path::Path;
 
+use kinfolio_messages::Message;
 use kinfolio_metadata::Kind;
 use memchr::memmem::find;
 
 use crate::containers::{jpeg, length};
-use crate::pipeline::is_passed_over;
+use crate::described::{MOVIES, PICTURES};
+use crate::names::escaped;
+use crate::pipeline::{is_passed_over, messages};
 use crate::sniff::{Format, sniff};
 
 /// What browsers, sync programs and editors append to a name until the file is complete.
@@ -53,11 +56,32 @@ pub fn is_temporary(path: &Path) -> bool {
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase();
-    name.starts_with(['.', '~'])
+    name.starts_with('.') && !kinfolio_metadata::ORIGINALS_FOLDERS.contains(&name.as_str())
         || TEMPORARY_ENDINGS
             .iter()
             .any(|ending| name.ends_with(ending))
         || is_passed_over(path, false, |_| false)
+}
+
+/// Whether a name ends like that of a photo or a video.
+pub fn has_media_name(path: &Path) -> bool {
+    path.extension().is_some_and(|ending| {
+        PICTURES
+            .iter()
+            .chain(&MOVIES)
+            .any(|known| ending.eq_ignore_ascii_case(known))
+    })
+}
+
+/// Why a file that has arrived by itself is not imported.
+pub fn why_left_out(path: &Path) -> Message {
+    match is_temporary(path) {
+        _ if is_passed_over(path, path.is_dir(), Path::exists) => {
+            messages::PASSED_OVER.with("name", escaped(path.file_name().unwrap_or_default()))
+        }
+        true => messages::TEMPORARY.into(),
+        false => messages::NO_PHOTO.into(),
+    }
 }
 
 /// Looks at the content of the file at `path`, which is going to be called `name`.

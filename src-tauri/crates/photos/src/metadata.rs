@@ -92,6 +92,7 @@ pub(crate) fn inspect(
         content_id: or(facts.metadata.content_id, movie.content_id),
         thumbhash,
         likeness: rendered.phash,
+        duration_ms: movie.duration_ms.filter(|_| sniffed.kind == Kind::Video),
         warnings,
         revision: READING_REVISION,
         ..facts.metadata

@@ -4,7 +4,7 @@
 mod apple;
 mod digikam;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -73,34 +73,76 @@ impl LibraryEntry {
 /// The databases among the paths of an import.
 #[derive(Default)]
 pub(crate) struct Libraries {
-    /// From digiKam, by canonical path.
+    /// The files that were not met yet, by canonical path.
     by_path: HashMap<PathBuf, LibraryEntry>,
     /// From Apple Photos, by the id with which the names of a photo's files begin.
     by_id: HashMap<String, LibraryEntry>,
     /// What cannot be imported, with the reason.
     pub(crate) faults: Vec<(String, Message)>,
+    /// What they list outside of the source, with the reason.
+    pub(crate) elsewhere: Vec<(String, Message)>,
+    opened: HashSet<PathBuf>,
 }
 
 type Failure = Box<dyn std::error::Error>;
 
 impl Libraries {
-    /// Reads the databases that are among `paths` or directly in them. One that is given by itself is replaced with
-    /// the folders of its photos.
+    /// Reads the databases that are among `paths` or near their top. For one that is given by itself, the folders of
+    /// its photos are added.
     pub(crate) fn read(paths: &mut Vec<PathBuf>, scratch: &Path) -> Self {
         let mut all = Self::default();
         for path in std::mem::take(paths) {
-            if path.file_name().is_some_and(|name| name == digikam::FILE) && path.is_file() {
-                paths.extend(all.open(&path, scratch, digikam::read).unwrap_or_default());
-                continue;
+            if path.ends_with(digikam::FILE) && path.is_file() {
+                let (faults, folders) = (all.faults.len(), all.open(&path, scratch, digikam::read));
+                let is_counted = match &folders {
+                    Some(folders) => is_in(&path, folders),
+                    None => all.faults.len() > faults,
+                };
+                paths.extend(folders.into_iter().flatten());
+                if is_counted {
+                    continue;
+                }
             }
-            if path.join(digikam::FILE).is_file() {
-                all.open(&path.join(digikam::FILE), scratch, digikam::read);
-            } else if path.join(apple::FILE).is_file() {
-                all.open(&path.join(apple::FILE), scratch, apple::read);
-            }
+            // A database can describe the folders beside its own, which the search may reach first.
+            let near = walkdir::WalkDir::new(&path)
+                .max_depth(2)
+                .into_iter()
+                .filter_entry(|entry| {
+                    entry.depth() == 0
+                        || entry.file_type().is_dir()
+                            && !crate::pipeline::is_passed_over(entry.path(), true, Path::exists)
+                });
+            near.flatten()
+                .for_each(|folder| all.read_in(folder.path(), scratch));
             paths.push(path);
         }
         all
+    }
+
+    /// Reads the database that a folder has, if any.
+    pub(crate) fn read_in(&mut self, folder: &Path, scratch: &Path) {
+        self.open(&folder.join(digikam::FILE), scratch, digikam::read);
+        self.open(&folder.join(apple::FILE), scratch, apple::read);
+    }
+
+    /// Accounts for the files that the databases list, and that are not in the `searched` paths.
+    pub(crate) fn note_unmet(&mut self, searched: &[PathBuf]) {
+        if self.by_path.is_empty() {
+            return;
+        }
+        let searched: Vec<_> = searched
+            .iter()
+            .filter_map(|path| fs::canonicalize(path).ok())
+            .collect();
+        for (path, _) in self.by_path.drain() {
+            if !path.exists() {
+                self.faults
+                    .push((escaped_path(&path), messages::LISTED_MISSING.into()));
+            } else if !is_in(&path, &searched) {
+                self.elsewhere
+                    .push((escaped_path(&path), messages::OUTSIDE.into()));
+            }
+        }
     }
 
     fn open<T>(
@@ -109,6 +151,9 @@ impl Libraries {
         scratch: &Path,
         read: fn(&mut Self, &Connection, &Path) -> rusqlite::Result<T>,
     ) -> Option<T> {
+        if !file.is_file() || !self.opened.insert(fs::canonicalize(file).ok()?) {
+            return None;
+        }
         let mut from_copy = || -> Result<T, Failure> {
             fs::create_dir_all(scratch)?;
             let folder = tempfile::tempdir_in(scratch)?;
@@ -136,27 +181,29 @@ impl Libraries {
     }
 
     /// What they say about a file.
-    pub(crate) fn entry(&self, path: &Path) -> Option<LibraryEntry> {
+    pub(crate) fn take_entry(&mut self, path: &Path) -> Option<LibraryEntry> {
         if self.by_path.is_empty() {
             return apple::entry(&self.by_id, path);
         }
-        if path
-            .file_name()
-            .is_some_and(|name| digikam::OWN_FILES.iter().any(|own| name == *own))
-        {
-            return Some(LibraryEntry {
-                is_deleted: true,
-                ..LibraryEntry::default()
-            });
-        }
+
         let in_real_folder = fs::canonicalize(path.parent()?)
             .ok()?
             .join(path.file_name()?);
         self.by_path
-            .get(&in_real_folder)
-            .cloned()
+            .remove(&in_real_folder)
             .or_else(|| apple::entry(&self.by_id, path))
     }
+}
+
+/// Whether a file is one of digiKam's databases.
+pub(crate) fn is_database(path: &Path) -> bool {
+    digikam::OWN_FILES.iter().any(|own| path.ends_with(own))
+        && path.with_file_name(digikam::FILE).is_file()
+}
+
+/// Whether a file is in one of these canonical folders.
+fn is_in(file: &Path, folders: &[PathBuf]) -> bool {
+    fs::canonicalize(file).is_ok_and(|file| folders.iter().any(|folder| file.starts_with(folder)))
 }
 
 /// The rows of a query for a key and a text.

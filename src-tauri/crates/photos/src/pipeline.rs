@@ -5,15 +5,13 @@
 //! between them are bounded, so memory does not grow with the folder. When [`Outcome::Ready`] arrives, the original
 //! is on disk, and the receiver can write a record of it. This module does not depend on the ledger.
 //!
-//! Files that describe a photo in the same folder (XMP sidecars, Google Takeout's JSON) are read with the photo and
-//! not counted. Those without a photo, and JSON files that do not come from Takeout, are imported like any other
-//! file.
-//!
-//! System files such as `.DS_Store`, `Thumbs.db`, `desktop.ini`, `@eaDir`, `#recycle` and `__MACOSX`, and the
-//! library's own folders are skipped without a message and not counted.
+//! Every file has an outcome. Files that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and
+//! count as left out, as do system files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
 
 mod archives;
+pub mod inventory;
 pub mod messages;
+mod scan;
 pub mod upload_plan;
 mod walk;
 mod work;
@@ -39,6 +37,7 @@ use crate::taken::FileDates;
 use crate::{Cancel, names};
 use kinfolio_metadata::{Metadata, PhotoId, TakenSource};
 pub use walk::passed_over::is_passed_over;
+pub use walk::reason;
 
 /// Options of an import.
 #[derive(Debug, Clone)]
@@ -140,7 +139,7 @@ pub struct Progress {
     pub found: u64,
     /// Whether the search for files has finished.
     pub scanned: bool,
-    /// Processed files: ready, duplicate or rejected.
+    /// Processed files: ready, duplicate, left out or rejected.
     pub processed: u64,
     /// Total size of the processed files in bytes.
     pub bytes: u64,
@@ -148,7 +147,7 @@ pub struct Progress {
     pub current: String,
 }
 
-/// The result for a file, or the progress. Each file has exactly one of the first three results, unless the import is
+/// The result for a file, or the progress. Each file has exactly one of the first four results, unless the import is
 /// cancelled or fails.
 #[derive(Debug, Clone)]
 pub enum Outcome {
@@ -176,11 +175,27 @@ pub enum Outcome {
         /// The reason.
         reason: kinfolio_messages::Message,
     },
+    /// Not imported on purpose.
+    LeftOut {
+        /// The path, with unprintable characters escaped.
+        path: String,
+        /// The reason.
+        reason: kinfolio_messages::Message,
+    },
+    /// A JSON file with a result of its own also describes this photo of an earlier import.
+    Described {
+        /// The file's path, with unprintable characters escaped.
+        path: String,
+        /// The photo.
+        id: PhotoId,
+        /// What it says.
+        described: Box<Described>,
+    },
     /// Progress of the import, at most every tenth of a second.
     Progress(Progress),
 }
 
-/// Totals of an import: `found = ready + duplicate + rejected` unless it was cancelled.
+/// Totals of an import: `found = ready + duplicate + left_out + rejected` unless it was cancelled.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Summary {
     /// Files found.
@@ -191,6 +206,8 @@ pub struct Summary {
     pub duplicate: u64,
     /// Files and folders that were not imported.
     pub rejected: u64,
+    /// Files that were left out on purpose.
+    pub left_out: u64,
     /// Total size of the processed files in bytes.
     pub bytes: u64,
     /// Whether it was cancelled, or the receiver was closed.
@@ -272,7 +289,7 @@ impl Pipeline {
         }
     }
 
-    /// The same pipeline, which leaves out these originals without an outcome.
+    /// The same pipeline, which leaves out these originals.
     pub fn without(self, skipped: Arc<Known>) -> Self {
         Self {
             skipped: Some(skipped),

@@ -8,11 +8,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kinfolio_catalog::{Height, PhotoAdded, PhotoId};
+use kinfolio_catalog::{Height, LibraryEdit, PhotoAdded, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{IoContext, Result, preview_error};
 use kinfolio_core::pending;
-use kinfolio_core::purge_conflict::{add_again, is_wanted};
+use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
+use kinfolio_core::submit::send;
+use kinfolio_node::MemberStatus;
 use kinfolio_photos::original_check;
 
 use crate::Replication;
@@ -31,7 +33,7 @@ pub(crate) struct Purging {
 
 impl Worker<Replication> for Purging {
     const ERRORS: Errors<Replication> = Errors::Log("cannot delete purged originals yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let seen = self.seen;
@@ -42,11 +44,44 @@ impl Worker<Replication> for Purging {
         let (purged, height) = look.await?;
         self.left.extend(purged);
         self.seen = height;
-        if !self.left.is_empty() && !pending::has_heard_all(replication).await? {
+        if self.left.is_empty() {
+            return Ok(Next::Change);
+        }
+        let (left, here, mut others) = (
+            self.left.clone(),
+            replication.device(),
+            purge_conflict::others(replication),
+        );
+        let others_before = others.clone();
+        let look = replication.read(move |view| {
+            let (mut due, mut is_awaited) = (Vec::new(), false);
+            for id in left {
+                is_awaited |= view.snapshot().unheard_since_purge(&id)?.contains(&here)
+                    && view.unheard_since_purge(&id)?.contains(&here);
+                due.extend((fate(view, &others_before, &id)? != Fate::Wait).then_some(id));
+            }
+            Ok((due, is_awaited))
+        });
+        let (due, is_awaited) = look.await?;
+        if is_awaited && replication.may_record() {
+            // Any edit tells the others that all earlier work of this device has arrived.
+            let nothing = LibraryEdit::Kept {
+                held: Vec::new(),
+                dropped: Vec::new(),
+                verified_ms: 0,
+            };
+            send(replication, vec![nothing.encode()]).await?;
+        }
+        if due.is_empty() {
+            return Ok(Next::Change);
+        }
+        if !pending::has_heard_all(replication).await? {
             return Ok(Next::Within(PAUSE));
         }
-        for id in self.left.clone() {
-            if delete(replication, id).await? {
+        // A device may have left before it was asked.
+        others.extend(purge_conflict::others(replication));
+        for id in due {
+            if delete(replication, id, others.clone()).await? {
                 self.left.remove(&id);
             }
         }
@@ -64,13 +99,12 @@ enum PurgeDecision {
     /// Keep it: somebody edited the photo without knowing of the purge. Contains the photo's record
     /// in the ledger.
     Wanted(Box<PhotoAdded>),
-    /// The same, but that edit is not in the ledger yet. If the photo were added again before it,
-    /// the conflict between the two would not be visible.
+    /// See [`Fate::Wait`].
     Undecided,
 }
 
 /// Deletes the original and the previews of one photo. Returns whether this is complete.
-async fn delete(replication: &Replication, id: PhotoId) -> Result<bool> {
+async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus>) -> Result<bool> {
     // Edits that are still unknown here may need the photo.
     if replication.shown().lacks_pending() || !replication.claims().take(id) {
         return Ok(false);
@@ -82,17 +116,18 @@ async fn delete(replication: &Replication, id: PhotoId) -> Result<bool> {
         if view.contains_unpurged(&id)? || view.snapshot().contains_unpurged(&id)? {
             return Ok(PurgeDecision::Settled);
         }
+        let fate = fate(&view, &others, &id)?;
+        if fate == Fate::Wait {
+            return Ok(PurgeDecision::Undecided);
+        }
         // Most purged originals were deleted here long ago.
         let held = here.originals().len(&id);
         if held.map_err(|error| here.original_error(error))?.is_some()
-            && is_wanted(&view.history(&id)?)
+            && fate == Fate::Restore
             && let Some(photo) = view.snapshot().added(&id)?
             && original_check::inspect(here.originals(), id, photo.size).is_none()
         {
-            return Ok(match is_wanted(&view.snapshot().history(&id)?) {
-                true => PurgeDecision::Wanted(Box::new(photo)),
-                false => PurgeDecision::Undecided,
-            });
+            return Ok(PurgeDecision::Wanted(Box::new(photo)));
         }
         let removed = here.originals().remove(&id);
         removed.map_err(|error| here.original_error(error))?;

@@ -17,7 +17,10 @@ use crate::words::{self, WordCache, Words};
 use crate::{calendar, cameras, fold, geo, own};
 
 /// Version of the schema and of [`fold`]. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 12;
+pub(crate) const FORMAT: u64 = 13;
+
+/// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
+const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -232,7 +235,15 @@ impl Fields {
             document.add_u64(self.iso, iso.into());
         }
         if let Some(likeness) = photo.metadata.likeness {
-            document.add_u64(self.likeness, likeness);
+            let is_video = photo.metadata.kind == kinfolio_catalog::Kind::Video;
+            document.add_u64(
+                self.likeness,
+                if is_video {
+                    likeness ^ VIDEO_LIKENESS
+                } else {
+                    likeness
+                },
+            );
         }
         if let Some(position) = photo.position {
             document.add_f64(self.lat, position.lat);

@@ -15,6 +15,8 @@ export const alike: In<typeof english> = {
   'alike.hide': 'Alle behalten',
   'alike.hide.hint': 'Alle diese Fotos behalten und die Gruppe auf diesem Gerät nicht mehr anzeigen',
   'alike.hidden': 'Alle Fotos bleiben. Diese Gruppe wird auf diesem Gerät nicht mehr angezeigt.',
+  'alike.stayed':
+    'Ein Foto behalten. Als einzige RAW-Datei, einziges Video oder Original bleibt außerdem: {names}',
   'alike.done': {
     one: 'Ein Foto behalten, {count} in den Papierkorb verschoben.',
     other: 'Ein Foto behalten, {count} in den Papierkorb verschoben.',

@@ -20,6 +20,8 @@ export const arrivals: In<typeof english> = {
   'watched.missing':
     'Dieser Ordner ist nicht da. Verbinden Sie seine Festplatte oder Freigabe, dann geht es weiter.',
   'watched.trouble': 'Das wird erneut versucht: {reason}',
+  'phones.inbox': 'Dateien ohne Sicherung',
+  'phones.inbox.lead': 'Sync-Apps haben auch diese gesendet. Sie liegen nur auf diesem Computer.',
   'phones.title': 'Fotos von Handys',
   'phones.allow': 'Handys im Netzwerk erlauben',
   'phones.allow.lead':

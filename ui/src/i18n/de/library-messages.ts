@@ -81,6 +81,48 @@ export const libraryMessages: Record<MessageText, string> = {
   'it is a device, not a file': 'das ist ein Gerät, keine Datei',
   'it is something special, not a file': 'das ist keine gewöhnliche Datei',
   'the link leads back to {path}, a loop': 'der Link führt im Kreis zurück zu {path}',
+  'a system or another program keeps {name} for itself. If you want it, import it by itself':
+    'ein System oder ein anderes Programm legt {name} für sich an. Wenn Sie sie möchten, importieren Sie sie einzeln',
+  'it only accompanies a photo or video, and is not kept as a file':
+    'sie begleitet nur ein Foto oder Video und wird nicht als Datei aufbewahrt',
+  'it is in the trash of the program that it comes from':
+    'sie liegt im Papierkorb des Programms, aus dem sie stammt',
+  'its photo was deleted for good. Import the file by hand to bring it back':
+    'ihr Foto wurde endgültig gelöscht. Importieren Sie die Datei von Hand, um es zurückzuholen',
+  'Kinfolio keeps its own copies here: do not delete it':
+    'hier bewahrt Kinfolio seine eigenen Kopien auf: bitte nicht löschen',
+  'this folder holds snapshots of the disk, and was not opened':
+    'dieser Ordner enthält Schnappschüsse des Laufwerks und wurde nicht geöffnet',
+  'it is a link to a folder that is read anyway': 'es ist ein Link zu einem Ordner, der ohnehin gelesen wird',
+  'the database lists it, but it is outside of what you chose: import its folder too':
+    'die Datenbank führt sie auf, aber sie liegt außerhalb Ihrer Auswahl: importieren Sie auch ihren Ordner',
+  'the database lists it, but it is not there: connect its disk, and import its folder':
+    'die Datenbank führt sie auf, aber sie ist nicht da: schließen Sie ihr Laufwerk an, und importieren Sie ihren Ordner',
+  'it is only in a shared album: add it to the library in Photos, then import again':
+    'sie ist nur in einem geteilten Album: fügen Sie sie in Fotos zur Mediathek hinzu, und importieren Sie erneut',
+  'its name is that of a hidden or unfinished file':
+    'ihr Name ist der einer versteckten oder unfertigen Datei',
+  'it is neither a photo nor a video. If you want it, import it by hand':
+    'sie ist weder Foto noch Video. Wenn Sie sie möchten, importieren Sie sie von Hand',
+  'it has a second copy': 'sie hat eine zweite Kopie',
+  'the household has only one copy: connect the backup or start another PC':
+    'der Haushalt hat nur eine Kopie: schließen Sie die Sicherung an, oder starten Sie einen weiteren PC',
+  'its copy in the library is missing or damaged: import it again':
+    'ihre Kopie in der Bibliothek fehlt oder ist beschädigt: importieren Sie sie erneut',
+  'it is not in the library: import it': 'sie ist nicht in der Bibliothek: importieren Sie sie',
+  'its photo is in the trash': 'ihr Foto liegt im Papierkorb',
+  'it belongs to another account: import it with the key of that account':
+    'sie gehört zu einem anderen Konto: importieren Sie sie mit dessen Schlüssel',
+  'some details are missing, because the key lacks the permission {permission}: add it, and import again':
+    'einige Angaben fehlen, weil dem Schlüssel die Berechtigung {permission} fehlt: ergänzen Sie sie, und importieren Sie erneut',
+  'the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics':
+    'der Server hat nicht gesagt, wie viele Fotos er hat: vergleichen Sie die Zahlen selbst, oder geben Sie dem Schlüssel die Berechtigung asset.statistics',
+  'photos in the trash and in the locked folder of Immich are not copied':
+    'Fotos im Papierkorb und im gesperrten Ordner von Immich werden nicht kopiert',
+  'not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program':
+    'dieses Archiv wurde nicht ganz gelesen, weil sich Namen darin wiederholen oder andere Daten davor stehen: entpacken Sie es mit einem anderen Programm',
+  'files were added to this folder or taken out while it was being read: try again':
+    'in diesem Ordner kamen Dateien hinzu oder fielen weg, während er gelesen wurde: versuchen Sie es erneut',
   'the link leads nowhere': 'das Ziel des Links gibt es nicht',
   'its original was being purged: import it again':
     'das Original wurde gerade endgültig gelöscht; importieren Sie die Datei noch einmal',

@@ -150,6 +150,10 @@ export const selection: In<typeof english> = {
     one: '{count} Foto aus dem Album entfernt.',
     other: '{count} Fotos aus dem Album entfernt.',
   },
+  'actions.purged.later': {
+    one: '{count} Foto wird gelöscht, sobald die anderen Geräte an sind.',
+    other: '{count} Fotos werden gelöscht, sobald die anderen Geräte an sind.',
+  },
   'actions.purged': {
     one: '{count} Original auf allen Geräten gelöscht.',
     other: '{count} Originale auf allen Geräten gelöscht.',

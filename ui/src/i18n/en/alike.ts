@@ -12,6 +12,7 @@ export const alike = {
   'alike.hide': 'Keep all',
   'alike.hide.hint': 'Keep all of these photos and don’t show this group on this device again',
   'alike.hidden': 'All photos kept. This group won’t be shown on this device again.',
+  'alike.stayed': 'Kept one photo. Also kept, as the only RAW file, video or original: {names}',
   'alike.done': {
     one: 'Kept one photo, moved {count} to the trash.',
     other: 'Kept one photo, moved {count} to the trash.',

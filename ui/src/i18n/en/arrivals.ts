@@ -13,6 +13,8 @@ export const arrivals = {
   'watched.waiting': { one: '{count} file is waiting', other: '{count} files are waiting' },
   'watched.missing': 'This folder is not there. Connect its disk or share, and watching continues.',
   'watched.trouble': 'This is tried again: {reason}',
+  'phones.inbox': 'Files without a backup',
+  'phones.inbox.lead': 'Sync apps have sent these too. They are only on this computer.',
   'phones.title': 'Photos from phones',
   'phones.allow': 'Allow phones on the network',
   'phones.allow.lead':

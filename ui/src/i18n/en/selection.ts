@@ -137,6 +137,10 @@ export const selection = {
     one: 'Removed {count} photo from the album.',
     other: 'Removed {count} photos from the album.',
   },
+  'actions.purged.later': {
+    one: '{count} photo will be deleted once the other devices are on.',
+    other: '{count} photos will be deleted once the other devices are on.',
+  },
   'actions.purged': {
     one: 'Deleted {count} original on all devices.',
     other: 'Deleted {count} originals on all devices.',

@@ -342,8 +342,8 @@ impl Snapshot {
         Ok(self.row(id)?.map_or(0, |row| row.generation))
     }
 
-    /// The earliest purged originals that this bucket may still hold.
-    pub fn leftovers(&self, bucket: &str) -> Result<Option<Leftovers>, CatalogError> {
+    /// The earliest purged originals that this bucket may still hold, from a height on.
+    pub fn leftovers(&self, bucket: &str, from: Height) -> Result<Option<Leftovers>, CatalogError> {
         let leftovers = self.transaction.open_table(tables::LEFTOVERS)?;
         let mut first: Option<Leftovers> = None;
         for row in leftovers.range((bucket, &[0; 32], 0)..=(bucket, &[255; 32], u64::MAX))? {
@@ -351,6 +351,7 @@ impl Snapshot {
             let (_, id, generation) = key.value();
             let (since, one) = (since.value(), (PhotoId(*id), generation));
             match &mut first {
+                _ if since < from => {}
                 Some(first) if first.since == since => first.originals.push(one),
                 Some(first) if first.since < since => {}
                 _ => {

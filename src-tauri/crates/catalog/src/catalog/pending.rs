@@ -94,7 +94,11 @@ pub(super) fn push(
 pub(super) fn reach(edit: &LibraryEdit) -> Option<&[PhotoId]> {
     match edit {
         LibraryEdit::PhotoAdded(photo) => Some(std::slice::from_ref(&photo.id)),
-        LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => Some(photos),
+        // It depends on the work on the other files of its photos.
+        LibraryEdit::Change { change, .. } if change.trash == Some(true) => None,
+        LibraryEdit::Change { photos, .. }
+        | LibraryEdit::Found { photos, .. }
+        | LibraryEdit::Delivered { photos } => Some(photos),
         LibraryEdit::Stored { .. }
         | LibraryEdit::Kept { .. }
         | LibraryEdit::Verified { .. }

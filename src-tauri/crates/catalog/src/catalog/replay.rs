@@ -5,6 +5,7 @@
 
 mod labels;
 mod originals;
+mod removal;
 mod reread;
 mod undo;
 
@@ -34,6 +35,8 @@ pub(super) struct Replay<'t> {
     remembered: usize,
     /// The changed photos that have left the working set, possibly more than once.
     stored: Vec<PhotoId>,
+    /// The other files of the photos on which the current edit has worked.
+    kept_siblings: BTreeSet<PhotoId>,
     /// Number of edits that this version could not read or apply.
     pub(super) unknown: u64,
     /// Number of edits with content that only a newer version can read.
@@ -70,6 +73,7 @@ impl<'t> Replay<'t> {
             working: BTreeMap::new(),
             remembered: 0,
             stored: Vec::new(),
+            kept_siblings: BTreeSet::new(),
             unknown: 0,
             newer: 0,
             was_wide: false,
@@ -103,6 +107,16 @@ impl<'t> Replay<'t> {
             return Ok(());
         };
         self.was_wide |= super::pending::reach(&edit).is_none();
+        self.apply(place, edit, payload)?;
+        self.keep_siblings(place)
+    }
+
+    fn apply(
+        &mut self,
+        place: &EditOrigin,
+        edit: LibraryEdit,
+        payload: &[u8],
+    ) -> Result<(), CatalogError> {
         match edit {
             LibraryEdit::PhotoAdded(photo) => self.add(place, &photo, payload),
             // Devices with older versions do not know these edits either.
@@ -163,7 +177,14 @@ impl<'t> Replay<'t> {
             LibraryEdit::Uploads(notes) => notes
                 .iter()
                 .try_for_each(|note| self.note_upload(place, note)),
-            LibraryEdit::Settings(change) => self.state.put_settings(&place.author, change),
+            LibraryEdit::Delivered { .. } if place.author.level < FeatureLevel::WHOLE_PHOTOS => {
+                Ok(())
+            }
+            LibraryEdit::Delivered { photos } => self.delivered(place, &photos),
+            LibraryEdit::Settings(change) => {
+                self.keep_arranged(place, &change)?;
+                self.state.put_settings(&place.author, change)
+            }
             LibraryEdit::BackupFound(folder) => self
                 .state
                 .put_backup_folder(place.author.stamp.edit().device, folder),
@@ -232,6 +253,8 @@ impl<'t> Replay<'t> {
                 working.now.added_ms = place.block_time_ms;
                 working.now.import = photo.import;
                 working.now.purged = None;
+                working.now.removal.purge = None;
+                working.now.removal.is_delivered_again = false;
                 // A pending purge has no height yet, and has deleted nothing.
                 let decided = purged.filter(|&height| height < PENDING);
                 working.now.generation = decided.unwrap_or(working.now.generation);
@@ -271,6 +294,9 @@ impl<'t> Replay<'t> {
         change: &Change,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
+        if change.trash == Some(true) {
+            self.prepare_removal(place, photos.iter().copied())?;
+        }
         self.merge(place, photos, change, raw, |author, row, change, names| {
             let effect = row.annotations.change(author, change, names, row.added);
             let unseen = effect.unseen.into_iter().map(UnseenRow::new).collect();
@@ -344,6 +370,7 @@ impl<'t> Replay<'t> {
         id: &PhotoId,
         what: HistoryKind,
     ) -> Result<(), CatalogError> {
+        self.judge(place, id, &what)?;
         let row = HistoryRow {
             by: place.author.stamp,
             block_time_ms: place.block_time_ms,

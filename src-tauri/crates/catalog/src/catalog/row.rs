@@ -32,11 +32,35 @@ pub(super) struct PhotoRow {
     pub(super) import: ImportId,
     /// The height at which it was purged, unless its file has been added again since.
     pub(super) purged: Option<u64>,
+    pub(super) removal: Removal,
     /// The height at which it was purged before its file was added again; 0 if it never was.
     pub(super) generation: u64,
     sketch: TimelineFacts,
     clues: Clues,
     pub(super) annotations: Annotations,
+}
+
+/// What decides whether a file may go, besides its annotations.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Removal {
+    /// The other files of its photo, as they were when one of them was removed. Items do not span the trash.
+    pub(super) siblings: Vec<PhotoId>,
+    /// Whether more than one source has brought it.
+    pub(super) is_delivered_again: bool,
+    /// The last work on its photo while it was in the trash. Not all work is in a history.
+    pub(super) work_in_trash: Option<Stamp>,
+    /// Set while it is purged.
+    pub(super) purge: Option<Purge>,
+}
+
+/// A purge that has taken effect.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Purge {
+    pub(super) by: Stamp,
+    /// Whether somebody worked on the photo without knowing of the purge.
+    pub(super) is_contested: bool,
+    /// The devices that could not bring the original back by themselves.
+    pub(super) without_copy: Vec<[u8; 16]>,
 }
 
 /// The facts that the timeline needs.
@@ -95,6 +119,7 @@ impl PhotoRow {
             changed: added.height,
             import: photo.import,
             purged: None,
+            removal: Removal::default(),
             generation: 0,
             sketch: TimelineFacts::of(&photo.metadata),
             clues: Clues::of(photo),

@@ -13,7 +13,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 25;
+pub(super) const FORMAT: u64 = 26;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -109,6 +109,8 @@ pub(super) const META: TableDefinition<'_, &str, u64> = TableDefinition::new("me
 /// Keys of [`SETTINGS`].
 pub(super) const SETTINGS_KEY: &str = "household";
 pub(super) const LEVELS_KEY: &str = "levels";
+/// For each device, the height that it had seen when it wrote its last batch.
+pub(super) const HEARD_KEY: &str = "heard";
 pub(super) const ALBUMS_KEY: &str = "albums";
 pub(super) const FOLDERS_KEY: &str = "backup folders";
 pub(super) const WRITERS_KEY: &str = "writers";

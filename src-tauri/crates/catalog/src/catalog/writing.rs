@@ -67,6 +67,8 @@ pub(super) struct Tables<'t> {
     upload_notes: Table<'t, &'static [u8], &'static [u8]>,
     adopted: Table<'t, (Device, u64, u64, u64), ()>,
     levels: Levels,
+    /// See [`tables::HEARD_KEY`].
+    heard: BTreeMap<[u8; 16], Height>,
     supports: FeatureLevel,
     /// See [`Catalog::photos_changed`](super::Catalog::photos_changed).
     photos_changed: &'t AtomicU64,
@@ -87,6 +89,7 @@ impl<'t> Writing<'t> {
         let settings = transaction.open_table(tables::SETTINGS)?;
         let replay = Replay::on(Tables {
             levels: read_levels(&settings)?,
+            heard: super::household::read_or_default(&settings, tables::HEARD_KEY)?,
             supports,
             photos_changed,
             photos: transaction.open_table(tables::PHOTOS)?,
@@ -181,6 +184,7 @@ impl<'t> Writing<'t> {
         };
         let level = state.levels.level().max(needed).min(state.supports);
         let seen = Seen::new(state.base_of(batch)?, &seen);
+        state.heard.insert(range.author.device.0, seen.height);
         for ((index, seq), payload) in (first_index..)
             .zip(range.start..=range.last().seq.max(range.start))
             .zip(&batch.payloads)
@@ -243,6 +247,10 @@ impl<'t> Writing<'t> {
             to.meta.insert(key, before + more)?;
         }
         to.write_levels()?;
+        to.settings.insert(
+            tables::HEARD_KEY,
+            row::encode(&to.heard, "settings")?.as_slice(),
+        )?;
         to.meta
             .insert(tables::META_SUPPORTS, u64::from(to.supports.0))?;
         to.meta.insert(tables::META_NEXT, next)?;

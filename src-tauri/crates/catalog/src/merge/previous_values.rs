@@ -105,6 +105,11 @@ impl PreviousValues {
             )
     }
 
+    /// Whether restoring these values moves the photo to the trash.
+    pub(crate) fn was_trashed(&self) -> bool {
+        self.trash.as_ref().and_then(Register::value) == Some(&true)
+    }
+
     /// The previous states of labels of one list.
     pub(super) fn of_labels(list: LabelKind, before: Vec<(String, LabelState)>) -> PreviousValues {
         let before = before.into_iter();

@@ -187,6 +187,15 @@ impl<T: Clone + PartialEq + Into<FieldValue>> Register<T> {
             .is_some_and(|entry| entry.by.stamp == *stamp)
     }
 
+    /// The value that an edit wrote, if it counts or is kept beside the one that does.
+    pub(super) fn value_by(&self, stamp: &Stamp) -> Option<&T> {
+        self.last
+            .iter()
+            .chain(&self.replaced)
+            .find(|entry| entry.by.stamp == *stamp)
+            .map(|entry| &entry.value)
+    }
+
     /// Whether no value was ever written.
     pub(crate) fn is_untouched(&self) -> bool {
         self.last.is_none()

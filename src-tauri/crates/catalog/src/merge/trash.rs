@@ -108,16 +108,38 @@ impl Annotations {
             let labels = change.labels_only();
             return self.apply(author, &labels, names).before;
         }
-        self.worked.note(author.stamp);
-        let trash = self
-            .is_trashed_unseen_by(author)
-            .then(|| self.trash.clone());
-        if trash.is_some() {
-            self.trash.overwrite(author, false);
-        }
+        let trash = Some(self.trash.clone()).filter(|_| self.keep(author));
         let mut before = self.offer(author, change, names);
         before.trash = trash;
         before
+    }
+
+    /// Notes that the author wants the photo, which leaves the trash if the author had not seen it go there. Returns
+    /// whether it did.
+    pub(crate) fn keep(&mut self, author: &Author) -> bool {
+        self.worked.note(author.stamp);
+        let returns = self.is_trashed_unseen_by(author);
+        if returns {
+            self.trash.overwrite(author, false);
+        }
+        returns
+    }
+
+    /// The last work of each device on this file.
+    pub(crate) fn work(&self) -> &[Stamp] {
+        &self.worked.0
+    }
+
+    /// Takes over the work on all files of the photo, in the ledger's order.
+    pub(crate) fn share_work(&mut self, all: &[Stamp]) {
+        for stamp in all {
+            self.worked.note(*stamp);
+        }
+    }
+
+    /// Whether an edit asked for the trash, with or without success.
+    pub(crate) fn is_unwanted_by(&self, stamp: &Stamp) -> bool {
+        self.trash.value_by(stamp) == Some(&true)
     }
 
     fn is_trashed_unseen_by(&self, author: &Author) -> bool {
@@ -169,9 +191,7 @@ impl Annotations {
             return self.take_back(stamp, before, false);
         }
         let was_trashed = self.trashed();
-        let trashes = |trash: &Register<bool>| trash.value() == Some(&true);
-        if before.trash.as_ref().is_some_and(trashes) && self.worked.by_others_since(author, stamp)
-        {
+        if before.was_trashed() && self.worked.by_others_since(author, stamp) {
             before.trash = None;
         }
         let undone = self.take_back(stamp, before, true);

@@ -157,6 +157,11 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
                 photos: ids_to_wire(photos),
             })
         }
+        LibraryEdit::Delivered { photos } => {
+            proto::library_edit::Edit::PhotosDelivered(proto::PhotosDelivered {
+                photos: ids_to_wire(photos),
+            })
+        }
         LibraryEdit::Settings(change) => {
             proto::library_edit::Edit::SettingsChanged(settings::to_wire(change))
         }
@@ -251,6 +256,9 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         },
         proto::library_edit::Edit::PhotosPurged(purged) => LibraryEdit::Purged {
             photos: ids_from_wire(&purged.photos)?,
+        },
+        proto::library_edit::Edit::PhotosDelivered(delivered) => LibraryEdit::Delivered {
+            photos: ids_from_wire(&delivered.photos)?,
         },
         proto::library_edit::Edit::SettingsChanged(change) => {
             LibraryEdit::Settings(settings::from_wire(change)?)
@@ -347,6 +355,7 @@ fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
         rating: added.rating.into(),
         favorite: added.favorite,
         likeness: metadata.likeness,
+        duration_ms: metadata.duration_ms,
         content_id: metadata.content_id.clone(),
         motion: metadata.motion.map(video::to_wire),
         fields: added.fields.iter().map(field_to_wire).collect(),
@@ -389,6 +398,7 @@ fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, DecodeError> 
             .collect(),
         thumbhash: added.thumbhash,
         likeness: added.likeness,
+        duration_ms: added.duration_ms,
         content_id: added.content_id,
         motion: video::from_wire(added.motion, added.size),
         warnings: added.warnings.into_iter().map(message_from_wire).collect(),

@@ -34,7 +34,16 @@ pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<
         let done: EditsDone = api.post("/api/v1/alike/keep", &body).await?;
         return output.print(&done, |done| {
             let others = counted(done.photos.saturating_sub(1), "other", "others");
-            format!("Kept the photo and added the details of {others}, now in the trash. To undo: kinfolio undo\n")
+            let fate = match done.stayed.is_empty() {
+                true => ", now in the trash".to_owned(),
+                false => format!(
+                    ". These files have more to offer, and stay: {}",
+                    safe(&done.stayed.join(", "))
+                ),
+            };
+            format!(
+                "Kept the photo and added the details of {others}{fate}. To undo: kinfolio undo\n"
+            )
         });
     }
     let limit = args.limit;

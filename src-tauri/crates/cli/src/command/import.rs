@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use kinfolio_http::dto::check::ListName;
 use kinfolio_http::dto::import::{
     ImmichSource, ImportBody, ImportJob, ImportState, Imports, Rejected,
 };
@@ -12,6 +13,7 @@ use serde::Serialize;
 
 use crate::api::Api;
 use crate::failure::{Failure, PARTLY_DONE, Result};
+use crate::file_list::FileList;
 use crate::job::watched;
 use crate::output::{Output, counted, grouped, print_error, push_line, safe};
 use clap::Args;
@@ -58,7 +60,13 @@ struct Receipt {
     differing: Vec<Rejected>,
     /// Removed cards, disks or folders that the import waits for.
     waiting_for: Vec<String>,
-    rejected: Vec<Rejected>,
+    /// Files that were found there and have no result yet.
+    waiting: u64,
+    rejected: FileList,
+    /// Files that were left out on purpose, or only read with their photos.
+    left_out: FileList,
+    /// Whether all of the source was read.
+    complete: bool,
     /// Files that were imported although some of their metadata could not be read.
     warned: Vec<Rejected>,
     seconds: f64,
@@ -84,12 +92,20 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         immich: immich.transpose()?,
     };
     let api = Api::open(root).await?;
-    let job = watched::<ImportJob>(&api, &body, output).await;
+    let ended = async {
+        let job = watched::<ImportJob>(&api, &body, output).await?;
+        Ok::<_, Failure>((receipt(&api, job.clone()).await, job))
+    };
+    let ended = ended.await;
     let hindrance = super::copies::why_no_backup(&api).await;
     api.close().await;
-    let job = job?;
+    let (receipt, job) = ended?;
+    // If stderr is closed, there is nowhere to report it.
+    if !output.is_json() {
+        let _ = receipt.left_out.print("left out", io::stderr());
+    }
+    let _ = receipt.rejected.print("rejected", io::stderr());
     let lists = [
-        ("rejected", &job.rejected),
         ("imported with a warning", &job.warned),
         ("details differ", &job.differing),
     ];
@@ -114,8 +130,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         ));
     }
     let (state, error) = (job.state, job.error.clone());
-    let receipt = receipt(job);
-    output.print(&receipt, describe)?;
+    output.print_large(&receipt, describe)?;
     match state {
         ImportState::Failed => {
             let reason = error.unwrap_or_else(|| "no reason was reported".to_owned());
@@ -125,7 +140,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
             let reason = "it was cancelled; photos already added stay".to_owned();
             Err(Failure::ImportStopped { reason })
         }
-        _ if receipt.rejected.is_empty() && receipt.waiting_for.is_empty() => Ok(ExitCode::SUCCESS),
+        _ if receipt.complete => Ok(ExitCode::SUCCESS),
         _ => Ok(ExitCode::from(PARTLY_DONE)),
     }
 }
@@ -156,7 +171,7 @@ async fn give_up(root: &Path, output: &Output) -> Result<ExitCode> {
 
 /// Makes the paths absolute, because the node has another working directory. Paths that do not exist are listed in
 /// the receipt. If none exists, this is an error, because the arguments are probably wrong.
-fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
+pub(super) fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
     let bad = |path: &Path, source| Failure::BadPath {
         path: path.display().to_string(),
         source,
@@ -173,7 +188,7 @@ fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
     paths.iter().map(absolute).collect()
 }
 
-fn receipt(job: ImportJob) -> Receipt {
+async fn receipt(api: &Api, job: ImportJob) -> Receipt {
     Receipt {
         found: job.found,
         added: job.added,
@@ -184,7 +199,24 @@ fn receipt(job: ImportJob) -> Receipt {
         completed: job.completed,
         differing: job.differing,
         waiting_for: job.waiting_for,
-        rejected: job.rejected,
+        waiting: job.found.saturating_sub(job.processed),
+        rejected: FileList::of(
+            api,
+            &job.id,
+            ListName::Rejected,
+            job.rejected_count,
+            job.rejected,
+        )
+        .await,
+        left_out: FileList::of(
+            api,
+            &job.id,
+            ListName::LeftOut,
+            job.left_out_count,
+            job.left_out,
+        )
+        .await,
+        complete: job.state == ImportState::Done && job.rejected_count == 0,
         warned: job.warned,
         seconds: job.seconds,
         ids: job.ids,
@@ -193,13 +225,22 @@ fn receipt(job: ImportJob) -> Receipt {
 
 fn describe(receipt: &Receipt) -> String {
     let mut text = String::new();
+    let more = [
+        (receipt.left_out.count, "left out"),
+        (receipt.waiting, "waiting"),
+    ]
+    .map(|(count, what)| match count {
+        0 => String::new(),
+        count => format!(" + {} {what}", grouped(count)),
+    })
+    .concat();
     push_line!(
         text,
-        "{} found: {} added + {} duplicate + {} rejected, in {:.1} s",
+        "{} found: {} added + {} duplicate + {} rejected{more}, in {:.1} s",
         counted(receipt.found, "file", "files"),
         grouped(receipt.added),
         grouped(receipt.duplicate),
-        grouped(receipt.rejected.len() as u64),
+        grouped(receipt.rejected.count),
         receipt.seconds
     );
     let notes = [
@@ -222,6 +263,9 @@ fn describe(receipt: &Receipt) -> String {
     ];
     for (count, note) in notes.into_iter().filter(|(count, _)| *count > 0) {
         push_line!(text, "{} of the duplicates {note}", grouped(count));
+    }
+    if !receipt.complete {
+        push_line!(text, "The import is not complete: keep its source.");
     }
     text
 }

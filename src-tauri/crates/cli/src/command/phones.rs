@@ -10,7 +10,7 @@ use qrcode::{EcLevel, QrCode};
 
 use crate::api::{Api, encoded};
 use crate::failure::Result;
-use crate::output::{Output, print_error, push_line, safe};
+use crate::output::{Output, counted, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/phones";
 
@@ -116,6 +116,16 @@ fn describe(all: &Phones) -> String {
             safe(&phone.name),
             phone.uploaded_at.as_deref().unwrap_or("none")
         );
+    }
+    if all.left_out_count > 0 {
+        push_line!(
+            text,
+            "Only in this device's inbox, and not backed up: {}",
+            counted(all.left_out_count, "file", "files")
+        );
+    }
+    for file in &all.left_out {
+        push_line!(text, "  {}: {}", safe(&file.path), safe(&file.reason));
     }
     text
 }

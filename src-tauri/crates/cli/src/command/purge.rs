@@ -81,8 +81,8 @@ async fn warn(api: &Api, body: &PurgeBody) -> Result<Option<String>> {
     let names = foreseen.away.iter().map(|one| safe(&one.name));
     let names = names.collect::<Vec<_>>().join(", ");
     print_error(&format!(
-        "kinfolio: {} unreachable ({names}): photos that were restored from the trash there come back from that \
-        copy. To be sure, let them sync first.",
+        "kinfolio: {} unreachable ({names}): photos that were restored or changed there come back. The files that \
+         it has no copy of are deleted once it has synced.",
         counted(foreseen.away.len() as u64, "device is", "devices are"),
     ));
     Ok(Some(counted(foreseen.photos, "photo", "photos")))
@@ -98,7 +98,8 @@ fn describe(done: &EditsDone) -> String {
             grouped(done.height)
         ),
         (_, State::Pending) => format!(
-            "{photos} will be purged as soon as a majority of the household's devices can be reached.\n"
+            "{photos} will be purged as soon as a majority of the household's devices can be reached, and any \
+             device with an older version.\n"
         ),
     }
 }

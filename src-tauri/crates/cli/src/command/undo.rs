@@ -55,6 +55,7 @@ fn gone(foreseen: &UndoForeseen) -> String {
 
 fn describe(done: &UndoDone) -> String {
     let what = match (&done.what, &done.change) {
+        (UndoneWhat::Added, _) if done.undone == 0 => "an import".to_owned(),
         (UndoneWhat::Added, _) => "an import; its photos are now in the trash".to_owned(),
         (UndoneWhat::Label, _) => relabelled(done.label.as_ref()),
         _ if done.reread => "better dates and places from the files".to_owned(),
@@ -74,8 +75,12 @@ fn describe(done: &UndoDone) -> String {
     }
     if done.skipped > 0 {
         let skipped = counted(done.skipped, "photo", "photos");
+        let what = match done.what {
+            UndoneWhat::Added => "changed or came from elsewhere",
+            _ => "changed",
+        };
         text.push_str(&format!(
-            "; {skipped} changed since then and stay as they are"
+            "; {skipped} {what} since then and stay as they are"
         ));
     }
     if done.state == State::Pending {

@@ -15,7 +15,7 @@ use kinfolio_library::{Library, watched};
 use super::import::ImportArgs;
 use crate::api::{Api, encoded};
 use crate::failure::{Failure, Result};
-use crate::output::{Output, counted, print_error, push_line, safe};
+use crate::output::{Output, counted, grouped, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/watched";
 
@@ -111,6 +111,10 @@ fn line(folder: &WatchedFolder) -> String {
         counted(folder.added, "photo", "photos"),
         counted(folder.waiting, "file", "files")
     );
+    let counts = match folder.left_out_count {
+        0 => counts,
+        count => format!("{counts}, {} left out", grouped(count)),
+    };
     let state = match &folder.trouble {
         _ if !folder.active => "watched while the app or `kinfolio serve` runs".to_owned(),
         _ if folder.missing => "not there: connect it again, and watching continues".to_owned(),
@@ -126,6 +130,19 @@ fn describe(all: &WatchedFolders) -> String {
     }
     all.folders.iter().fold(String::new(), |mut text, folder| {
         push_line!(text, "{}", line(folder));
+        for (what, files) in [
+            ("left out", &folder.left_out),
+            ("rejected", &folder.rejected),
+        ] {
+            for file in files {
+                push_line!(
+                    text,
+                    "  {what}: {}: {}",
+                    safe(&file.path),
+                    safe(&file.reason)
+                );
+            }
+        }
         text
     })
 }

@@ -6,7 +6,8 @@ use kinfolio_library::access::Scope;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 10] = [
+const ADMIN_ONLY: [&str; 11] = [
+    "checks",
     "backup/disks",
     "backup/folder",
     "phones",

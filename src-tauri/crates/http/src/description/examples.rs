@@ -34,7 +34,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
     let collection = route.split('/').nth(3).unwrap_or_default();
     Some(match (name, collection) {
         ("id", "photos" | "visits") => PHOTO.into(),
-        ("link", _) | ("id", "imports" | "exports" | "links") => DEVICE[..16].into(),
+        ("link", _) | ("id", "imports" | "checks" | "exports" | "links") => DEVICE[..16].into(),
         ("id", "face-groups") => "person:Anna".into(),
         ("id", _) => DEVICE.into(),
         ("name", "tokens") => "Photo frame".into(),
@@ -100,6 +100,8 @@ fn body(schema: &str) -> Option<Value> {
         "LetIn" => json!({ "check_words": "river-apple-stone" }),
         "NamesBody" => json!({ "names": ["IMG_0001.JPG"] }),
         "ListBody" => json!({ "query": "taken:2019" }),
+        "CheckBody" => json!({ "paths": ["/media/anna/CARD"] }),
+        "FileListBody" => json!({ "jobs": ["0123456789abcdef"], "list": "left_out" }),
         "PurgeBody" => json!({ "ids": [PHOTO] }),
         "SavedSearch" => json!({ "name": "Holidays", "query": "tag:Beach rating:>3" }),
         "SessionBody" => json!({ "password": "four words are enough" }),

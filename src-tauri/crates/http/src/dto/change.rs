@@ -191,6 +191,10 @@ pub struct EditsDone {
     /// Whether all of them had these values already. Undo passes over such an edit.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unchanged: bool,
+    /// When the best of several photos is kept: the names of the files that did not go to the trash, because the kept
+    /// photo has no such RAW file, video or original.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stayed: Vec<String>,
 }
 
 /// Result of an undo.

@@ -1,5 +1,6 @@
 //! Imports: their sources and progress.
 
+use kinfolio_library::file_list::FileList;
 use kinfolio_library::import::{Job, JobState, path_text};
 use kinfolio_library::messages::{Message, united};
 use serde::{Deserialize, Serialize};
@@ -51,7 +52,7 @@ pub struct ImportJob {
     pub state: ImportState,
     /// Files found so far.
     pub found: u64,
-    /// Processed files: `added + duplicate + rejected`.
+    /// Processed files: `added + duplicate + left_out_count + rejected_count`.
     pub processed: u64,
     /// Photos added.
     pub added: u64,
@@ -76,10 +77,16 @@ pub struct ImportJob {
     pub differing: Vec<Rejected>,
     /// Files that were found but not imported, because the import was cancelled.
     pub left: u64,
-    /// Number of rejected files; `rejected` may contain only the last of them.
+    /// Number of rejected files; `rejected` has the first thousand.
     pub rejected_count: u64,
     /// Files that could not be imported, each with the reason.
     pub rejected: Vec<Rejected>,
+    /// Number of files that were left out on purpose, or only read with their photos.
+    #[serde(default)]
+    pub left_out_count: u64,
+    /// The first thousand of those, each with the reason.
+    #[serde(default)]
+    pub left_out: Vec<Rejected>,
     /// Number of files that were imported although some of their metadata could not be read.
     pub warned_count: u64,
     /// The first thousand of those, each with the problem; empty in events.
@@ -163,13 +170,7 @@ impl ImportJob {
     pub(crate) fn new(job: &Job) -> Self {
         Self {
             id: job.id.to_string(),
-            state: match job.state {
-                JobState::Scanning => ImportState::Scanning,
-                JobState::Running => ImportState::Running,
-                JobState::Done => ImportState::Done,
-                JobState::Cancelled => ImportState::Cancelled,
-                JobState::Failed => ImportState::Failed,
-            },
+            state: job.state.into(),
             found: job.found,
             processed: job.processed(),
             added: job.added,
@@ -181,12 +182,10 @@ impl ImportJob {
             differing_count: job.differing_count,
             differing: named(&job.differing),
             left: job.left,
-            rejected_count: job.rejected_count,
-            rejected: job
-                .rejected
-                .iter()
-                .map(|(path, reason)| Rejected::new(path, std::slice::from_ref(reason)))
-                .collect(),
+            rejected_count: job.rejected.count(),
+            rejected: Rejected::first_of(&job.rejected),
+            left_out_count: job.left_out.count(),
+            left_out: Rejected::first_of(&job.left_out),
             warned_count: job.warned_count,
             warned: named(&job.warned),
             bytes: job.bytes,
@@ -220,11 +219,30 @@ impl Note {
 }
 
 impl Rejected {
-    fn new(path: &str, reasons: &[Message]) -> Self {
+    pub(crate) fn first_of(list: &FileList) -> Vec<Self> {
+        list.first()
+            .iter()
+            .map(|(path, reason)| Self::new(path, std::slice::from_ref(reason)))
+            .collect()
+    }
+
+    pub(crate) fn new(path: &str, reasons: &[Message]) -> Self {
         Self {
             path: path.to_owned(),
             reason: united(reasons).unwrap_or_default(),
             said: reasons.iter().map(Into::into).collect(),
+        }
+    }
+}
+
+impl From<JobState> for ImportState {
+    fn from(state: JobState) -> Self {
+        match state {
+            JobState::Scanning => Self::Scanning,
+            JobState::Running => Self::Running,
+            JobState::Done => Self::Done,
+            JobState::Cancelled => Self::Cancelled,
+            JobState::Failed => Self::Failed,
         }
     }
 }

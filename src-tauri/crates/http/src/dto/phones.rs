@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::State;
+use crate::dto::import::Rejected;
 
 /// The household's phones.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -21,6 +22,12 @@ pub struct Phones {
     pub addresses: Vec<PhoneAddress>,
     /// By name.
     pub phones: Vec<PhoneBody>,
+    /// Number of files in this device's WebDAV inboxes that are neither in the library nor in the backup.
+    #[serde(default)]
+    pub left_out_count: u64,
+    /// The first thousand of those, each with the reason.
+    #[serde(default)]
+    pub left_out: Vec<Rejected>,
 }
 
 /// An address for phones.

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::moment;
+use crate::dto::import::Rejected;
 
 /// The folders that this device watches.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -34,6 +35,15 @@ pub struct WatchedFolder {
     pub added_at: Option<String>,
     /// Why files could not be imported. They are tried again.
     pub trouble: Option<String>,
+    /// The first thousand of those files.
+    #[serde(default)]
+    pub rejected: Vec<Rejected>,
+    /// Number of files that are left out on purpose. A folder that is not entered counts once.
+    #[serde(default)]
+    pub left_out_count: u64,
+    /// The first thousand of those, each with the reason.
+    #[serde(default)]
+    pub left_out: Vec<Rejected>,
 }
 
 /// A folder to watch.
@@ -70,6 +80,9 @@ impl From<(Folder, Option<Status>)> for WatchedFolder {
             added: status.added,
             added_at: status.added_ms.map(moment),
             trouble: status.trouble,
+            rejected: Rejected::first_of(&status.rejected),
+            left_out_count: status.left_out.count(),
+            left_out: Rejected::first_of(&status.left_out),
         }
     }
 }

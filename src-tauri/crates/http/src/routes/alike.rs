@@ -37,7 +37,7 @@ pub(crate) async fn groups(
 
 /// Keeps one of several photos and merges the others into it
 ///
-/// The photo gets the tags, albums and people of the others, and the highest rating. The others move to the trash.
+/// The photo gets their labels, captions and edits, and the best date, place and rating. They move to the trash.
 /// `POST /undo` undoes all of it.
 #[utoipa::path(
     post,
@@ -49,6 +49,9 @@ pub(crate) async fn keep_best(
     State(library): State<Library>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let done = alike::keep(&library, body.keep, body.others, body.group).await?;
-    Ok(Json(done.into()))
+    let (done, stayed) = alike::keep(&library, body.keep, body.others, body.group).await?;
+    Ok(Json(EditsDone {
+        stayed,
+        ..done.into()
+    }))
 }

@@ -30,6 +30,7 @@ impl From<edit::Done> for EditsDone {
             height: done.height,
             photos: done.photos,
             unchanged: false,
+            stayed: Vec::new(),
         }
     }
 }

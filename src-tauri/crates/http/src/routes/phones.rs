@@ -16,6 +16,7 @@ use super::search::{LIMIT_DEFAULT, bounded};
 use crate::access::Caller;
 use crate::access::client::Client;
 use crate::dto::albums::PageParams;
+use crate::dto::import::Rejected;
 use crate::dto::moment;
 use crate::dto::phones::{
     KnownPhotos, NewPhone, OwnUpload, OwnUploads, PhoneAddress, PhoneBody, PhoneConnected,
@@ -53,7 +54,10 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
         uploaded_at: phone.uploaded_ms.map(moment),
         state: phone.listed.state.into(),
     };
+    let left_out = phones::inbox::left_out(&library).await?;
     Ok(Json(Phones {
+        left_out_count: left_out.count(),
+        left_out: Rejected::first_of(&left_out),
         allowed: phones::are_allowed(&library),
         certificate_outdated: crate::tls::root_has_wrong_dates(&library),
         trouble: phones::listening(&library).and_then(Result::err),
@@ -152,7 +156,12 @@ pub(crate) async fn known_photos(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<PhotoIds>,
 ) -> Result<Json<KnownPhotos>, Problem> {
-    sender(&library, &caller)?;
+    kinfolio_library::delivered::record(
+        &library,
+        Some(sender(&library, &caller)?.id),
+        body.ids.clone(),
+    )
+    .await?;
     Ok(Json(KnownPhotos {
         known: uploads::are_known(&library, body.ids).await?,
     }))

@@ -9,6 +9,7 @@ use futures_util::Stream;
 use kinfolio_catalog::ImportId;
 use kinfolio_common::random;
 use kinfolio_core::error::{Code, Result};
+use kinfolio_messages::Message;
 use kinfolio_photos::Cancel;
 use tokio::sync::watch;
 
@@ -72,13 +73,24 @@ impl Download {
 
     /// Reports a file that the server did not send.
     pub fn reject(&self, name: &str, error: &str) {
+        let file = (
+            name.to_owned(),
+            messages::NOT_DOWNLOADED.with("error", error),
+        );
+        self.change(|job| job.rejected.push(&self.ingest.layout().scratch(), file));
+    }
+
+    /// Reports a file that is not copied on purpose.
+    pub fn leave_out(&self, name: String, reason: Message) {
         self.change(|job| {
-            job.rejected_count += 1;
-            job.rejected.push((
-                name.to_owned(),
-                messages::NOT_DOWNLOADED.with("error", error),
-            ));
+            job.left_out
+                .push(&self.ingest.layout().scratch(), (name, reason));
         });
+    }
+
+    /// Reports something about the whole import.
+    pub fn note(&self, note: Message) {
+        self.change(|job| job.notes.push(note));
     }
 
     /// Adds a file, or reports why it was not added.
@@ -116,6 +128,10 @@ impl Download {
             None => JobState::Done,
         };
         self.change(|job| {
+            if state == JobState::Done {
+                job.current = None;
+                return job.finish(job.found);
+            }
             job.left = job.found.saturating_sub(job.processed());
             (job.found, job.state, job.current) = (job.processed(), state, None);
             (job.error_code, job.error) = (error.as_ref().map(|_| "import_failed"), error);

@@ -4,13 +4,13 @@ mod waiting;
 
 use std::collections::HashSet;
 use std::mem::take;
-use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
 use kinfolio_messages::Message;
+use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::{Cancel, ImportError, Outcome, Summary};
 use tokio::sync::{mpsc, watch};
 
@@ -28,7 +28,7 @@ const OUTCOMES_WAITING: usize = 64;
 /// Minimum time between progress events.
 pub(super) const TELL_EVERY: Duration = Duration::from_millis(200);
 
-/// Rejected files listed in an event.
+/// An event lists this many rejected files, and as many that are left out.
 const REJECTED_TOLD: usize = 100;
 
 /// How long the end of an import waits for the search index.
@@ -58,7 +58,7 @@ pub(super) async fn run(
         resumed,
         admission,
         met: HashSet::new(),
-        left_out: Vec::new(),
+        unread: HashSet::new(),
         begun,
         told: begun,
     };
@@ -95,9 +95,9 @@ pub(super) async fn run(
 
 /// The progress of an import, without its long lists.
 pub(super) fn event(job: &Job) -> Job {
-    let hidden = job.rejected.len().saturating_sub(REJECTED_TOLD);
     Job {
-        rejected: job.rejected[hidden..].to_vec(),
+        rejected: job.rejected.shortened(REJECTED_TOLD),
+        left_out: job.left_out.shortened(REJECTED_TOLD),
         warned: Vec::new(),
         differing: Vec::new(),
         waiting_for: job.waiting_for.clone(),
@@ -120,8 +120,8 @@ struct Import<'a> {
     admission: Admission,
     /// Photos that this run has already handled, if the import was resumed.
     met: HashSet<PhotoId>,
-    /// Paths that existed before but were missing when this run began.
-    left_out: Vec<PathBuf>,
+    /// The escaped paths from which this run has had no file yet, although they had some before.
+    unread: HashSet<String>,
     begun: Instant,
     told: Instant,
 }
@@ -132,10 +132,17 @@ impl Import<'_> {
         let (sink, mut outcomes) = mpsc::channel(OUTCOMES_WAITING);
         let pipeline = self.admission.pipeline(None);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
+        self.unread = self
+            .plan
+            .seen
+            .folders()
+            .map(|path| escaped_path(path))
+            .collect();
         if self.resumed {
-            let gone = self.look().await.into_iter();
-            self.left_out = gone.map(|one| one.path).collect();
-            paths.retain(|path| !self.left_out.contains(path));
+            let gone: HashSet<_> = self.look().await.into_iter().map(|one| one.path).collect();
+            paths.retain(|path| !gone.contains(path));
+            self.unread
+                .extend(gone.iter().map(|path| escaped_path(path)));
         }
         let stop = cancel.clone();
         let threads = tokio::task::spawn_blocking(move || pipeline.run(paths, sink, &cancel));
@@ -185,7 +192,7 @@ impl Import<'_> {
     async fn take(&mut self, outcome: Outcome) -> Result<()> {
         match outcome {
             Outcome::Ready(prepared) => {
-                let path = prepared.path.display().to_string();
+                let path = escaped_path(&prepared.path);
                 self.admit(prepared.id, path, File::Read(prepared)).await?;
             }
             Outcome::Duplicate {
@@ -211,6 +218,27 @@ impl Import<'_> {
                 .await?;
             }
             Outcome::Rejected { path, reason } => self.reject(path, reason),
+            Outcome::LeftOut { path, reason } => {
+                self.note_read(&path);
+                self.change(|job| {
+                    job.left_out
+                        .push(&self.ingest.layout().scratch(), (path, reason));
+                });
+            }
+            Outcome::Described {
+                path,
+                id,
+                described,
+            } => {
+                self.admission
+                    .admit(File::Known {
+                        id,
+                        path,
+                        described,
+                        repaired: false,
+                    })
+                    .await?;
+            }
             Outcome::Progress(progress) => self.change(|job| {
                 job.found = progress.found;
                 job.bytes = progress.bytes;
@@ -224,6 +252,7 @@ impl Import<'_> {
     }
 
     async fn admit(&mut self, id: PhotoId, path: String, file: File) -> Result<()> {
+        self.note_read(&path);
         let is_first = self.resumed && self.met.insert(id);
         match self.admission.admit(file).await? {
             Verdict::New(warnings) => self.warn(&path, &warnings),
@@ -258,10 +287,14 @@ impl Import<'_> {
         });
     }
 
+    fn note_read(&mut self, path: &str) {
+        self.unread.retain(|root| !waiting::is_below(path, root));
+    }
+
     fn reject(&self, path: String, reason: Message) {
         self.change(|job| {
-            job.rejected_count += 1;
-            job.rejected.push((path, reason));
+            job.rejected
+                .push(&self.ingest.layout().scratch(), (path, reason));
         });
     }
 
@@ -331,9 +364,8 @@ impl Import<'_> {
                     job.state = JobState::Cancelled;
                 }
                 Ok(summary) => {
-                    job.found = summary.found;
                     job.bytes = summary.bytes;
-                    job.state = JobState::Done;
+                    job.finish(summary.found);
                 }
                 Err(error) => {
                     tracing::error!(%error, "an import failed");

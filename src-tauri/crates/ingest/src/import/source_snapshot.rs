@@ -23,7 +23,7 @@ const ENTRIES_MAX: usize = 4_096;
 
 /// What was found at the paths of an import when it started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct SourceSnapshot {
+pub(crate) struct SourceSnapshot {
     /// Paths that did not exist, probably typos. The import does not wait for them.
     missing: BTreeSet<PathBuf>,
     /// Some of the files in each folder.
@@ -40,16 +40,16 @@ pub(super) struct Written {
 
 /// A path that no longer exists.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Gone {
+pub(crate) struct Gone {
     /// The path as the user gave it.
-    pub(super) path: PathBuf,
+    pub(crate) path: PathBuf,
     /// The topmost missing folder, usually the card's mount point.
     pub(super) top: PathBuf,
 }
 
 impl SourceSnapshot {
     /// Records what exists at all paths.
-    pub(super) fn at(paths: &[PathBuf]) -> Self {
+    pub(crate) fn at(paths: &[PathBuf]) -> Self {
         let mut seen = Self::default();
         for path in paths {
             match fs::metadata(path) {
@@ -64,7 +64,7 @@ impl SourceSnapshot {
     }
 
     /// Those of `paths` that existed at the start and are gone now.
-    pub(super) fn gone(&self, paths: &[PathBuf]) -> Vec<Gone> {
+    pub(crate) fn gone(&self, paths: &[PathBuf]) -> Vec<Gone> {
         let wanted = paths.iter().filter(|path| !self.missing.contains(*path));
         let gone = wanted.filter(|path| !self.is_there(path));
         gone.map(|path| Gone {
@@ -72,6 +72,14 @@ impl SourceSnapshot {
             top: top_missing(path),
         })
         .collect()
+    }
+
+    /// The folders in which there were files.
+    pub(super) fn folders(&self) -> impl Iterator<Item = &PathBuf> {
+        self.files
+            .iter()
+            .filter(|(_, files)| !files.is_empty())
+            .map(|(path, _)| path)
     }
 
     fn is_there(&self, path: &Path) -> bool {

@@ -9,13 +9,15 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant, SystemTime};
 use std::{fs, io};
 
+use super::left_out::LeftOut;
+use crate::file_list::{Entry, FileList};
 use kinfolio_messages::Message;
 use kinfolio_photos::arriving::{self, Arrival};
 use kinfolio_photos::names::escaped_path;
-use kinfolio_photos::pipeline::is_passed_over;
+use kinfolio_photos::pipeline::{is_passed_over, messages, reason};
 use sha2::{Digest, Sha256};
 
-use super::seen::{Fingerprint, Seen};
+use super::seen::{self, Fingerprint, Seen};
 
 /// A file is imported when it has not changed for this long. Some file systems count time in steps of two seconds.
 const SETTLED: Duration = Duration::from_secs(3);
@@ -29,7 +31,7 @@ const RETRY: Duration = Duration::from_secs(60);
 /// All folders are listed after this time, or after this many times as long as that took.
 const FULL_LOOK: (Duration, u32) = (Duration::from_secs(30), 1000);
 
-/// Files in one import.
+/// Files in one import. Its lists must keep all of them in memory.
 const BATCH: usize = 500;
 
 struct Waiting {
@@ -38,7 +40,7 @@ struct Waiting {
     since: Instant,
     /// When it is read next.
     due: Instant,
-    trouble: Option<String>,
+    trouble: Option<Message>,
 }
 
 pub(super) struct Scanner {
@@ -50,7 +52,10 @@ pub(super) struct Scanner {
     seen: Option<Seen>,
     /// The time of each folder, and until when it is listed although that stays the same.
     folders: HashMap<PathBuf, (Option<SystemTime>, Option<Instant>)>,
-    unreadable: BTreeMap<PathBuf, String>,
+    /// The folders by their canonical paths, so that none is read twice through links.
+    real: HashMap<PathBuf, PathBuf>,
+    unreadable: BTreeMap<PathBuf, Message>,
+    pub(super) left_out: LeftOut,
     waiting: BTreeMap<PathBuf, Waiting>,
     next_full_look: Option<Instant>,
     is_missing: bool,
@@ -64,7 +69,9 @@ impl Scanner {
             seen_file,
             seen: None,
             folders: HashMap::new(),
+            real: HashMap::new(),
             unreadable: BTreeMap::new(),
+            left_out: LeftOut::default(),
             waiting: BTreeMap::new(),
             next_full_look: None,
             is_missing: false,
@@ -79,8 +86,8 @@ impl Scanner {
         self.waiting.len()
     }
 
-    /// The first file or folder that cannot be read, with the reason.
-    pub(super) fn trouble(&self) -> Option<String> {
+    /// The files and folders that cannot be read.
+    pub(super) fn rejected(&self) -> FileList {
         let files = self
             .waiting
             .iter()
@@ -88,8 +95,8 @@ impl Scanner {
         self.unreadable
             .iter()
             .chain(files)
-            .map(|(path, reason)| format!("{}: {reason}", escaped_path(path)))
-            .next()
+            .map(|(path, reason)| (escaped_path(path), reason.clone()))
+            .collect()
     }
 
     /// Returns files to import. They are returned again until [`Scanner::imported`] is called.
@@ -101,6 +108,7 @@ impl Scanner {
                 self.waiting,
                 self.unreadable,
                 self.next_full_look,
+                self.left_out,
             ) = Default::default();
             return Vec::new();
         }
@@ -116,11 +124,12 @@ impl Scanner {
                 Ok(()) => drop(self.unreadable.remove(&folder)),
                 Err(error) if error.kind() == io::ErrorKind::NotFound => {
                     self.folders.remove(&folder);
+                    self.left_out.forget(&folder);
                     self.unreadable.remove(&folder);
                 }
                 Err(error) => {
                     self.folders.insert(folder.clone(), (None, None));
-                    self.unreadable.insert(folder, error.to_string());
+                    self.unreadable.insert(folder, reason(&error));
                 }
             }
         }
@@ -145,22 +154,44 @@ impl Scanner {
         } else if until.take_if(|until| *until <= now).or(*until).is_none() && !is_full {
             return Ok(());
         }
+        self.left_out.forget(folder);
         for entry in fs::read_dir(folder)? {
             let (path, kind) = entry.and_then(|entry| Ok((entry.path(), entry.file_type()?)))?;
-            if arriving::is_temporary(&path)
-                || self.folders.contains_key(&path)
-                || self.waiting.contains_key(&path)
-            {
+            if self.folders.contains_key(&path) || self.waiting.contains_key(&path) {
                 continue;
             }
-            if kind.is_dir() {
-                let is_library = fs::canonicalize(&path).is_ok_and(|real| real == self.library);
-                new.extend(
-                    (!is_library && !is_passed_over(&path, true, Path::exists)).then_some(path),
-                );
-            } else if let Some(fingerprint) = self.fingerprint(&path)
-                && !self.seen().contains(&fingerprint)
+            let is_folder = kind.is_dir() || kind.is_symlink() && path.is_dir();
+            if arriving::is_temporary(&path)
+                || is_folder && is_passed_over(&path, true, Path::exists)
             {
+                self.left_out.add(&path, arriving::why_left_out(&path));
+                continue;
+            }
+            if is_folder {
+                match self.why_not_entered(&path) {
+                    Some(reason) => self.left_out.add(&path, reason),
+                    None => new.push(path),
+                }
+                continue;
+            }
+            let Some(fingerprint) = self.fingerprint(&path) else {
+                self.left_out.add(
+                    &path,
+                    fs::metadata(&path)
+                        .map_or_else(|error| reason(&error), |_| messages::SPECIAL.into()),
+                );
+                continue;
+            };
+            if let Some(reason) = self.seen().why_left_out(&fingerprint) {
+                self.left_out.add(&path, reason.into());
+            } else if self.seen().contains(&fingerprint) {
+                // 088a1b0 has not noted which files it left out.
+                if !arriving::has_media_name(&path)
+                    && arriving::look_at(&path, &path).ok() == Some(Arrival::Other)
+                {
+                    self.left_out.add(&path, messages::NO_PHOTO.into());
+                }
+            } else {
                 self.waiting.insert(
                     path,
                     Waiting {
@@ -173,6 +204,27 @@ impl Scanner {
             }
         }
         Ok(())
+    }
+
+    fn why_not_entered(&mut self, folder: &Path) -> Option<Message> {
+        let (real, root) = (
+            fs::canonicalize(folder).ok()?,
+            fs::canonicalize(&self.root).ok()?,
+        );
+        if real.starts_with(&self.library) {
+            return Some(messages::OWN_COPY.into());
+        }
+        if root.starts_with(&real) {
+            return Some(messages::LINK_LOOP.with("path", escaped_path(&real)));
+        }
+        let is_other = |other: &PathBuf| {
+            other != folder && fs::canonicalize(other).is_ok_and(|theirs| theirs == real)
+        };
+        if self.real.get(&real).is_some_and(is_other) {
+            return Some(messages::SAME_FOLDER.into());
+        }
+        self.real.insert(real, folder.to_owned());
+        None
     }
 
     fn ready(&mut self, now: Instant) -> Vec<PathBuf> {
@@ -192,7 +244,8 @@ impl Scanner {
                 } else if file.due <= now {
                     match arriving::look_at(&path, &path) {
                         Ok(Arrival::Other) => {
-                            others.push(fingerprint);
+                            others.push(seen::left_out(fingerprint, &messages::NO_PHOTO.into()));
+                            self.left_out.add(&path, messages::NO_PHOTO.into());
                             continue;
                         }
                         Ok(Arrival::Incomplete) if now - file.since < ABANDONED => {
@@ -200,7 +253,7 @@ impl Scanner {
                         }
                         Ok(_) => ready.push(path.clone()),
                         Err(error) => {
-                            (file.due, file.trouble) = (now + RETRY, Some(error.to_string()));
+                            (file.due, file.trouble) = (now + RETRY, Some(reason(&error)));
                         }
                     }
                 }
@@ -211,20 +264,33 @@ impl Scanner {
         ready
     }
 
-    /// Notes that these files are in the library, except the rejected ones.
-    pub(super) fn imported(&mut self, paths: &[PathBuf], rejected: &[(String, Message)]) {
+    /// Notes that these files are in the library, except those in the two lists.
+    pub(super) fn imported(&mut self, paths: &[PathBuf], rejected: &[Entry], left_out: &[Entry]) {
         let mut done = Vec::new();
         for path in paths {
-            match (
-                rejected
-                    .iter()
-                    .find(|(shown, _)| *shown == escaped_path(path)),
-                self.waiting.get_mut(path),
-            ) {
-                (Some((_, reason)), Some(file)) => {
-                    (file.due, file.trouble) = (Instant::now() + RETRY, Some(reason.to_string()));
-                }
-                _ => done.extend(self.waiting.remove(path).map(|file| file.fingerprint)),
+            let shown = escaped_path(path);
+            let reason_in = |list: &[Entry]| {
+                list.iter()
+                    .find(|(one, _)| *one == shown)
+                    .map(|(_, reason)| reason.clone())
+            };
+            let Some(file) = self.waiting.remove(path) else {
+                continue;
+            };
+            if let trouble @ Some(_) = reason_in(rejected) {
+                self.waiting.insert(
+                    path.clone(),
+                    Waiting {
+                        due: Instant::now() + RETRY,
+                        trouble,
+                        ..file
+                    },
+                );
+            } else if let Some(reason) = reason_in(left_out) {
+                done.push(seen::left_out(file.fingerprint, &reason));
+                self.left_out.add(path, reason);
+            } else {
+                done.push(file.fingerprint);
             }
         }
         self.seen().add(&done);
@@ -275,7 +341,7 @@ mod tests {
         let (mut scanner, start) = (new(), Instant::now());
         let look = |scanner: &mut Scanner, seconds: u64| {
             let ready = scanner.look(start + Duration::from_secs(seconds));
-            scanner.imported(&ready, &[]);
+            scanner.imported(&ready, &[], &[]);
             ready
         };
         fs::create_dir(at("deep")).unwrap();
@@ -303,5 +369,9 @@ mod tests {
 
         let mut restarted = new();
         assert!(look(&mut restarted, 0).is_empty() && restarted.waiting() == 0);
+        assert_eq!(
+            restarted.left_out.list().first(),
+            [(escaped_path(&at("d.pdf")), messages::NO_PHOTO.into())]
+        );
     }
 }

@@ -6,9 +6,27 @@ use std::fs;
 use std::path::Path;
 
 use kinfolio_core::files::AppendLog;
+use kinfolio_messages::{Message, MessageText};
+use kinfolio_photos::pipeline::messages;
 
 /// The hash of a file's path, size and time.
 pub(super) type Fingerprint = [u8; 16];
+
+/// Why a file is not imported, if its name does not tell. The order is stored.
+const REASONS: [MessageText; 3] = [
+    messages::NO_PHOTO,
+    messages::DELETED_HERE,
+    messages::DESCRIBES,
+];
+
+/// What is stored for a file that was left out: its fingerprint, changed by the number of the reason.
+pub(super) fn left_out(mut fingerprint: Fingerprint, reason: &Message) -> Fingerprint {
+    fingerprint[0] ^= 1 + REASONS
+        .iter()
+        .position(|known| known.0 == reason.sentence())
+        .unwrap_or(0) as u8;
+    fingerprint
+}
 
 pub(super) struct Seen {
     fingerprints: HashSet<Fingerprint>,
@@ -27,6 +45,12 @@ impl Seen {
 
     pub(super) fn contains(&self, fingerprint: &Fingerprint) -> bool {
         self.fingerprints.contains(fingerprint)
+    }
+
+    pub(super) fn why_left_out(&self, fingerprint: &Fingerprint) -> Option<MessageText> {
+        REASONS
+            .into_iter()
+            .find(|reason| self.contains(&left_out(*fingerprint, &(*reason).into())))
     }
 
     pub(super) fn add(&mut self, fingerprints: &[Fingerprint]) {

@@ -15,9 +15,11 @@ use kinfolio_common::files::ignore_missing;
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::send;
+use kinfolio_ingest::file_list::FileList;
 use kinfolio_ingest::upload::{self, Upload};
 use kinfolio_ingest::{Origin, unfinished};
 use kinfolio_photos::arriving::{self, Arrival};
+use kinfolio_photos::names::escaped_path;
 use tokio_util::io::ReaderStream;
 
 use crate::Library;
@@ -268,8 +270,12 @@ impl Inbox {
     async fn import(&self, path: &str, file: &Path, modified: SystemTime) -> io::Result<bool> {
         let source = file.to_owned();
         let look = self.at(path, move |_, path, _| {
-            Ok(!arriving::is_temporary(Path::new(path))
-                && arriving::look_at(&source, Path::new(path))? != Arrival::Other)
+            let name = Path::new(path);
+            // A damaged photo, or one in an unknown format, may be all that its owner has.
+            let is_meant_as_photo =
+                arriving::has_media_name(name) && fs::metadata(&source)?.len() > 0;
+            Ok(!arriving::is_temporary(name)
+                && (is_meant_as_photo || arriving::look_at(&source, name)? != Arrival::Other))
         });
         if !look.await? {
             return Ok(false);
@@ -380,6 +386,29 @@ impl Inbox {
             .blocking(move || Ok(work(&inbox, &path, &inbox.library.shown().view())));
         done.await.map_err(file_error)?
     }
+}
+
+/// The files in all inboxes of this device that are not in the library, and so not in the backup either.
+///
+/// # Errors
+/// The library is closing.
+pub async fn left_out(library: &Library) -> Result<FileList, LibraryError> {
+    let files = walkdir::WalkDir::new(library.layout().inboxes())
+        .into_iter()
+        .flatten()
+        .filter(|entry| entry.file_type().is_file());
+    library
+        .blocking(move || {
+            Ok(files
+                .map(|file| {
+                    (
+                        escaped_path(file.path()),
+                        arriving::why_left_out(file.path()),
+                    )
+                })
+                .collect())
+        })
+        .await
 }
 
 /// The same error as a file system would report it.

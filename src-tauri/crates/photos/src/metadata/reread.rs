@@ -24,6 +24,8 @@ use kinfolio_metadata::{
 /// Maximum difference of local times: a full day between the earliest and the latest time zone, and two hours.
 const APART_MS: i64 = 26 * 3_600_000;
 
+const NOON_MS: i64 = 12 * 3_600_000;
+
 /// What an earlier version recorded about a file.
 #[derive(Debug, Clone, Copy)]
 pub struct Recorded<'a> {
@@ -191,7 +193,7 @@ fn taken(
     zone: &TimeZone,
 ) -> Taken {
     let known = recorded.metadata.taken;
-    let instant_ms = known.at.wall_ms - i64::from(known.at.offset_minutes.unwrap_or(0)) * 60_000;
+    let instant_ms = instant_ms(known.at);
     let mut modified = None;
     match known.source {
         TakenSource::Takeout => sources.takeout = Some(Evidence::Instant(instant_ms)),
@@ -225,20 +227,27 @@ fn taken(
     }
 }
 
-/// Whether a recorded date in XMP is in the file itself, and not in a sidecar. Earlier versions took noon if a date had
-/// no time.
+/// Whether a recorded date in XMP is in the file itself, and not in a sidecar.
 fn is_in_file(sources: &DateSources, known: WallTime) -> bool {
-    let said = [sources.xmp, sources.xmp_created].into_iter().flatten();
-    let mut clocks = said.map(|said| match said {
-        Evidence::Instant(unix_ms) => (unix_ms, Precision::Time),
-        Evidence::Local(at) => (at.wall_ms, at.precision),
-    });
-    clocks.any(|(wall_ms, precision)| {
-        let possible = WallTime::period(wall_ms, precision).possible_ms();
-        let apart = known.wall_ms - wall_ms;
-        // A time in UTC may have been converted to local time, by quarters of an hour.
-        possible.contains(&known.wall_ms) || (apart.abs() < APART_MS && apart % 900_000 == 0)
-    })
+    [sources.xmp, sources.xmp_created]
+        .into_iter()
+        .flatten()
+        .any(|said| match said {
+            Evidence::Instant(unix_ms) => unix_ms / 1000 == instant_ms(known) / 1000,
+            Evidence::Local(at) if at.precision == Precision::Time => {
+                at.wall_ms / 1000 == known.wall_ms / 1000
+            }
+            // Earlier versions took noon if a date had no time.
+            Evidence::Local(at) => {
+                at == known
+                    || at.possible_ms().contains(&known.wall_ms)
+                        && known.wall_ms.rem_euclid(2 * NOON_MS) == NOON_MS
+            }
+        })
+}
+
+fn instant_ms(at: WallTime) -> i64 {
+    at.wall_ms - i64::from(at.offset_minutes.unwrap_or(0)) * 60_000
 }
 
 fn time(unix_ms: i64) -> Option<SystemTime> {

@@ -78,12 +78,19 @@ pub(super) fn read(
 
     let originals = beside.with_file_name("originals");
     for (folder, file, entry) in photos.into_values() {
-        // The folders of the library's own originals have one letter. Others are shared albums, or outside of it.
-        if folder.len() == 1 && !entry.is_deleted && !originals.join(folder).join(&file).exists() {
-            all.faults.push((
-                entry.name.clone().unwrap_or_else(|| file.clone()),
-                messages::ONLY_IN_ICLOUD.into(),
-            ));
+        let name = entry.name.clone().unwrap_or_else(|| file.clone());
+        let path = originals.join(&folder).join(&file);
+        match folder.len() {
+            _ if entry.is_deleted => {}
+            // The folders of the library's own originals have one letter.
+            0 | 1 if path.is_file() => {}
+            0 | 1 => all.faults.push((name, messages::ONLY_IN_ICLOUD.into())),
+            // Photos only refers to this file.
+            _ if folder.starts_with('/') => {
+                all.by_path
+                    .insert(path.canonicalize().unwrap_or(path), entry.clone());
+            }
+            _ => all.elsewhere.push((name, messages::SHARED_ALBUM.into())),
         }
         all.by_id
             .extend(file.get(..ID_LENGTH).map(|id| (id.to_owned(), entry)));

@@ -53,31 +53,55 @@ pub(super) fn read(
     let identifiers: HashMap<_, _> = pairs(database, "SELECT id, identifier FROM AlbumRoots")?
         .into_iter()
         .collect();
-    let mut roots = HashMap::new();
-    for (id, path) in pairs(database, "SELECT id, specificPath FROM AlbumRoots")? {
+    let paths: HashMap<_, _> = pairs(database, "SELECT id, specificPath FROM AlbumRoots")?
+        .into_iter()
+        .collect();
+    let mut matches = Vec::new();
+    for (&id, path) in &paths {
         let files = photos
             .values()
             .filter(|(root, ..)| *root == id)
             .map(|(_, file, _)| file);
         let samples: Vec<_> = files.take(SAMPLES).collect();
-        let mut candidates = candidates(
+        for (rank, folder) in candidates(
             identifiers.get(&id).map_or("", String::as_str),
-            &path,
+            path,
             beside,
         )
-        .into_iter();
-        let found =
-            candidates.find(|folder| samples.iter().any(|file| folder.join(file).is_file()));
-        match found.and_then(|folder| fs::canonicalize(folder).ok()) {
-            Some(folder) => drop(roots.insert(id, folder)),
-            None if samples.is_empty() => {}
-            None => all.faults.push((path, messages::COLLECTION_MISSING.into())),
+        .into_iter()
+        .enumerate()
+        {
+            let missing = samples
+                .iter()
+                .filter(|file| !folder.join(file).is_file())
+                .count();
+            if missing < samples.len()
+                && let Ok(folder) = fs::canonicalize(folder)
+            {
+                matches.push((missing, rank, id, folder));
+            }
         }
     }
-    let located = photos
-        .into_values()
-        .filter_map(|(root, file, entry)| Some((roots.get(&root)?.join(file), entry)));
-    all.by_path.extend(located);
+    // Cameras repeat names, so a folder can seem to be several collections. It is the one that fits best.
+    matches.sort_unstable();
+    let mut roots = HashMap::new();
+    for (.., id, folder) in matches {
+        if !roots.values().any(|taken| *taken == folder) {
+            roots.entry(id).or_insert(folder);
+        }
+    }
+    for (root, file, entry) in photos.into_values() {
+        match roots.get(&root) {
+            Some(folder) => drop(all.by_path.insert(folder.join(file), entry)),
+            None => {
+                let path = Path::new(paths.get(&root).map_or("", String::as_str)).join(file);
+                all.faults.push((
+                    crate::names::escaped_path(&path),
+                    messages::COLLECTION_MISSING.into(),
+                ));
+            }
+        }
+    }
     Ok(roots.into_values().collect())
 }
 

@@ -5,17 +5,16 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufReader, Read, Seek};
 use std::path::{Component, Path, PathBuf};
 use std::sync::mpsc::{Sender, channel};
 use std::time::{Duration, SystemTime};
 
 use flate2::read::MultiGzDecoder;
-use kinfolio_messages::Message;
 use zip::ZipArchive;
 
 use super::messages;
-use super::walk::{self, Found, Walk};
+use super::walk::{self, Found, Walk, rejected};
 use crate::Cancel;
 use crate::described::INPUT_MAX;
 use crate::names::escaped_path;
@@ -27,6 +26,8 @@ const ENDINGS: [&str; 3] = [".zip", ".tgz", ".tar.gz"];
 
 /// A file that is needed until this is dropped.
 pub(super) struct Unpacked {
+    /// Its path for people, which begins with that of its archive.
+    pub(super) shown: PathBuf,
     /// `None` if it stays, because it can describe other files.
     to_empty: Option<PathBuf>,
     done: Sender<()>,
@@ -41,7 +42,7 @@ impl Drop for Unpacked {
 }
 
 /// The name without its ending, if it is that of an archive.
-fn stem(path: &Path) -> Option<&str> {
+pub(super) fn stem(path: &Path) -> Option<&str> {
     let name = path.file_name()?.to_str()?;
     ENDINGS.iter().find_map(|ending| {
         let (stem, end) = name.split_at_checked(name.len().checked_sub(ending.len())?)?;
@@ -61,10 +62,10 @@ pub(super) fn is_takeout(path: &Path) -> bool {
     })
 }
 
-/// Gets the path of a file in an archive, its time and its content. An error ends the archive.
-type Visit<'a> = dyn FnMut(&Path, Option<SystemTime>, &mut dyn Read) -> io::Result<()> + 'a;
+/// Gets the path of a file in an archive, its time and its content, which a link lacks. An error ends the archive.
+type Visit<'a> = dyn FnMut(&Path, Option<SystemTime>, Option<&mut dyn Read>) -> io::Result<()> + 'a;
 
-/// Visits the regular files. Their paths cannot lead out of a folder.
+/// Visits everything but folders. Their paths cannot lead out of a folder.
 fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
     let inside = |path: &Path| -> PathBuf {
         path.components()
@@ -72,10 +73,7 @@ fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
             .collect()
     };
     let file = BufReader::with_capacity(1 << 20, File::open(archive)?);
-    if archive
-        .extension()
-        .is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
-    {
+    if is_zip(archive) {
         let mut zip = ZipArchive::new(file)?;
         for index in 0..zip.len() {
             let mut file = zip.by_index(index)?;
@@ -86,13 +84,16 @@ fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
             let time = file
                 .last_modified()
                 .and_then(|time| format!("{time}Z").parse::<jiff::Timestamp>().ok());
-            if file.is_file() {
-                visit(&inside(Path::new(&name)), time.map(Into::into), &mut file)?;
+            if !file.is_dir() {
+                let content = file.is_file().then_some(&mut file as &mut dyn Read);
+                visit(&inside(Path::new(&name)), time.map(Into::into), content)?;
             }
         }
         return Ok(());
     }
     let mut tar = tar::Archive::new(MultiGzDecoder::new(file));
+    // Another archive may follow the end marker.
+    tar.set_ignore_zeros(true);
     for file in tar.entries()? {
         let mut file = file?;
         let time = file
@@ -100,12 +101,48 @@ fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
             .mtime()
             .ok()
             .and_then(|time| SystemTime::UNIX_EPOCH.checked_add(Duration::from_secs(time)));
-        if file.header().entry_type().is_file() {
-            visit(&inside(&file.path()?), time, &mut file)?;
+        let kind = file.header().entry_type();
+        if !kind.is_dir() && !kind.is_pax_global_extensions() {
+            let has_content = kind.is_file() || file.size() > 0;
+            visit(
+                &inside(&file.path()?),
+                time,
+                has_content.then_some(&mut file),
+            )?;
         }
     }
     // The checksum comes last.
     io::copy(&mut tar.into_inner(), &mut io::sink()).map(drop)
+}
+
+fn is_zip(archive: &Path) -> bool {
+    archive
+        .extension()
+        .is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
+}
+
+/// Whether a ZIP may have more files than the crate `zip` shows, which reads the last of several joined archives, and
+/// keeps one file for each name.
+fn hides_files(archive: &Path) -> io::Result<bool> {
+    let zip = ZipArchive::new(BufReader::new(File::open(archive)?))?;
+    if zip.offset() > 0 {
+        return Ok(true);
+    }
+    let (shown, start, mut records, mut head) =
+        (zip.len(), zip.central_directory_start(), 0, [0; 46]);
+    let mut file = zip.into_inner();
+    file.seek(io::SeekFrom::Start(start))?;
+    while file.read_exact(&mut head).is_ok() && head.starts_with(b"PK\x01\x02") {
+        records += 1;
+        // The lengths of the name, the extra field and the comment.
+        file.seek_relative(
+            [28, 30, 32]
+                .map(|at| i64::from(u16::from_le_bytes([head[at], head[at + 1]])))
+                .iter()
+                .sum(),
+        )?;
+    }
+    Ok(records > shown)
 }
 
 /// The parts that the numbers of the others skip. A missing last part cannot be noticed.
@@ -145,92 +182,187 @@ fn write(path: &Path, time: Option<SystemTime>, content: &mut dyn Read) -> io::R
     time.map_or(Ok(()), |time| file.set_modified(time))
 }
 
-/// Unpacks below `folder`, and passes the files on one after the other. Returns when all of them are imported.
-pub(super) fn import(
-    archives: &[PathBuf],
-    folder: &Path,
+/// An archive whose folders are written.
+struct Listed<'a> {
+    archive: &'a Path,
+    /// Its size and time before it was read.
+    version: Option<(u64, SystemTime)>,
+    tree: PathBuf,
+    /// Where the files are whose names were taken already, by their numbers in the archive.
+    renamed: HashMap<u64, PathBuf>,
+}
+
+type PassOn<'a> = dyn Fn(Found, Option<Unpacked>) + 'a;
+
+fn version(archive: &Path) -> Option<(u64, SystemTime)> {
+    fs::metadata(archive)
+        .and_then(|found| Ok((found.len(), found.modified()?)))
+        .ok()
+}
+
+fn go_on(stop: &Cancel) -> io::Result<()> {
+    match stop.is_cancelled() {
+        true => Err(io::ErrorKind::Interrupted.into()),
+        false => Ok(()),
+    }
+}
+
+/// The first pass. `None` if nothing of the archive can be used.
+fn list<'a>(
+    archive: &'a Path,
+    tree: PathBuf,
     stop: &Cancel,
-    pass_on: &dyn Fn(Found, Option<Unpacked>),
-) {
-    let reject = |path: String, reason: Message| pass_on(Found::Rejected { path, reason }, None);
-    let go_on = || {
-        if stop.is_cancelled() {
-            Err(io::Error::from(io::ErrorKind::Interrupted))
+    pass_on: &PassOn<'_>,
+) -> Option<Listed<'a>> {
+    let (version, mut renamed, mut number) = (version(archive), HashMap::new(), 0);
+    let ended = for_each_file(archive, &mut |name, time, content| {
+        number += 1;
+        let Some(content) = content else {
+            pass_on(
+                Found::Elsewhere {
+                    path: escaped_path(&archive.join(name)),
+                    reason: messages::SPECIAL.into(),
+                },
+                None,
+            );
+            return go_on(stop);
+        };
+        let mut path = tree.join(name);
+        while path.exists() {
+            path = tree
+                .join(number.to_string())
+                .join(path.strip_prefix(&tree).unwrap_or(name));
+            renamed.insert(number, path.clone());
+        }
+        let length = if is_description(name) {
+            INPUT_MAX as u64 + 1
         } else {
-            Ok(())
+            0
+        };
+        if let Err(error) = write(&path, time, &mut content.take(length)) {
+            pass_on(rejected(&archive.join(name), walk::reason(&error)), None);
+            let _ = fs::remove_file(path);
         }
-    };
-    for name in missing_parts(archives) {
-        reject(name, messages::PART_MISSING.into());
-    }
-    let mut trees: Vec<(&Path, PathBuf)> = Vec::new();
-    for (number, archive) in archives.iter().enumerate() {
-        let tree = folder
-            .join(number.to_string())
-            .join(archive.file_name().unwrap_or_default());
-        let listed = for_each_file(archive, &mut |name, time, content| {
-            let length = if is_description(name) {
-                INPUT_MAX as u64 + 1
-            } else {
-                0
+        go_on(stop)
+    });
+    match ended {
+        Err(_) if stop.is_cancelled() => return None,
+        Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
+            pass_on(rejected(archive, messages::ARCHIVE_CUT), None);
+        }
+        Err(error) => {
+            let reason = match error.raw_os_error() {
+                Some(_) => walk::reason(&error),
+                None => messages::ARCHIVE_DAMAGED.with("error", error),
             };
-            if let Err(error) = write(&tree.join(name), time, &mut content.take(length)) {
-                reject(escaped_path(&archive.join(name)), walk::reason(&error));
-                let _ = fs::remove_file(tree.join(name));
-            }
-            go_on()
-        });
-        match listed {
-            Err(_) if stop.is_cancelled() => return,
-            Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
-                reject(escaped_path(archive), messages::ARCHIVE_CUT.into());
-            }
-            Err(error) => {
-                reject(
-                    escaped_path(archive),
-                    messages::ARCHIVE_DAMAGED.with("error", error),
-                );
-                continue;
-            }
-            Ok(()) => {}
+            pass_on(rejected(archive, reason), None);
+            return None;
         }
-        trees.extend(tree.is_dir().then_some((archive.as_path(), tree)));
+        Ok(()) if is_zip(archive) && hides_files(archive).unwrap_or(false) => {
+            pass_on(rejected(archive, messages::ARCHIVE_HIDES_FILES), None);
+        }
+        Ok(()) => {}
     }
-    let roots: Vec<_> = trees.iter().map(|(_, tree)| tree.clone()).collect();
+    tree.is_dir().then_some(Listed {
+        archive,
+        version,
+        tree,
+        renamed,
+    })
+}
+
+/// Unpacks below `folder`, and passes the files on one after the other. Returns when all of them are imported.
+pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on: &PassOn<'_>) {
+    for path in missing_parts(archives) {
+        pass_on(
+            Found::Rejected {
+                path,
+                reason: messages::PART_MISSING.into(),
+            },
+            None,
+        );
+    }
+    let all = archives.iter().enumerate().filter_map(|(number, archive)| {
+        list(
+            archive,
+            folder
+                .join(number.to_string())
+                .join(archive.file_name().unwrap_or_default()),
+            stop,
+            pass_on,
+        )
+    });
+    let all: Vec<_> = all.collect();
+    let roots: Vec<_> = all.iter().map(|one| one.tree.clone()).collect();
     let mut wanted = HashMap::new();
     for found in Walk::new(&roots, Vec::new()).found() {
         match &found {
-            Found::File { path, .. } => drop(wanted.insert(path.clone(), found)),
-            Found::Rejected { .. } => pass_on(found, None),
+            Found::File { path, .. } | Found::LeftOut { path, .. } => {
+                drop(wanted.insert(path.clone(), found));
+            }
+            Found::Folder(_) => {}
+            Found::Elsewhere { .. } | Found::Rejected { .. } => pass_on(found, None),
         }
     }
     let (done, finished) = channel();
     let mut unpacked = 0;
-    for (archive, tree) in &trees {
-        // The first pass has reported where it ends.
-        let _ = for_each_file(archive, &mut |name, time, content| {
-            let path = tree.join(name);
-            let Some(found) = wanted.remove(&path) else {
-                return go_on();
+    for Listed {
+        archive,
+        version: before,
+        tree,
+        renamed,
+    } in all
+    {
+        let mut number = 0;
+        let ended = for_each_file(archive, &mut |name, time, content| {
+            number += 1;
+            let path = renamed
+                .get(&number)
+                .cloned()
+                .unwrap_or_else(|| tree.join(name));
+            let Some((content, found)) =
+                content.and_then(|content| Some((content, wanted.remove(&path)?)))
+            else {
+                return go_on(stop);
             };
             if unpacked == UNPACKED_MAX && finished.recv().is_ok() {
                 unpacked -= 1;
             }
             unpacked += 1;
+            let is_whole = is_description(name)
+                && fs::metadata(&path).is_ok_and(|found| found.len() <= INPUT_MAX as u64);
+            let written = if is_whole {
+                Ok(())
+            } else {
+                write(&path, time, content)
+            };
             let file = Unpacked {
-                to_empty: (!is_description(name)).then_some(path),
+                shown: archive.join(name),
+                to_empty: (!is_whole).then_some(path),
                 done: done.clone(),
             };
-            match file
-                .to_empty
-                .as_ref()
-                .map_or(Ok(()), |path| write(path, time, content))
-            {
+            match written {
                 Ok(()) => pass_on(found, Some(file)),
-                Err(error) => reject(escaped_path(&archive.join(name)), walk::reason(&error)),
+                Err(error) => pass_on(rejected(&file.shown, walk::reason(&error)), None),
             }
-            go_on()
+            go_on(stop)
         });
+        if stop.is_cancelled() {
+            break;
+        }
+        let reason = ended.map_or_else(|error| walk::reason(&error), |()| messages::CHANGED.into());
+        for (path, _) in wanted.extract_if(|path, _| path.starts_with(&tree)) {
+            pass_on(
+                rejected(
+                    &archive.join(path.strip_prefix(&tree).unwrap_or(&path)),
+                    reason.clone(),
+                ),
+                None,
+            );
+        }
+        if version(archive).is_some_and(|now| Some(now) != before) {
+            pass_on(rejected(archive, messages::CHANGED), None);
+        }
     }
     drop(done);
     finished.iter().for_each(drop);
@@ -239,6 +371,41 @@ pub(super) fn import(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn each_file_has_a_result_although_names_repeat_and_an_archive_disappears() {
+        let folder = tempfile::tempdir().unwrap();
+        let archives = ["takeout-001.tgz", "takeout-002.tgz"].map(|name| folder.path().join(name));
+        for path in &archives {
+            let mut tar = tar::Builder::new(flate2::write::GzEncoder::new(
+                File::create(path).unwrap(),
+                flate2::Compression::fast(),
+            ));
+            for content in [b"1", b"2"] {
+                let mut header = tar::Header::new_gnu();
+                header.set_size(1);
+                tar.append_data(&mut header, "a.jpg", &content[..]).unwrap();
+            }
+        }
+        let results = std::cell::RefCell::new(Vec::new());
+        import(
+            &archives,
+            &folder.path().join("unpacked"),
+            &Cancel::new(),
+            &|found, _unpacked| {
+                let _ = fs::remove_file(&archives[1]);
+                results.borrow_mut().push(match found {
+                    Found::File { path, .. } => fs::read_to_string(path).unwrap(),
+                    Found::Rejected { reason, .. } => reason.to_string(),
+                    other => format!("{other:?}"),
+                });
+            },
+        );
+        assert_eq!(
+            results.take(),
+            ["1", "2", messages::MISSING.0, messages::MISSING.0]
+        );
+    }
 
     #[test]
     fn gaps_in_the_numbers_of_each_export_are_missing_parts() {

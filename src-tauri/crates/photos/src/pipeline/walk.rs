@@ -19,7 +19,7 @@ use crate::described::sidecar_finder::{DescribingFiles, Listing, TakeoutParts, i
 use crate::names::{escaped, escaped_path};
 use passed_over::is_passed_over;
 
-/// A result of the search.
+/// A result of the search. Each file has exactly one.
 #[derive(Debug, PartialEq)]
 pub(super) enum Found {
     /// A regular file.
@@ -30,6 +30,12 @@ pub(super) enum Found {
         /// The files that describe it; `None` if there are none, as in most folders.
         beside: Option<Box<DescribingFiles>>,
     },
+    /// A path that is not imported on purpose.
+    LeftOut { path: PathBuf, reason: Message },
+    /// The same for something that is only referred to here, by a link or a database.
+    Elsewhere { path: String, reason: Message },
+    /// A folder whose files follow. It does not count.
+    Folder(PathBuf),
     /// A path that cannot be imported, with the reason.
     Rejected { path: String, reason: Message },
 }
@@ -82,7 +88,7 @@ impl<'a> Walk<'a> {
                 };
                 let found = together.found(path, &kind);
                 last = Some(together);
-                Box::new(found.into_iter())
+                Box::new(std::iter::once(found))
             })
     }
 
@@ -118,17 +124,73 @@ impl<'a> Walk<'a> {
     fn folders(&self) -> impl Iterator<Item = PathBuf> {
         let dirs = self.given.iter().filter(|path| path.is_dir());
         let below = dirs.flat_map(|path| {
-            let entries = self.entries(path).flatten();
-            let dirs = entries.filter(|entry| entry.file_type().is_dir());
-            dirs.map(DirEntry::into_path)
+            self.entries(path).filter_map(|entry| {
+                Some(
+                    entry
+                        .ok()
+                        .filter(|entry| entry.file_type().is_dir())?
+                        .into_path(),
+                )
+            })
         });
         let of_files = self.names.keys().map(|folder| folder.to_path_buf());
         of_files.chain(below)
     }
 
-    fn entries(&self, given: &Path) -> impl Iterator<Item = walkdir::Result<DirEntry>> {
-        let entries = WalkDir::new(given).follow_links(true).into_iter();
-        entries.filter_entry(|entry| wanted(entry, &self.excluded))
+    /// The entries below a folder that may be imported, and the results for all others.
+    fn entries(&self, given: &Path) -> impl Iterator<Item = Result<DirEntry, Found>> {
+        let mut entries = WalkDir::new(given).follow_links(true).into_iter();
+        // The depth of the entry that is passed over with all that is in it, and the reason.
+        let mut passed_over: Option<(usize, Message)> = None;
+        // Links to links would multiply the work.
+        let mut linked = HashSet::new();
+        std::iter::from_fn(move || {
+            loop {
+                let next = entries.next()?;
+                let (depth, path) = match &next {
+                    Ok(entry) => (entry.depth(), entry.path()),
+                    // A folder that cannot be listed is reported after its entry, with the same depth.
+                    Err(error) => (error.depth(), error.path().unwrap_or(given)),
+                };
+                let is_folder = next
+                    .as_ref()
+                    .map_or_else(|_| path.is_dir(), |entry| entry.file_type().is_dir());
+                let name = path.file_name().unwrap_or_default();
+                passed_over.take_if(|(top, _)| depth <= *top);
+                if passed_over.is_none()
+                    && depth > 0
+                    && is_passed_over(path, is_folder, Path::exists)
+                {
+                    passed_over = Some((depth, messages::PASSED_OVER.with("name", escaped(name))));
+                }
+                if is_folder && let Ok(entry) = &next {
+                    let real = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+                    let closed = if self.excluded.iter().any(|own| real.starts_with(own)) {
+                        Some(left_out(path, messages::OWN_COPY))
+                    } else if depth > 0 && passed_over::holds_snapshots(name) {
+                        Some(left_out(path, messages::SNAPSHOTS))
+                    } else {
+                        let is_repeated = entry.path_is_symlink()
+                            && !linked.insert((real, passed_over.is_some()));
+                        is_repeated.then(|| Found::Elsewhere {
+                            path: escaped_path(path),
+                            reason: messages::SAME_FOLDER.into(),
+                        })
+                    };
+                    if let Some(found) = closed {
+                        entries.skip_current_dir();
+                        return Some(Err(found));
+                    }
+                    if passed_over.is_some() {
+                        continue;
+                    }
+                }
+                return Some(match &passed_over {
+                    Some((_, reason)) => Err(left_out(path, reason.clone())),
+                    None => next.map_err(|error| fault(&error, given)),
+                });
+            }
+        })
     }
 
     /// Searches one folder.
@@ -138,22 +200,24 @@ impl<'a> Walk<'a> {
         let root = given.to_owned();
         // The folders on the current path, each listed when it was entered.
         let mut listings: Vec<Listing> = Vec::new();
-        self.entries(given).filter_map(move |entry| match entry {
+        self.entries(given).map(move |entry| match entry {
             Ok(entry) if entry.file_type().is_dir() => {
                 listings.truncate(entry.depth());
                 listings.push(self.listing(entry.path()));
-                None
+                Found::Folder(entry.into_path())
             }
             Ok(entry) => {
                 listings.truncate(entry.depth());
-                let (listing, above) = listings.split_last()?;
+                let Some((listing, above)) = listings.split_last() else {
+                    return rejected(entry.path(), messages::CHANGED);
+                };
                 // The files that describe photos can be in a folder beside these.
                 let is_assigned = |listing: &Listing| listing.is_assigned(entry.path());
                 if is_assigned(listing) || above.last().is_some_and(is_assigned) {
-                    return None;
+                    return accompanying(entry.path());
                 }
                 if listing.is_trashed(entry.file_name()) {
-                    return None;
+                    return left_out(entry.path(), messages::DELETED_THERE);
                 }
                 let parent = entry
                     .path()
@@ -164,9 +228,9 @@ impl<'a> Walk<'a> {
                     .filter(|part| !part.is_empty())
                     .collect::<Vec<_>>()
                     .join("/");
-                Some(found(entry.path(), &entry.file_type(), folder, listing))
+                found(entry.path(), &entry.file_type(), folder, listing)
             }
-            Err(error) => Some(fault(&error, &root)),
+            Err(found) => found,
         })
     }
 }
@@ -180,28 +244,31 @@ struct Together {
 }
 
 impl Together {
-    fn found(&self, path: &Path, kind: &FileType) -> Option<Found> {
+    fn found(&self, path: &Path, kind: &FileType) -> Found {
         let listed = self.listing.path(path.file_name().unwrap_or_default());
         if self.assigned.contains(&listed) && self.listing.is_assigned(&listed) {
-            return None;
+            return accompanying(path);
         }
         let absolute = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
         let folder = absolute.parent().and_then(Path::file_name);
         let folder = folder.map(escaped).unwrap_or_default();
-        Some(found(path, kind, folder, &self.listing))
+        found(path, kind, folder, &self.listing)
     }
 }
 
-fn wanted(entry: &DirEntry, excluded: &[PathBuf]) -> bool {
-    let is_folder = entry.file_type().is_dir();
-    if entry.depth() > 0 && is_passed_over(entry.path(), is_folder, Path::exists) {
-        return false;
+pub(super) fn left_out(path: &Path, reason: impl Into<Message>) -> Found {
+    Found::LeftOut {
+        path: path.to_owned(),
+        reason: reason.into(),
     }
-    // Links are resolved, so that a link into the library is detected.
-    let canonical = is_folder
-        .then(|| fs::canonicalize(entry.path()).ok())
-        .flatten();
-    canonical.is_none_or(|dir| !excluded.iter().any(|excluded| dir.starts_with(excluded)))
+}
+
+/// The result for a file that is read together with a photo.
+fn accompanying(path: &Path) -> Found {
+    match fs::File::open(path) {
+        Ok(_) => left_out(path, messages::DESCRIBES),
+        Err(error) => rejected(path, reason(&error)),
+    }
 }
 
 fn found(path: &Path, kind: &FileType, folder: String, listing: &Listing) -> Found {
@@ -241,7 +308,7 @@ fn fault(error: &walkdir::Error, root: &Path) -> Found {
     }
 }
 
-fn rejected(path: &Path, reason: impl Into<Message>) -> Found {
+pub(super) fn rejected(path: &Path, reason: impl Into<Message>) -> Found {
     Found::Rejected {
         path: escaped_path(path),
         reason: reason.into(),
@@ -249,7 +316,7 @@ fn rejected(path: &Path, reason: impl Into<Message>) -> Found {
 }
 
 /// The message for a system error.
-pub(super) fn reason(error: &io::Error) -> Message {
+pub fn reason(error: &io::Error) -> Message {
     match error.kind() {
         io::ErrorKind::PermissionDenied => messages::DENIED.into(),
         io::ErrorKind::NotFound => messages::MISSING.into(),

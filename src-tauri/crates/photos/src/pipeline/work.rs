@@ -1,20 +1,19 @@
 //! The threads of an import, and the queues between them.
 
 use std::collections::HashSet;
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use super::scan::Scan;
 use kinfolio_messages::Message;
 use parking_lot::Mutex;
 use tokio::sync::mpsc;
 
 use super::archives::{self, Unpacked};
-use super::walk::{self, Found, Walk};
+use super::walk::{self, Found};
 use super::{ImportError, Outcome, Pipeline, Prepared, Progress, Summary, messages};
 use crate::Cancel;
 use crate::described::Described;
@@ -22,7 +21,6 @@ use crate::described::sidecar_finder::DescribingFiles;
 use crate::metadata;
 use crate::names::{escaped, escaped_path, uploaded};
 use crate::original_store::{Held, OriginalError, Staged};
-use crate::other_libraries::Libraries;
 use crate::source::Source;
 use kinfolio_metadata::{Metadata, PhotoId};
 
@@ -58,8 +56,7 @@ struct Job<'a> {
     /// Older originals that this import has found intact, so that each is read only once; 32 bytes for each.
     whole: Mutex<HashSet<PhotoId>>,
     counts: Counts,
-    /// Where archives are unpacked, once there are any.
-    unpacked: OnceLock<PathBuf>,
+
     current: Mutex<String>,
     ticked: Mutex<Instant>,
 }
@@ -71,6 +68,7 @@ struct Counts {
     ready: AtomicU64,
     duplicate: AtomicU64,
     rejected: AtomicU64,
+    left_out: AtomicU64,
     bytes: AtomicU64,
 }
 
@@ -88,7 +86,7 @@ pub(super) fn run(
         met: Mutex::default(),
         whole: Mutex::default(),
         counts: Counts::default(),
-        unpacked: OnceLock::new(),
+
         current: Mutex::default(),
         ticked: Mutex::new(Instant::now()),
     };
@@ -133,6 +131,11 @@ impl Job<'_> {
         self.send(Outcome::Rejected { path, reason });
     }
 
+    fn leave_out(&self, path: String, reason: Message) {
+        self.counts.left_out.fetch_add(1, Ordering::Relaxed);
+        self.send(Outcome::LeftOut { path, reason });
+    }
+
     fn duplicate(
         &self,
         path: &Path,
@@ -143,7 +146,7 @@ impl Job<'_> {
         self.counts.duplicate.fetch_add(1, Ordering::Relaxed);
         let is_silent = described == Described::default();
         self.send(Outcome::Duplicate {
-            path: escaped_path(self.shown(path)),
+            path: escaped_path(path),
             id,
             size,
             described: (!is_silent).then(|| Box::new(described)),
@@ -151,75 +154,49 @@ impl Job<'_> {
         });
     }
 
-    fn walk(&self, mut paths: Vec<PathBuf>, queue: &SyncSender<Queued>) {
-        let scratch = &self.pipeline.options.scratch;
-        let own = [self.pipeline.originals.dir(), self.pipeline.previews.dir()];
-        let excluded: Vec<PathBuf> = own
-            .iter()
-            .filter_map(|dir| fs::canonicalize(dir).ok())
-            .collect();
+    fn walk(&self, paths: Vec<PathBuf>, queue: &SyncSender<Queued>) {
         let pass_on = |found, unpacked| {
+            self.counts.found.fetch_add(1, Ordering::Relaxed);
             if queue.send((found, unpacked)).is_ok() {
-                self.counts.found.fetch_add(1, Ordering::Relaxed);
                 self.tick(false);
             }
         };
-        let mut libraries = Libraries::read(&mut paths, scratch);
-        for (path, reason) in std::mem::take(&mut libraries.faults) {
-            pass_on(Found::Rejected { path, reason }, None);
-        }
-        let mut takeout = Vec::new();
-        for mut found in Walk::new(&paths, excluded).found() {
-            if self.stop.is_cancelled() {
-                return;
-            }
-            if let Found::File { path, beside, .. } = &mut found {
-                if archives::is_takeout(path) {
-                    takeout.push(path.clone());
-                    continue;
-                }
-                match libraries.entry(path) {
-                    Some(entry) if entry.is_deleted => continue,
-                    Some(entry) => beside.get_or_insert_default().entry = Some(Box::new(entry)),
-                    None => {}
-                }
-            }
-            pass_on(found, None);
-        }
-        if !takeout.is_empty() {
-            match fs::create_dir_all(scratch).and_then(|()| tempfile::tempdir_in(scratch)) {
-                Ok(folder) => {
-                    let unpacked = self.unpacked.get_or_init(|| folder.path().to_owned());
-                    archives::import(&takeout, unpacked, &self.stop, &pass_on);
-                }
-                Err(source) => self.fail(OriginalError::store(scratch, source).into()),
-            }
+        let scratch = &self.pipeline.options.scratch;
+        let scan = Scan {
+            own: [self.pipeline.originals.dir(), self.pipeline.previews.dir()],
+            scratch,
+            stop: &self.stop,
+            opens: &archives::is_takeout,
+            pass_on: &pass_on,
+        };
+        if let Err(source) = scan.run(paths) {
+            self.fail(OriginalError::store(scratch, source).into());
         }
         self.counts
             .scanned
             .store(!self.stop.is_cancelled(), Ordering::Relaxed);
     }
 
-    /// The path of a file for people. That of an unpacked one begins with the name of its archive.
-    fn shown<'p>(&self, path: &'p Path) -> &'p Path {
-        let inside = self
-            .unpacked
-            .get()
-            .and_then(|folder| path.strip_prefix(folder).ok());
-        inside
-            .and_then(|inside| inside.strip_prefix(inside.iter().next()?).ok())
-            .unwrap_or(path)
-    }
-
     /// Processes files until the walk ends. After a stop it only empties the queue, so that the walk never blocks.
     fn work(&self, queue: &Mutex<Receiver<Queued>>, publisher: &SyncSender<Finished>) {
         loop {
-            let Ok((found, _unpacked)) = queue.lock().recv() else {
+            let Ok((found, unpacked)) = queue.lock().recv() else {
                 return;
+            };
+            let shown = |path: &Path| {
+                unpacked
+                    .as_ref()
+                    .map_or(path, |file| &file.shown)
+                    .to_owned()
             };
             match found {
                 _ if self.stop.is_cancelled() => {}
                 Found::Rejected { path, reason } => self.reject(path, reason),
+                Found::LeftOut { path, reason } => {
+                    self.leave_out(escaped_path(&shown(&path)), reason);
+                }
+                Found::Elsewhere { path, reason } => self.leave_out(path, reason),
+                Found::Folder(_) => {}
                 Found::File {
                     path,
                     folder,
@@ -232,7 +209,8 @@ impl Job<'_> {
                     if beside.album.is_none() {
                         beside.album = self.pipeline.earlier_album(&path, &folder);
                     }
-                    if let Err(error) = self.import(path, folder, &beside, publisher) {
+                    if let Err(error) = self.import(&path, shown(&path), folder, &beside, publisher)
+                    {
                         self.fail(error);
                     }
                 }
@@ -241,8 +219,10 @@ impl Job<'_> {
         }
     }
 
+    /// Reads `source`, which people know as `path`.
     fn import(
         &self,
+        source: &Path,
         path: PathBuf,
         folder: String,
         beside: &DescribingFiles,
@@ -257,19 +237,19 @@ impl Job<'_> {
             .or_else(|| path.file_name().map(escaped))
             .unwrap_or_default();
         self.current.lock().clone_from(&name);
-        let photos = self.pipeline.described_photos(&path, &folder);
-        if let Some(more) = photos.len().checked_sub(1) {
-            // The JSON counts once for each photo that it describes.
-            self.counts.found.fetch_add(more as u64, Ordering::Relaxed);
-            for (photo, described) in photos {
-                self.duplicate(&path, (photo.id, photo.size), described, false);
-            }
-            return Ok(());
-        }
+        let mut photos = self.pipeline.described_photos(source, &folder).into_iter();
+        let first = photos.next();
         // The JSON about an album is also kept, for the photos of archives that follow.
-        for (photo, described) in self.pipeline.album_photos(&path, &folder) {
-            self.counts.found.fetch_add(1, Ordering::Relaxed);
+        for (photo, described) in photos.chain(self.pipeline.album_photos(source, &folder)) {
+            self.send(Outcome::Described {
+                path: escaped_path(&path),
+                id: photo.id,
+                described: Box::new(described),
+            });
+        }
+        if let Some((photo, described)) = first {
             self.duplicate(&path, (photo.id, photo.size), described, false);
+            return Ok(());
         }
         let Pipeline {
             originals,
@@ -277,7 +257,7 @@ impl Job<'_> {
             options,
             ..
         } = self.pipeline;
-        let mut staged = match originals.stage_file(&path, options.keep_max, &self.stop) {
+        let mut staged = match originals.stage_file(source, options.keep_max, &self.stop) {
             Ok(staged) => staged,
             Err(error) => return self.not_staged(&path, error),
         };
@@ -288,6 +268,7 @@ impl Job<'_> {
             .as_ref()
             .is_some_and(|skipped| skipped(&staged.id))
         {
+            self.leave_out(escaped_path(&path), messages::DELETED_HERE.into());
             return Ok(());
         }
         let copy = (staged.id, staged.size);
@@ -295,7 +276,7 @@ impl Job<'_> {
             if beside.is_empty() {
                 return Described::default();
             }
-            let source = Source::new(&path, staged.size, staged.bytes.clone());
+            let source = Source::new(source, staged.size, staged.bytes.clone());
             let file = self.pipeline.dates(&name, staged.modified);
             metadata::duplicate_details(source, &file, beside.read())
         };
@@ -348,7 +329,7 @@ impl Job<'_> {
             OriginalError::Changed { .. } => messages::CHANGED.into(),
             other => return Err(other.into()),
         };
-        self.reject(escaped_path(self.shown(path)), reason);
+        self.reject(escaped_path(path), reason);
         Ok(())
     }
 
@@ -385,7 +366,7 @@ impl Job<'_> {
             if let Some((name, folder, metadata)) = fresh {
                 self.counts.ready.fetch_add(1, Ordering::Relaxed);
                 self.send(Outcome::Ready(Box::new(Prepared {
-                    path: self.shown(&path).to_owned(),
+                    path,
                     name,
                     folder,
                     id,
@@ -419,7 +400,7 @@ impl Job<'_> {
         let progress = Outcome::Progress(Progress {
             found: summary.found,
             scanned: self.counts.scanned.load(Ordering::Relaxed),
-            processed: summary.ready + summary.duplicate + summary.rejected,
+            processed: summary.ready + summary.duplicate + summary.rejected + summary.left_out,
             bytes: summary.bytes,
             current: self.current.lock().clone(),
         });
@@ -438,6 +419,7 @@ impl Job<'_> {
             ready: read(&self.counts.ready),
             duplicate: read(&self.counts.duplicate),
             rejected: read(&self.counts.rejected),
+            left_out: read(&self.counts.left_out),
             bytes: read(&self.counts.bytes),
             cancelled: self.stop.is_cancelled(),
         }

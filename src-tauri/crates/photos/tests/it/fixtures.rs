@@ -98,6 +98,7 @@ impl House {
                 Outcome::Rejected { path, reason } => {
                     import.rejected.push((path, reason.to_string()));
                 }
+                Outcome::LeftOut { .. } | Outcome::Described { .. } => {}
                 Outcome::Progress(_) => import.progress += 1,
             }
         }
@@ -112,7 +113,7 @@ impl House {
         let summary = import.summary;
         assert_eq!(
             summary.found,
-            summary.ready + summary.duplicate + summary.rejected
+            summary.ready + summary.duplicate + summary.rejected + summary.left_out
         );
         let counted = (
             import.ready.len(),

@@ -38,7 +38,14 @@ fn folders_are_walked_and_junk_files_are_skipped() {
     house.put(".hidden.jpg", &photo(4));
     house.put("..%2f..%2fevil.jpg", &photo(5));
     let import = house.import(&[house.inbox()]);
-    assert_eq!((import.summary.found, import.summary.rejected), (5, 0));
+    assert_eq!(
+        (
+            import.summary.found,
+            import.summary.left_out,
+            import.summary.rejected
+        ),
+        (11, 6, 0)
+    );
     let mut seen: Vec<_> = import
         .ready
         .iter()
@@ -184,9 +191,13 @@ fn the_library_does_not_import_itself() {
     let house = House::new();
     house.put("a.jpg", &photo(1));
     let above = house.dir.path().to_owned();
-    assert_eq!(house.import(std::slice::from_ref(&above)).summary.found, 1);
+    let taken = || {
+        let summary = house.import(std::slice::from_ref(&above)).summary;
+        summary.found - summary.left_out
+    };
+    assert_eq!(taken(), 1);
     symlink(house.root(), house.inbox().join("link")).unwrap();
-    assert_eq!(house.import(&[above]).summary.found, 1);
+    assert_eq!(taken(), 1);
 }
 
 #[test]

@@ -575,13 +575,16 @@ fn photos_that_look_alike_are_found_until_one_goes_to_the_trash() {
         },
         ..photo(&format!("photo {n}"), "2019-07-14")
     };
-    let photos = [
+    let mut photos = [
         like(1, Some(0)),
         like(2, Some(0b11_1111)),
         like(3, Some(u64::MAX)),
         like(4, None),
         like(5, None),
     ];
+
+    // A video whose first frame is the same picture.
+    (photos[4].metadata.kind, photos[4].metadata.likeness) = (Kind::Video, Some(0));
     let mut library = Library::of(photos);
     let ids = |found: &[u8]| found.iter().map(|n| PhotoId([*n; 32])).collect::<Vec<_>>();
     let find = |library: &Library, query: &str| library.page(query, Sort::Newest, None, 10).ids;

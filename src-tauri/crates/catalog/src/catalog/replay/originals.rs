@@ -1,17 +1,14 @@
-//! Reports of devices about the originals that they keep, and purges.
+//! Reports of devices about the originals that they keep.
 //!
 //! A device deletes an original only after it has written this here and the edit took effect. Each such edit is
 //! evaluated at its own position in the chain and is void if no other copy is known. If several devices drop the same
 //! original at the same time, the last one therefore keeps it. Reports of lost copies always take effect, because
 //! refusing them would not bring the copies back.
 
-use std::collections::BTreeSet;
-
 use kinfolio_chain::Height;
 
 use super::{EditOrigin, Replay};
 use crate::catalog::CatalogError;
-use crate::catalog::row::HistoryKind;
 use crate::photo_id::PhotoId;
 
 impl Replay<'_> {
@@ -108,30 +105,6 @@ impl Replay<'_> {
         let seen = seen.min(place.author.seen.height);
         for id in originals {
             self.state.take_leftover(bucket, id, generation, seen)?;
-        }
-        Ok(())
-    }
-
-    /// Purges those of the photos that are in the trash. Others may have been restored or changed in the meantime.
-    pub(super) fn purge(
-        &mut self,
-        place: &EditOrigin,
-        photos: &[PhotoId],
-    ) -> Result<(), CatalogError> {
-        let height = place.author.stamp.height;
-        for id in photos.iter().collect::<BTreeSet<_>>() {
-            let Some(working) = self.working(id)? else {
-                continue;
-            };
-            let now = &mut working.now;
-            if now.purged.is_some() || !now.annotations.purge(&place.author) {
-                continue;
-            }
-            now.purged = Some(height);
-            now.changed = height;
-            let generation = now.generation;
-            self.state.put_purged(height, id, generation)?;
-            self.remember(place, id, HistoryKind::Purged)?;
         }
         Ok(())
     }

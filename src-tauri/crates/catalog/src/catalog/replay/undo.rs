@@ -22,7 +22,9 @@ impl Replay<'_> {
     ) -> Result<(), CatalogError> {
         // For each photo, whether anything was reverted.
         let mut reverted = BTreeMap::<PhotoId, bool>::new();
-        for (at, added) in self.state.take_steps(name)?.into_iter().rev() {
+        let steps = self.state.take_steps(name)?;
+        self.prepare_removal(place, steps.iter().filter_map(|(_, added)| *added))?;
+        for (at, added) in steps.into_iter().rev() {
             let photos = match added {
                 Some(id) => BTreeSet::from([id]),
                 None => self.photos_of(at)?,
@@ -63,12 +65,17 @@ impl Replay<'_> {
             HistoryKind::Reread(before) => Some(self.undo_reread(at, &id, before)?),
             _ => None,
         };
+        let is_work =
+            matches!(&row.what, HistoryKind::Changed { before, .. } if !before.was_trashed());
+        let is_delivered_again = row.what == HistoryKind::Added && self.is_delivered_again(&id)?;
         let Some(working) = self.working(&id)? else {
             return Err(CatalogError::Row("history"));
         };
         let annotations = &mut working.now.annotations;
         let effective = match row.what {
-            HistoryKind::Added => annotations.undo_adding(&place.author, &row.by),
+            HistoryKind::Added => {
+                !is_delivered_again && annotations.undo_adding(&place.author, &row.by)
+            }
             HistoryKind::AddedAgain(before)
             | HistoryKind::Found(before)
             | HistoryKind::Relabelled(before)
@@ -83,7 +90,8 @@ impl Replay<'_> {
         if effective {
             working.now.changed = place.author.stamp.height;
         }
-        Ok(Some((row.by, effective)))
+        let is_rescued = is_work && self.note_work(place, &id)?;
+        Ok(Some((row.by, effective || is_rescued)))
     }
 
     /// The photos that the edit at `at` affected, each once.

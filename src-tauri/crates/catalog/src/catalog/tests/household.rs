@@ -371,8 +371,8 @@ fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
             since,
             originals: vec![(id(1), generation)],
         });
-        assert_eq!(snapshot.leftovers("s3://b").unwrap(), expect);
-        assert_eq!(snapshot.leftovers("s3://c").unwrap(), None);
+        assert_eq!(snapshot.leftovers("s3://b", 0).unwrap(), expect);
+        assert_eq!(snapshot.leftovers("s3://c", 0).unwrap(), None);
     };
     let mut applied = 0;
     let mut apply = |chain: &Chain| {
@@ -419,7 +419,7 @@ fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
     chain.block(1, 10, &[agreed]);
     chain.block(1, 11, &purged(2));
     apply(&chain);
-    let left = catalog.snapshot().unwrap().leftovers("s3://d").unwrap();
+    let left = catalog.snapshot().unwrap().leftovers("s3://d", 0).unwrap();
     let left = left.map(|left| (left.since, left.originals));
     assert_eq!(left, Some((12, vec![(id(2), 0)])));
 }

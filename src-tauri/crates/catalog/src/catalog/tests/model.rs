@@ -92,6 +92,7 @@ impl Model {
             | LibraryEdit::Reread { .. }
             | LibraryEdit::Settings(_)
             | LibraryEdit::Uploads(_)
+            | LibraryEdit::Delivered { .. }
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::PhotoAdded(photo) => {

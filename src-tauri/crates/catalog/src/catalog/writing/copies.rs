@@ -132,6 +132,23 @@ impl Tables<'_> {
         Ok(())
     }
 
+    /// The members that have no copy of an original, or are free to drop theirs.
+    pub(in crate::catalog) fn members_without(
+        &self,
+        id: &PhotoId,
+        photo: &PhotoRow,
+    ) -> Result<Vec<[u8; 16]>, CatalogError> {
+        let (settings, mut without) = (read_settings(&self.settings)?, Vec::new());
+        for device in read_members(&self.members)? {
+            if settings.placement(device) != crate::Placement::All
+                || self.copies.on(device, id, photo)?.is_none()
+            {
+                without.push(device.0);
+            }
+        }
+        Ok(without)
+    }
+
     /// Records that a photo was purged at that height. Removes the records of its copies on devices, and marks the
     /// copies of this generation in buckets for deletion.
     pub(in crate::catalog) fn put_purged(

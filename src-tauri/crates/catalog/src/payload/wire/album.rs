@@ -21,6 +21,10 @@ pub(super) fn to_wire((album, setting): &(String, AlbumSetting)) -> proto::Album
         AlbumSetting::Sequence(photos) => Setting::Sequence(proto::AlbumSequence {
             photos: ids_to_wire(&photos),
         }),
+        AlbumSetting::Moved { photos, was_manual } => Setting::Moved(proto::AlbumMove {
+            photos: ids_to_wire(&photos),
+            was_manual,
+        }),
         AlbumSetting::Link(hash, None) => Setting::LinkRevoked(hash.to_vec()),
         AlbumSetting::Link(hash, Some(link)) => Setting::Link(proto::AlbumLink {
             hash: hash.to_vec(),
@@ -56,6 +60,10 @@ pub(super) fn from_wire(
         Setting::Folder(folder) => AlbumSetting::Folder(text(folder)),
         Setting::Search(search) => AlbumSetting::Search(text(search)),
         Setting::Sequence(sequence) => AlbumSetting::Sequence(ids_from_wire(&sequence.photos)?),
+        Setting::Moved(moved) => AlbumSetting::Moved {
+            photos: ids_from_wire(&moved.photos)?,
+            was_manual: moved.was_manual,
+        },
         Setting::LinkRevoked(revoked) => AlbumSetting::Link(hash(revoked)?, None),
         Setting::Link(link) => AlbumSetting::Link(
             hash(link.hash)?,

@@ -12,6 +12,7 @@ use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::pipeline::messages::is_unreadable;
 
 use super::Import;
+use crate::file_list::FileList;
 use crate::import::JobState;
 use crate::import::source_snapshot::Gone;
 use crate::messages;
@@ -37,24 +38,35 @@ impl Import<'_> {
     /// reason are no longer counted as rejected.
     pub(super) async fn gone(&mut self) -> Vec<Gone> {
         let mut gone = self.look().await;
-        let is_unread = |file: &(String, Message)| is_unreadable(&file.1);
-        let any_unread = self.publisher.borrow().rejected.iter().any(is_unread);
-        if gone.is_empty() && any_unread {
+        let rejected = self.publisher.borrow().rejected.clone();
+        if gone.is_empty()
+            && rejected
+                .first()
+                .iter()
+                .any(|(_, reason)| is_unreadable(reason))
+        {
             self.ingest.pause(UNPLUGGED_TIME).await;
             gone = self.look().await;
         }
-        gone.retain(|one| {
-            let root = escaped_path(&one.path);
-            let is_lost = |file: &(String, Message)| is_below(&file.0, &root);
-            let any_lost = self.publisher.borrow().rejected.iter().any(is_lost);
-            if any_lost {
-                self.change(|job| {
-                    job.rejected.retain(|file| !is_lost(file));
-                    job.rejected_count = job.rejected.len() as u64;
-                });
-            }
-            any_lost || self.left_out.contains(&one.path)
+        if gone.is_empty() {
+            return gone;
+        }
+        let roots: Vec<_> = gone.iter().map(|one| escaped_path(&one.path)).collect();
+        let (mut others, scratch) = (FileList::default(), self.ingest.layout().scratch());
+        let sorted = tokio::task::block_in_place(|| {
+            rejected.all()?.try_for_each(|file| {
+                file.map(
+                    |file| match roots.iter().find(|root| is_below(&file.0, root)) {
+                        Some(root) => drop(self.unread.insert(root.clone())),
+                        None => others.push(&scratch, file),
+                    },
+                )
+            })
         });
+        if sorted.is_ok() {
+            self.change(|job| job.rejected = others);
+            gone.retain(|one| self.unread.contains(&escaped_path(&one.path)));
+        }
         gone
     }
 
@@ -151,8 +163,7 @@ impl Import<'_> {
             job.state = JobState::Scanning;
             (job.found, job.bytes) = (0, 0);
             (job.added, job.duplicate, job.trashed) = (0, 0, 0);
-            job.rejected_count = 0;
-            job.rejected.clear();
+            (job.rejected, job.left_out) = Default::default();
         });
         self.tell(true);
     }
@@ -171,7 +182,7 @@ fn is_unchecked(error: &SubmitError) -> bool {
 }
 
 /// Whether `path` is `root` or is inside it. Both are escaped.
-fn is_below(path: &str, root: &str) -> bool {
-    let rest = path.strip_prefix(root);
+pub(super) fn is_below(path: &str, root: &str) -> bool {
+    let rest = path.strip_prefix(root.trim_end_matches(['/', '\\']));
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '\\']))
 }

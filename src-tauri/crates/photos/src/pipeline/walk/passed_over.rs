@@ -7,7 +7,7 @@ use std::ffi::OsStr;
 use std::path::Path;
 
 /// Names in upper or lower case.
-const NAMES: [&str; 70] = [
+const NAMES: [&str; 63] = [
     // macOS
     ".DS_Store",
     ".Spotlight-V100",
@@ -24,7 +24,6 @@ const NAMES: [&str; 70] = [
     // Windows
     "$RECYCLE.BIN",
     "RECYCLER",
-    "RECYCLED",
     "System Volume Information",
     "Thumbs.db",
     "ehthumbs.db",
@@ -33,8 +32,6 @@ const NAMES: [&str; 70] = [
     // Linux
     ".directory",
     ".thumbnails",
-    ".snapshots",
-    ".zfs",
     // Android, with the trash of Xiaomi and Huawei
     ".nomedia",
     ".globalTrash",
@@ -43,9 +40,7 @@ const NAMES: [&str; 70] = [
     // Network storage: Synology, QNAP, Samba
     "@eaDir",
     "#recycle",
-    "#snapshot",
     "@Recycle",
-    "@Recently-Snapshot",
     ".@__thumb",
     ".recycle",
     // Syncthing, Resilio, Dropbox, Google Drive, Nextcloud
@@ -60,13 +55,11 @@ const NAMES: [&str; 70] = [
     ".tmp.driveupload",
     "files_trashbin",
     "files_versions",
-    // digiKam, Picasa, ACDSee, Bridge, PhotoStructure, Paint Shop Pro, ZoomBrowser
+    // digiKam, Picasa, Bridge, PhotoStructure, Paint Shop Pro, ZoomBrowser
     ".dtrash",
     "thumbnails-digikam.db",
     ".picasa.ini",
     "Picasa.ini",
-    ".picasaoriginals",
-    "[Originals]",
     ".BridgeCache",
     ".BridgeCacheT",
     ".BridgeSort",
@@ -89,6 +82,9 @@ const NAMES: [&str; 70] = [
     "MOVIEOBJ.BDMV",
     "MEDIAPRO.XML",
 ];
+
+/// Folders that repeat a whole disk many times, so that not even their files are listed.
+const SNAPSHOTS: [&str; 4] = [".snapshots", ".zfs", "#snapshot", "@Recently-Snapshot"];
 
 /// Beginnings of names.
 const BEGINNINGS: [&str; 10] = [
@@ -120,7 +116,9 @@ const INSIDE: [(&str, &str); 3] = [
 ];
 
 /// Folders that count only if this exists, relative to them.
-const MARKED: [(&str, &str); 7] = [
+const MARKED: [(&str, &str); 8] = [
+    // The trash of Windows on FAT disks, up to XP.
+    ("Recycled", "INFO2"),
     // Linux' own trash, and that of an export from Ente.
     ("Trash", "info"),
     ("Trash", "../export_status.json"),
@@ -144,8 +142,13 @@ pub fn is_passed_over(path: &Path, is_folder: bool, exists: impl Fn(&Path) -> bo
     NAMES.iter().any(|known| is(name, known))
         || BEGINNINGS.iter().any(|start| begins(name, start))
         || ends(name, LIGHTROOM_PREVIEWS)
+        || holds_snapshots(name)
         || (is_folder && is_known_folder(path, name, exists))
         || is_in_apple_library(path, name)
+}
+
+pub(super) fn holds_snapshots(name: &OsStr) -> bool {
+    SNAPSHOTS.iter().any(|known| is(name, known))
 }
 
 fn is_known_folder(path: &Path, name: &OsStr, exists: impl Fn(&Path) -> bool) -> bool {

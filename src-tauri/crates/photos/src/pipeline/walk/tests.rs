@@ -20,7 +20,22 @@ fn found_in(files: &[(&str, &str)], given: &[&str]) -> Vec<String> {
     let short = |path: &Path| path.strip_prefix(dir.path()).unwrap().display().to_string();
     let given: Vec<_> = given.iter().map(|path| dir.path().join(path)).collect();
     let walk = Walk::new(&given, Vec::new());
-    let lines = walk.found().map(|found| match found {
+    let mut all: Vec<_> = walk
+        .found()
+        .filter(|found| !matches!(found, Found::Folder(_)))
+        .collect();
+    let is_given = |name: &str| {
+        given
+            .iter()
+            .any(|path| dir.path().join(name).starts_with(path))
+    };
+    assert_eq!(
+        all.len(),
+        files.iter().filter(|(name, _)| is_given(name)).count(),
+        "each file has one result: {all:?}"
+    );
+    all.retain(|found| !matches!(found, Found::LeftOut { .. }));
+    let lines = all.into_iter().map(|found| match found {
         Found::File { path, beside, .. } => {
             let beside = beside.unwrap_or_default();
             let files = [&beside.xmp, &beside.json].into_iter().flatten();
@@ -33,7 +48,7 @@ fn found_in(files: &[(&str, &str)], given: &[&str]) -> Vec<String> {
                 all => format!("{} <- {}", short(&path), all.join(", ")),
             }
         }
-        Found::Rejected { path, reason } => format!("{path}: {reason}"),
+        other => format!("{other:?}"),
     });
     let mut lines: Vec<_> = lines.collect();
     lines.sort_unstable();
@@ -166,8 +181,6 @@ fn internal_files_of_other_programs_are_skipped() {
         "alice/files_versions/a.jpg.v1600000000",
         "appdata_oc1234567890/preview/1.jpg",
         ".dtrash/files/a.jpg",
-        ".picasaoriginals/a.jpg",
-        "[Originals]/a.jpg",
         ".picasa.ini",
         "DCIM/Camera/.trashed-1751103707-IMG_7794.jpg",
         "DCIM/Camera/.pending-1751103707-IMG_7794.jpg",
@@ -188,6 +201,9 @@ fn internal_files_of_other_programs_are_skipped() {
         "trashed.jpg",
         ".hidden/a.jpg",
         "Originals/a.jpg",
+        ".picasaoriginals/a.jpg",
+        "[Originals]/a.jpg",
+        "Recycled/a.jpg",
         "resources/derivatives/a.jpg",
         "Photos.photoslibrary/originals/1/a.heic",
         "Photos.photoslibrary/resources/renders/1/a.jpeg",
@@ -200,6 +216,7 @@ fn internal_files_of_other_programs_are_skipped() {
     // Ordinary names count with what is beside them.
     for (path, marker) in [
         ("Trash/files/a.jpg", "Trash/info/a.jpg.trashinfo"),
+        ("RECYCLED/Dc1.jpg", "RECYCLED/INFO2"),
         ("thumbs/1/a.webp", "thumbs/.immich"),
         ("storage/cache/a.jpg", "storage/.ppstorage"),
     ] {

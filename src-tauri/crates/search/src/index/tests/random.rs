@@ -247,7 +247,12 @@ fn resemble(one: &Photo, other: &Photo) -> bool {
         return false;
     };
     let differ = (0..64).filter(|bit| a >> bit & 1 != b >> bit & 1).count();
-    one.id != other.id && !one.trashed && !other.trashed && differ <= 6
+    let is_video = |photo: &Photo| photo.metadata.kind == Kind::Video;
+    is_video(one) == is_video(other)
+        && one.id != other.id
+        && !one.trashed
+        && !other.trashed
+        && differ <= 6
 }
 
 /// The value of a custom field, ignoring the case of its name.

@@ -1,0 +1,190 @@
+//! Answers "Can I delete this folder?": compares the files of folders, cards and archives with the library.
+
+use std::path::PathBuf;
+
+use kinfolio_catalog::{ImportId, PhotoId};
+use kinfolio_common::random;
+use kinfolio_core::error::Result;
+use kinfolio_core::jobs::{self, Jobs};
+use kinfolio_core::safety::{Places, Safety};
+use kinfolio_messages::Message;
+use kinfolio_photos::names::escaped_path;
+use kinfolio_photos::pipeline::inventory::Content;
+use kinfolio_photos::pipeline::messages::{DELETED_HERE, MISSING, UNREADABLE};
+use kinfolio_photos::{Cancel, original_check};
+use tokio::sync::watch;
+
+use crate::admission::Admission;
+use crate::file_list::FileList;
+use crate::import::JobState;
+use crate::import::source_snapshot::SourceSnapshot;
+use crate::{Ingest, IngestError, Origin, messages};
+
+/// What a check says about a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// Its photo survives the loss of any one disk.
+    Safe,
+    /// The household has one copy of it.
+    OneCopy,
+    /// The household has no copy of it, or this device's is damaged.
+    Missing,
+    /// Its photo is in the trash.
+    Trashed,
+    /// It is no picture, and an import leaves it out or only reads it.
+    LeftOut,
+    /// It could not be read.
+    Failed,
+}
+
+/// The status of a check.
+#[derive(Clone, Debug)]
+pub struct Check {
+    /// Its id.
+    pub id: ImportId,
+    /// Its current state.
+    pub state: JobState,
+    files: [FileList; Verdict::Failed as usize + 1],
+}
+
+impl Check {
+    /// The files with this verdict.
+    pub fn files(&self, verdict: Verdict) -> &FileList {
+        &self.files[verdict as usize]
+    }
+
+    /// The number of files so far.
+    pub fn found(&self) -> u64 {
+        self.files.iter().map(FileList::count).sum()
+    }
+
+    /// Whether nothing is lost if all is deleted. An empty folder may be that of a disk that is not connected.
+    pub fn is_all_safe(&self) -> bool {
+        let harmless = self.files(Verdict::Safe).count() + self.files(Verdict::LeftOut).count();
+        self.state == JobState::Done && harmless > 0 && harmless == self.found()
+    }
+}
+
+pub(crate) type Checks = Jobs<Check, Cancel>;
+
+impl jobs::Job for Check {
+    type Id = ImportId;
+    const ENDED_MAX: usize = 10;
+
+    fn id(&self) -> ImportId {
+        self.id
+    }
+
+    fn is_over(&self) -> bool {
+        self.state.is_over()
+    }
+}
+
+/// Starts to check these absolute paths, and returns immediately.
+pub fn start(ingest: &Ingest, paths: Vec<PathBuf>) -> Check {
+    let check = Check {
+        id: ImportId(random()),
+        state: JobState::Running,
+        files: Default::default(),
+    };
+    let ((publisher, watcher), stop, here) =
+        (watch::channel(check.clone()), Cancel::new(), ingest.clone());
+    ingest.state.checks.add(watcher, stop.clone());
+    ingest
+        .tasks()
+        .spawn_blocking(move || run(&here, &paths, &publisher, &stop));
+    check
+}
+
+/// One check.
+///
+/// # Errors
+/// [`IngestError::ImportUnknown`].
+pub fn get(ingest: &Ingest, id: ImportId) -> Result<Check> {
+    Ok(find(ingest, id)?.now())
+}
+
+/// Cancels a check and waits until it has stopped.
+///
+/// # Errors
+/// [`IngestError::ImportUnknown`].
+pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Check> {
+    let entry = find(ingest, id)?;
+    entry.stop.cancel();
+    entry.ended().await
+}
+
+fn find(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Check, Cancel>> {
+    Ok(ingest
+        .state
+        .checks
+        .find(id)
+        .ok_or_else(|| IngestError::ImportUnknown { id: id.to_string() })?)
+}
+
+fn run(ingest: &Ingest, paths: &[PathBuf], publisher: &watch::Sender<Check>, stop: &Cancel) {
+    let (places, scratch, seen) = (
+        Places::of(ingest),
+        ingest.layout().scratch(),
+        SourceSnapshot::at(paths),
+    );
+    let note = |path, content| {
+        let (verdict, reason) = match content {
+            Content::Hashed(id, left_out) => judge(ingest, &places, id, left_out)
+                .unwrap_or_else(|error| (Verdict::Failed, UNREADABLE.with("error", error))),
+            Content::LeftOut(reason) => (Verdict::LeftOut, reason),
+            Content::Unknown(reason) => (Verdict::Failed, reason),
+        };
+        publisher.send_modify(|check| check.files[verdict as usize].push(&scratch, (path, reason)));
+        if ingest.closing().is_cancelled() {
+            stop.cancel();
+        }
+    };
+    let pipeline = Admission::new(ingest, publisher.borrow().id, &Origin::Person).pipeline(None);
+    if let Err(error) = pipeline.inventory(paths.to_vec(), stop, &note) {
+        note(
+            escaped_path(&scratch),
+            Content::Unknown(UNREADABLE.with("error", error)),
+        );
+    }
+    for gone in seen.gone(paths) {
+        note(escaped_path(&gone.path), Content::Unknown(MISSING.into()));
+    }
+    publisher.send_modify(|check| {
+        check.state = if stop.is_cancelled() {
+            JobState::Cancelled
+        } else {
+            JobState::Done
+        }
+    });
+}
+
+fn judge(
+    ingest: &Ingest,
+    places: &Places,
+    id: PhotoId,
+    left_out: Option<Message>,
+) -> Result<(Verdict, Message)> {
+    let view = ingest.shown().view();
+    let Some(photo) = view.photo(&id)? else {
+        return Ok((
+            Verdict::Missing,
+            left_out.unwrap_or_else(|| messages::NOT_IN_LIBRARY.into()),
+        ));
+    };
+    let copies = places.copies(&view, &id)?;
+    // This is the last moment at which the file can repair it.
+    let is_damaged = copies.is_on(ingest.device())
+        && original_check::inspect(ingest.originals(), id, photo.size).is_some();
+    if is_damaged {
+        ingest.suspect_copies().here(id);
+    }
+    let (verdict, reason) = match copies.safety {
+        _ if photo.purged => (Verdict::Missing, DELETED_HERE),
+        _ if photo.trashed => (Verdict::Trashed, messages::IN_TRASH),
+        Safety::Safe if !is_damaged => (Verdict::Safe, messages::HAS_TWO_COPIES),
+        Safety::OneCopy if !is_damaged => (Verdict::OneCopy, messages::HAS_ONE_COPY),
+        _ => (Verdict::Missing, messages::COPY_DAMAGED),
+    };
+    Ok((verdict, reason.into()))
+}

@@ -1,0 +1,128 @@
+//! A list of files with a reason for each, which may have millions of entries.
+
+use std::io::{self, BufReader, BufWriter, Write};
+use std::path::Path;
+use std::sync::Arc;
+
+use kinfolio_messages::Message;
+use parking_lot::Mutex;
+use tempfile::NamedTempFile;
+
+/// This many entries are kept in memory, and the others in a temporary file.
+pub const FIRST_MAX: usize = 1_000;
+
+/// An escaped path, and the reason.
+pub type Entry = (String, Message);
+
+/// The stored form of an entry: the path, the sentence and its values.
+type Stored = (String, String, Vec<(String, String)>);
+
+/// The list. A clone keeps the length that it had, and must not be added to.
+#[derive(Clone, Debug, Default)]
+pub struct FileList {
+    count: u64,
+    first: Vec<Entry>,
+    /// `None` with more than [`FIRST_MAX`] entries if the others were not kept.
+    rest: Option<Arc<Mutex<BufWriter<NamedTempFile>>>>,
+}
+
+impl FileList {
+    /// A list of which only the first entries are known.
+    pub(crate) fn partial(count: u64, first: Vec<Entry>) -> Self {
+        Self {
+            count,
+            first,
+            rest: None,
+        }
+    }
+
+    /// The number of all entries.
+    pub fn count(&self) -> u64 {
+        self.count
+    }
+
+    /// The first [`FIRST_MAX`] entries at most.
+    pub fn first(&self) -> &[Entry] {
+        &self.first
+    }
+
+    /// The same count with only a few entries.
+    pub(crate) fn shortened(&self, length: usize) -> Self {
+        Self::partial(
+            self.count,
+            self.first.iter().take(length).cloned().collect(),
+        )
+    }
+
+    /// Adds an entry. It counts even if it cannot be written to a file in `scratch`.
+    pub(crate) fn push(&mut self, scratch: &Path, (path, reason): Entry) {
+        self.count += 1;
+        if self.first.len() < FIRST_MAX {
+            return self.first.push((path, reason));
+        }
+        if self.count == FIRST_MAX as u64 + 1 {
+            let file =
+                std::fs::create_dir_all(scratch).and_then(|()| NamedTempFile::new_in(scratch));
+            self.rest = file.ok().map(|file| Arc::new(BufWriter::new(file).into()));
+        }
+        let stored = (path, reason.sentence(), reason.values().collect::<Vec<_>>());
+        self.rest
+            .take_if(|file| serde_json::to_writer(&mut *file.lock(), &stored).is_err());
+    }
+
+    /// All entries. This blocks.
+    ///
+    /// # Errors
+    /// The temporary file could not be written, or cannot be read.
+    pub fn all(&self) -> io::Result<impl Iterator<Item = io::Result<Entry>> + use<>> {
+        let more = self.count as usize - self.first.len();
+        let file = match &self.rest {
+            Some(file) => {
+                let mut file = file.lock();
+                file.flush()?;
+                Some(BufReader::new(file.get_ref().reopen()?))
+            }
+            None if more > 0 => return Err(io::ErrorKind::StorageFull.into()),
+            None => None,
+        };
+        let rest = file
+            .into_iter()
+            .flat_map(|file| serde_json::Deserializer::from_reader(file).into_iter::<Stored>());
+        let rest = rest.take(more).map(|stored| {
+            let (path, sentence, values) = stored?;
+            Ok((path, Message::quoted(sentence, values)))
+        });
+        Ok(self.first.clone().into_iter().map(Ok).chain(rest))
+    }
+}
+
+/// Counts all entries, and keeps only the first ones.
+impl FromIterator<Entry> for FileList {
+    fn from_iter<I: IntoIterator<Item = Entry>>(entries: I) -> Self {
+        let mut entries = entries.into_iter().fuse();
+        let first: Vec<_> = entries.by_ref().take(FIRST_MAX).collect();
+        Self::partial((first.len() + entries.count()) as u64, first)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::messages::GONE;
+
+    #[test]
+    fn a_long_list_is_complete_or_says_that_it_is_not() {
+        let (folder, file) = (tempfile::tempdir().unwrap(), NamedTempFile::new().unwrap());
+        let entries: Vec<_> = (0..2500)
+            .map(|n| (format!("a\n\"{n}"), GONE.with("path", n)))
+            .collect();
+        let (mut stored, mut unwritable) = (FileList::default(), FileList::default());
+        for entry in &entries {
+            stored.push(folder.path(), entry.clone());
+            unwritable.push(file.path(), entry.clone());
+        }
+        assert_eq!(stored.first().len(), FIRST_MAX);
+        assert_eq!(stored.all().unwrap().flatten().collect::<Vec<_>>(), entries);
+        assert!(unwritable.count() == 2500 && unwritable.all().is_err());
+    }
+}

@@ -1,0 +1,177 @@
+//! What the best of several photos takes over from the others.
+
+use std::cmp::Reverse;
+
+use kinfolio_catalog::payload::CAPTION_CHARS_MAX;
+use kinfolio_catalog::{
+    Adjustments, Change, FeatureLevel, LibraryEdit, Photo, PhotoId, Position, TakenSource, View,
+    WallTime,
+};
+use kinfolio_core::error::{LibraryError, Result};
+
+/// Shots of one scene differ by less. A copy that is later by more has the date on which it was made.
+const COPIED_AFTER_MS: i64 = 24 * 3_600_000;
+
+/// The edits that mark the `files` of a photo as kept, and add what only the `others` have.
+pub(super) fn edits(
+    view: &View,
+    id: PhotoId,
+    files: Vec<PhotoId>,
+    others: &[Photo],
+) -> Result<Vec<LibraryEdit>> {
+    let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
+    let (level, change) = (
+        view.snapshot().levels()?.level(),
+        for_all_files(&photo, others),
+    );
+    let mut edits = vec![LibraryEdit::Change {
+        photos: files,
+        change: change.clone(),
+    }];
+    let mut picture = Change {
+        adjustments: adjustments(&photo, others),
+        ..Change::default()
+    };
+    let own = view.people_in(&id)?.marks;
+    for other in others {
+        let marked: Vec<_> = own
+            .iter()
+            .map(|(mark, _)| mark)
+            .chain(&picture.faces)
+            .map(|mark| mark.area)
+            .collect();
+        let marks = view
+            .people_in(&other.id)?
+            .marks
+            .into_iter()
+            .map(|(mark, _)| mark);
+        picture
+            .faces
+            .extend(marks.filter(|mark| mark.area.same_face(marked.iter().copied()).is_none()));
+        let change = differing(&photo, &change, other);
+        if change != Change::default() && level >= FeatureLevel::FOUND_VALUES {
+            edits.push(LibraryEdit::Found {
+                photos: vec![id],
+                change,
+            });
+        }
+    }
+    if picture != Change::default() && photo.is_picture() && level >= picture.level() {
+        edits.push(LibraryEdit::Change {
+            photos: vec![id],
+            change: picture,
+        });
+    }
+    Ok(edits)
+}
+
+fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
+    let lacking = |of: fn(&Photo) -> &Vec<String>| {
+        let mut labels: Vec<_> = others
+            .iter()
+            .flat_map(of)
+            .filter(|label| !of(photo).contains(label))
+            .cloned()
+            .collect();
+        labels.sort_unstable();
+        labels.dedup();
+        labels
+    };
+    let mut caption = photo.caption.clone();
+    for other in others {
+        let both = format!("{caption} / {}", other.caption);
+        if other.caption.contains(&caption) {
+            caption.clone_from(&other.caption);
+        } else if !caption.contains(&other.caption) && both.chars().count() <= CAPTION_CHARS_MAX {
+            caption = both;
+        }
+    }
+    let all = || [photo].into_iter().chain(others);
+    let position = all()
+        .find_map(entered_position)
+        .or_else(|| all().find_map(|one| one.position));
+    let fields = others
+        .iter()
+        .flat_map(|other| &other.fields)
+        .filter(|(name, _)| photo.fields.iter().all(|(known, _)| known != name));
+    Change {
+        add_tags: lacking(|one| &one.tags),
+        add_albums: lacking(|one| &one.albums),
+        add_people: lacking(|one| &one.people),
+        rating: others
+            .iter()
+            .map(|other| other.rating)
+            .max()
+            .filter(|rating| *rating > photo.rating),
+        favorite: (!photo.favorite && others.iter().any(|other| other.favorite)).then_some(true),
+        caption: (caption != photo.caption).then_some(caption),
+        taken_at: better_date(photo, others),
+        position: (position != photo.position).then_some(position),
+        fields: fields
+            .map(|(name, value)| (name.clone(), Some(value.clone())))
+            .collect(),
+        trash: Some(false),
+        ..Change::default()
+    }
+}
+
+/// What people have entered for another photo and the kept one has no room for. It is shown there as a conflict.
+fn differing(photo: &Photo, gained: &Change, other: &Photo) -> Change {
+    let caption = gained.caption.as_ref().unwrap_or(&photo.caption);
+    let fields = other
+        .fields
+        .iter()
+        .filter(|field| !photo.fields.contains(field));
+    let fields = fields.map(|(name, value)| (name.clone(), Some(value.clone())));
+    Change {
+        caption: (!caption.contains(&other.caption)).then(|| other.caption.clone()),
+        taken_at: Some(other.taken_at)
+            .filter(|at| other.taken_by_hand && *at != gained.taken_at.unwrap_or(photo.taken_at)),
+        position: entered_position(other)
+            .map(Some)
+            .filter(|at| *at != gained.position.unwrap_or(photo.position)),
+        fields: fields
+            .filter(|(name, value)| gained.fields.get(name) != Some(value))
+            .collect(),
+        ..Change::default()
+    }
+}
+
+fn entered_position(photo: &Photo) -> Option<Position> {
+    photo
+        .position
+        .filter(|at| Some(*at) != photo.metadata.position)
+}
+
+fn better_date(photo: &Photo, others: &[Photo]) -> Option<WallTime> {
+    let trust = |one: &Photo| match one.metadata.taken.source {
+        _ if one.taken_by_hand => 3,
+        TakenSource::FileTime | TakenSource::ExifModified => 0,
+        TakenSource::FileName => 1,
+        _ => 2,
+    };
+    let best = others
+        .iter()
+        .max_by_key(|one| (trust(one), Reverse(one.taken_at.wall_ms)))?;
+    let is_earlier = best.taken_at.wall_ms + COPIED_AFTER_MS < photo.taken_at.wall_ms;
+    (!photo.taken_by_hand && (trust(best), is_earlier) > (trust(photo), false))
+        .then_some(best.taken_at)
+}
+
+/// Photos look alike as they are stored, so the edits of one fit the other.
+fn adjustments(photo: &Photo, others: &[Photo]) -> Option<Adjustments> {
+    let own = photo.adjustments;
+    let edited = others
+        .iter()
+        .map(|other| other.adjustments)
+        .filter(|theirs| !theirs.is_none());
+    let theirs = edited.max_by_key(|theirs| theirs.turns != 0)?;
+    match own.is_none() {
+        true => Some(theirs),
+        false => (own.turns == 0 && theirs.turns != 0 && own.crop == Adjustments::default().crop)
+            .then_some(Adjustments {
+                turns: theirs.turns,
+                ..own
+            }),
+    }
+}

@@ -1,0 +1,189 @@
+//! Every file of a source is accounted for, and `check` says whether the source can be deleted.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::Path;
+use std::process::Command;
+
+use harness::library::{Household, eventually, flip, ran};
+use harness::pictures::{put, small};
+use harness::prng::Prng;
+use serde_json::{Value, json};
+
+/// The names of the files in a list, sorted.
+pub(crate) fn names(list: &Value) -> Vec<&str> {
+    let mut names: Vec<_> = list
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|file| file["path"].as_str()?.rsplit('/').next())
+        .collect();
+    names.sort_unstable();
+    names
+}
+
+pub(crate) fn picture(seed: u64) -> Vec<u8> {
+    small(&mut Prng::new(seed))
+}
+
+fn run(home: &Household, command: &str, path: &Path, code: i32) -> Value {
+    ran(home.command([command, "--json"]).arg(path))
+        .exited(code)
+        .json()
+}
+
+#[test]
+fn a_check_ends_with_0_only_while_every_picture_has_two_copies() {
+    let home = Household::found();
+    let (_node, card) = (home.serve(), home.folder("card"));
+    let expect = |path: &Path, list: &str, name: &str| {
+        assert_eq!(names(&run(&home, "check", path, 3)[list]), [name]);
+    };
+    put(&card.join("a.png"), &picture(1));
+    put(&card.join("Thumbs.db"), b"cache");
+    expect(&card, "not_in_library", "a.png");
+    let receipt = run(&home, "import", &card, 0);
+    let id = receipt["ids"][0]
+        .as_str()
+        .expect("the check has imported nothing");
+    expect(&card, "one_copy", "a.png");
+
+    let laptop = home.joined("Laptop");
+    let other = laptop.serve();
+    eventually("it is safe", || {
+        (home.json(["search", "is:safe"])["total"] == 1).then_some(())
+    });
+    let packed = || {
+        ran(Command::new("tar")
+            .args(["czf", "card.tgz", "card"])
+            .current_dir(home.folder("")))
+        .succeeded();
+        home.folder("card.tgz")
+    };
+    for path in [&card, &packed()] {
+        let report = run(&home, "check", path, 0);
+        assert_eq!(
+            [names(&report["safe"]), names(&report["left_out"])],
+            [["a.png"], ["Thumbs.db"]]
+        );
+    }
+    expect(&laptop.blob(id), "rejected", id);
+    put(&card.join(".Trashes/no ending"), &picture(2));
+    for path in [&card, &packed()] {
+        expect(path, "not_in_library", "no ending");
+    }
+
+    let script = "import zipfile\nwith zipfile.ZipFile('twice.zip', 'w') as z: z.writestr('a.png', 'other'); z.write('card/a.png', 'a.png')";
+    ran(Command::new("python3")
+        .args(["-c", script])
+        .current_dir(home.folder("")))
+    .succeeded();
+    expect(&home.folder("twice.zip"), "rejected", "twice.zip");
+    put(&home.folder("disk/#recycle/damaged.jpg"), b"no header");
+    expect(&home.folder("disk"), "not_in_library", "damaged.jpg");
+
+    other.terminate();
+    flip(&home.blob(id));
+    expect(&card.join("a.png"), "not_in_library", "a.png");
+    home.json(["edit", id, "--trash", "on"]);
+    expect(&card.join("a.png"), "trashed", "a.png");
+    fs::create_dir(home.folder("mount point")).unwrap();
+    assert_eq!(
+        run(&home, "check", &home.folder("mount point"), 3)["found"],
+        0
+    );
+}
+
+#[test]
+fn originals_that_an_editor_has_put_aside_belong_to_their_photos() {
+    let home = Household::found();
+    for (name, seed) in [
+        "a.png",
+        ".picasaoriginals/a.png",
+        "b.png",
+        "[Originals]/b.png",
+        "Recycled/a.png",
+    ]
+    .iter()
+    .zip(1..)
+    {
+        put(&home.folder("photos").join(name), &picture(seed));
+    }
+    let _node = home.serve();
+    assert_eq!(run(&home, "import", &home.folder("photos"), 0)["added"], 5);
+    home.finds("type:photo", 5);
+    let shown = home.ask_node("/api/v1/search?group=true");
+    let folder =
+        |photo: &Value| home.json(["show", photo["id"].as_str().unwrap()])["folder"].to_string();
+    let mut folders: Vec<_> = shown["photos"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(folder)
+        .collect();
+    folders.sort();
+    assert_eq!(
+        folders,
+        [r#""photos""#, r#""photos""#, r#""photos/Recycled""#]
+    );
+}
+
+#[test]
+fn long_lists_are_complete_and_can_be_saved() {
+    let (home, count) = (Household::found(), harness::size(1500, 100_000));
+    let (_node, folder) = (home.serve(), home.folder("disk"));
+    for number in 0..count {
+        put(&folder.join(format!("@eaDir/{number}")), b"");
+        put(&folder.join(format!("{number}\n.jpg")), b"");
+    }
+    symlink(&folder, folder.join("loop")).unwrap();
+    for command in ["import", "check"] {
+        let report = run(&home, command, &folder, 3);
+        assert_eq!(
+            (
+                &report["found"],
+                names(&report["left_out"]).len(),
+                names(&report["rejected"]).len()
+            ),
+            (&json!(2 * count + 1), count, count + 1)
+        );
+    }
+    let (job, to) = (
+        &home.ask_node("/api/v1/imports")["imports"][0],
+        home.folder("list.txt"),
+    );
+    assert_eq!(names(&job["left_out"]).len(), 1000);
+    let _ = home
+        .at_socket()
+        .send(
+            "POST",
+            "/api/v1/file-list",
+            &json!({ "jobs": [job["id"]], "to": to }),
+        )
+        .is(204);
+    assert_eq!(
+        fs::read_to_string(to).unwrap().lines().count(),
+        2 * count + 1
+    );
+}
+
+#[test]
+fn a_watched_folder_follows_links_and_lists_the_rest() {
+    let home = Household::found();
+    let (_node, folder) = (home.serve(), home.folder("watched"));
+    put(&folder.join("a.pdf"), b"%PDF-1.4");
+    put(&home.folder("elsewhere/~b.png"), &picture(1));
+    for (name, to) in [
+        ("linked", home.folder("elsewhere")),
+        ("loop", folder.clone()),
+        ("own", home.root().join("blobs")),
+    ] {
+        symlink(to, folder.join(name)).unwrap();
+    }
+    ran(home.command(["import", "--watch"]).arg(folder)).succeeded();
+    let status = eventually("the linked photo", || {
+        Some(home.json(["import", "--watch"])["folders"][0].take())
+            .filter(|status| status["added"] == 1)
+    });
+    assert_eq!(names(&status["left_out"]), ["a.pdf", "loop", "own"]);
+}

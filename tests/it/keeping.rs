@@ -1,0 +1,211 @@
+//! Situations in which a photo or somebody's work must stay. `tests/promise` has more.
+
+use harness::library::{Household, Node, eventually, ran};
+use harness::pictures::{put, with_raw_and_video};
+use harness::prng::Prng;
+use harness::program::Program;
+use serde_json::{Value, json};
+
+use crate::accounting::picture;
+use crate::adjustments::upload;
+
+fn observer(home: &Household, program: &Program) -> (Household, Node) {
+    let (mut other, invitation) = (
+        Household::nowhere(),
+        home.run(["invite", "--observer"]).succeeded().stdout,
+    );
+    other.install(program);
+    other
+        .run(["join", invitation.trim(), "--device", "Laptop"])
+        .succeeded();
+    let node = other.serve();
+    (other, node)
+}
+
+fn until(what: &str, holds: impl Fn() -> bool) {
+    eventually(what, || holds().then_some(()));
+}
+
+fn purge(home: &Household, id: &str) -> Value {
+    home.json(["edit", id, "--trash", "on"]);
+    home.json(["purge", id, "--last-copy", id])
+}
+
+#[test]
+fn a_purge_waits_for_a_device_that_keeps_no_originals() {
+    let home = Household::found();
+    let node = home.serve();
+    let (laptop, other) = observer(&home, &Program::built());
+    laptop.json(["household", "--placement", "Laptop=on-demand", "--yes"]);
+    let [wanted, unwanted] = [1, 2].map(|seed| upload(&node.client(), "a.png", &picture(seed)));
+    until("the laptop shows both", || {
+        laptop.json(["search", "type:photo"])["total"] == 2
+    });
+    other.terminate();
+    laptop.json(["edit", &wanted, "--caption", "Keep this"]);
+    for id in [&wanted, &unwanted] {
+        assert_eq!(purge(&home, id)["state"], "committed");
+    }
+    node.terminate();
+    let node = home.serve();
+    node.client().wait_for_worker("Purging");
+    let _other = laptop.serve();
+    until("one is back and the other deleted", || {
+        home.json(["search", "keep"])["total"] == 1 && !home.blob(&unwanted).exists()
+    });
+    assert!(home.blob(&wanted).exists());
+}
+
+#[test]
+fn a_purge_that_was_held_back_for_an_older_device_is_carried_out_when_that_is_back() {
+    let Some(released) = Program::released("72c6356") else {
+        return;
+    };
+    let home = Household::found();
+    let node = home.serve();
+    let ((nas, other), id) = (
+        observer(&home, &released),
+        upload(&node.client(), "a.png", &picture(1)),
+    );
+    until("it has a copy", || nas.blob(&id).exists());
+    other.terminate();
+    node.terminate();
+    assert_eq!(purge(&home, &id)["state"], "pending");
+    let _nodes = [home.serve(), nas.serve()];
+    until("both have deleted it", || {
+        !nas.blob(&id).exists() && !home.blob(&id).exists()
+    });
+}
+
+#[test]
+fn the_moves_of_two_devices_in_one_album_all_count() {
+    let [(home, first), (laptop, second)] = Household::two();
+    let ids =
+        [1, 2, 3, 4, 5].map(|n| upload(&first.client(), &format!("2019-07-1{n}.png"), &picture(n)));
+    let _ = first
+        .client()
+        .send(
+            "POST",
+            "/api/v1/edits",
+            &json!({ "ids": ids, "change": { "add_albums": ["Book"] } }),
+        )
+        .is(200);
+    let shows = |home: &Household, order: [usize; 5]| {
+        until("the order", || {
+            let album = home.at_socket().get("/api/v1/albums/Book/photos").json();
+            (0..5).all(|at| album["photos"][at]["id"] == ids[order[at]])
+                && home.json(["status"])["feature_level"].as_u64() > Some(2)
+        });
+    };
+    let reorder = |node: &Node, moved: usize, before: usize| {
+        drop(
+            node.client()
+                .send(
+                    "POST",
+                    "/api/v1/albums/Book/reorder",
+                    &json!({ "ids": [ids[moved]], "before": ids[before] }),
+                )
+                .is(200),
+        );
+    };
+    for home in [&home, &laptop] {
+        shows(home, [0, 1, 2, 3, 4]);
+    }
+    first.terminate();
+    reorder(&second, 4, 3);
+    second.terminate();
+    let first = home.serve();
+    reorder(&first, 1, 0);
+    reorder(&first, 2, 0);
+    let _second = laptop.serve();
+    for home in [&home, &laptop] {
+        shows(home, [1, 2, 0, 4, 3]);
+    }
+}
+
+#[test]
+fn only_a_short_video_belongs_to_a_photo() {
+    let home = Household::found();
+    let _node = home.serve();
+    for seconds in [3, 600] {
+        for (ending, bytes) in with_raw_and_video(&mut Prng::new(seconds.into()), seconds) {
+            put(&home.folder(&format!("photos/{seconds}.{ending}")), &bytes);
+        }
+    }
+    ran(home.command(["import"]).arg(home.folder("photos"))).succeeded();
+    home.finds("type:video", 2);
+    let shown = home.ask_node("/api/v1/search?group=true");
+    let mut names: Vec<_> = shown["photos"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|photo| photo["name"].as_str())
+        .collect();
+    names.sort_unstable();
+    assert_eq!(names, ["3.png", "600.mp4", "600.png"]);
+}
+
+#[test]
+fn a_file_that_is_sent_again_replaces_only_an_untouched_beginning_of_itself() {
+    let home = Household::found();
+    let node = home.serve();
+    home.json(["phones", "on"]);
+    for (seed, zeros, is_captioned, goes) in [
+        (1, 300..usize::MAX, false, true),
+        (2, 300..usize::MAX, true, false),
+        (3, 300..348, false, false),
+    ] {
+        let (name, whole) = (format!("sent{seed}.png"), picture(seed));
+        let send = |bytes: &[u8]| {
+            assert!(
+                node.client()
+                    .ask("PUT", &format!("/dav/Inbox/{name}"), &[], bytes)
+                    .status
+                    < 300
+            );
+        };
+        let part: Vec<_> = whole
+            .iter()
+            .enumerate()
+            .map(|(at, byte)| if zeros.contains(&at) { 0 } else { *byte })
+            .collect();
+        send(&part);
+        let id = hex::encode(<sha2::Sha256 as sha2::Digest>::digest(&part));
+        if is_captioned {
+            home.json(["edit", &id, "--caption", "Birthday"]);
+        }
+        send(&whole);
+        assert_eq!(home.json(["show", &id])["trashed"], goes, "{name}");
+    }
+}
+
+#[test]
+fn the_best_photo_gets_the_date_that_a_person_has_entered_and_a_second_one_is_a_conflict() {
+    let home = Household::found();
+    let node = home.serve();
+    let [best, dated, other] =
+        [1, 2, 3].map(|seed| upload(&node.client(), "scan.png", &picture(seed)));
+    for (id, year, conflicts) in [(&dated, "1965", 0), (&other, "1966", 1)] {
+        home.json(["edit", id, "--taken", year]);
+        home.json(["alike", "--keep", &best, id]);
+        let kept = home.json(["show", &best]);
+        assert!(kept["taken_at"].as_str().unwrap().starts_with("1965"));
+        assert_eq!(kept["conflicts"].as_array().unwrap().len(), conflicts);
+    }
+}
+
+#[test]
+fn a_photo_outlasts_an_undo_if_a_phone_was_told_that_it_is_there() {
+    let home = Household::found();
+    let node = home.serve();
+    home.json(["phones", "on"]);
+    let id = upload(&node.client(), "a.png", &picture(1));
+    assert_eq!(
+        node.client()
+            .send("POST", "/api/v1/phone/known", &json!({ "ids": [id] }))
+            .json()["known"][0],
+        true
+    );
+    home.json(["undo"]);
+    assert_eq!(home.json(["show", &id])["trashed"], false);
+}

@@ -1,0 +1,84 @@
+//! "Can I delete this folder?", and the files that an import leaves out.
+
+use harness::desktop::Failure;
+use harness::library::{Household, ran};
+use harness::pictures::{put, small};
+use harness::prng::Prng;
+use harness::session::{Kind, Preferences, UiSession};
+
+use crate::looks::{faults, look_at_all_sizes};
+use crate::steps::{click, named, open_page, until_gone, until_said};
+
+fn home_with_card() -> (Household, std::path::PathBuf) {
+    let home = Household::found();
+    let card = home.sample("Card", 3);
+    put(&card.join("Thumbs.db"), b"cache");
+    put(&card.join("IMG_0007.JPG"), b"");
+    put(
+        &card.join(".Trashes/IMG_0008.PNG"),
+        &small(&mut Prng::new(1)),
+    );
+    (home, card)
+}
+
+#[test]
+fn a_dropped_card_is_checked_imported_and_checked_from_its_receipt() -> Result<(), Failure> {
+    let (home, card) = home_with_card();
+    put(&home.folder("Scans/Invoice.pdf"), b"%PDF-1.4");
+    let session = UiSession::at(
+        Kind::Window,
+        home,
+        Preferences {
+            dark: true,
+            ..Preferences::default()
+        },
+    )?;
+    let page = &session.page;
+    click(page, "import-button")?;
+    ran(session
+        .household
+        .command(["import", "--watch"])
+        .arg(session.household.folder("Scans")))
+    .succeeded();
+    click(page, "menu-check")?;
+    page.wait(&named("check-choose"))?;
+    session.drop_files(&[card])?;
+    until_said(page, "check-not_in_library", "4 files")?;
+    click(page, "check-import")?;
+    until_gone(page, "check")?;
+    until_said(page, "import-panel", "Import incomplete")?;
+    page.click(&page.wait("#import-tab-rejected")?)?;
+    page.wait(&named("left-out-item"))?;
+    session.picture("receipt-left-out")?;
+    click(page, "import-check")?;
+    until_said(page, "check-one_copy", "3 files")?;
+    until_said(page, "check-not_in_library-item", "IMG_0008.PNG")?;
+    assert_eq!(faults(page)?, [""; 0]);
+    session.picture("check")?;
+    page.click(&page.wait("[data-testid=check] .icon-button")?)?;
+    click(page, "import-close")?;
+    open_page(page, "settings")?;
+    page.wait(&named("watched-left-out"))?;
+    page.eval("const list = document.querySelector('[data-testid=watched-left-out]'); list.open = true; list.scrollIntoView({ block: 'center' })")?;
+    until_said(page, "watched-left-out-item", "Invoice.pdf")?;
+    session.picture("watched-left-out")
+}
+
+#[test]
+fn a_browser_lists_what_it_leaves_out() -> Result<(), Failure> {
+    let session = UiSession::at(Kind::Browser, Household::found(), Preferences::default())?;
+    let page = &session.page;
+    page.wait(&named("import-button"))?;
+    page.until("a drop is taken", || {
+        let taken = page.eval(
+            "const dataTransfer = new DataTransfer();
+            dataTransfer.items.add(new File(['cache'], 'Thumbs.db'));
+            dataTransfer.items.add(new File([], 'IMG_0007.JPG'));
+            return !dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }))",
+        )?;
+        Ok((taken == true).then_some(()))
+    })?;
+    page.wait("[data-testid=import-receipt][data-found='2']")?;
+    until_said(page, "left-out-item", "Thumbs.db")?;
+    look_at_all_sizes(page, "receipt-left-out")
+}
