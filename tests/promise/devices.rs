@@ -13,7 +13,7 @@ use crate::step::{Kind, PlannedStep, choose};
 use crate::world::{Device, World, is_good, stored, text, until};
 
 /// Most devices at a time.
-const DEVICES_MAX: usize = 3;
+pub const DEVICES_MAX: usize = 3;
 
 impl World {
     /// Does what a step says; says what that was. Nothing where it cannot be done now, or where no
@@ -35,8 +35,17 @@ impl World {
             Kind::Damage => self.damage(step),
             Kind::Copy => self.copy(step),
             Kind::PutBack => self.put_back(step),
-            Kind::Join => {
-                let joined = self.devices.len() < DEVICES_MAX && self.join();
+            Kind::SecondDisk => self.second_disk(step),
+            Kind::NewAddress => self.new_address(step),
+            Kind::Recover => self.recover(step),
+            Kind::Released(commit) => self.with_released(step, commit),
+            Kind::Join | Kind::Observe => {
+                let joined = self.devices.len() < DEVICES_MAX
+                    && self.join(if step.kind == Kind::Observe {
+                        &["--observer"]
+                    } else {
+                        &[]
+                    });
                 joined.then(|| format!("{} joins", self.devices.last().expect("it").name))
             }
             Kind::Remove => self.remove(step),
@@ -250,7 +259,11 @@ impl World {
         if self.devices[at].ledger()["quorum"] != true {
             return None;
         }
-        let others = self.devices.iter().map(|one| one.number);
+        let others = self
+            .devices
+            .iter()
+            .filter(|one| self.has_other_voter(one))
+            .map(|one| one.number);
         let others = others.filter(|&one| one != by && self.can_do_without(one));
         let number = choose(step.roll, others)?;
         let gone = self.at(number);

@@ -77,6 +77,19 @@ impl History {
             world.settle();
             world.check();
         }));
+        if let (Err(_), Some(world)) = (&played, &world) {
+            for device in &world.devices {
+                let status = device
+                    .on
+                    .as_ref()
+                    .and_then(|(_, client)| client.try_ask("GET", "/api/v1/ledger", &[], &[]).ok());
+                eprintln!(
+                    "{}: {}",
+                    device.name,
+                    status.map_or("off".to_owned(), |answer| answer.json().to_string())
+                );
+            }
+        }
         let story = world.map_or(String::new(), |world| world.story.join("\n"));
         let Err(cause) = played else {
             return Ok(story);

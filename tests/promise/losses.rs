@@ -32,7 +32,7 @@ impl World {
     }
 
     /// Makes sure that the backup is there, and that all devices know it.
-    fn share_backup(&mut self, step: &PlannedStep) -> Option<()> {
+    pub fn share_backup(&mut self, step: &PlannedStep) -> Option<()> {
         self.plug();
         self.use_backup(step);
         if !self.devices.iter().all(|one| one.knows_backup) {
@@ -41,7 +41,7 @@ impl World {
         self.backup.used.then_some(())
     }
 
-    fn leave_alone(&mut self, at: usize) {
+    pub fn leave_alone(&mut self, at: usize) {
         let is_on = self.devices[at].on.is_some();
         self.switch(|one| is_on && one == at);
         self.switch(|one| one == at);
@@ -68,6 +68,9 @@ impl World {
     /// disk, which turns up only afterwards.
     pub fn lose_one(&mut self, step: &PlannedStep, is_late: bool) -> Option<String> {
         let at = choose(step.roll, 0..self.devices.len()).filter(|_| self.devices.len() > 1)?;
+        if !self.has_other_voter(&self.devices[at]) {
+            return None;
+        }
         let mut late = None;
         if is_late {
             self.share_backup(step)?;
@@ -91,6 +94,8 @@ impl World {
         } else {
             self.plug()
         };
+        // The first one removes it.
+        self.devices.sort_by_key(|one| one.is_observer);
         self.switch(|_| true);
         until("the other devices have met", || {
             let ledger = self.devices[0].ledger();

@@ -3,7 +3,8 @@
 //!
 //! After every step three sentences are checked: each original that was imported can be produced with
 //! the right hash from somewhere; each acknowledged edit is in the history of every device that is up to
-//! date; and whatever is reported as backed up or safe survives the loss of any one device. A seed that
+//! date; and whatever is reported as backed up or safe survives the loss of any one device. Each
+//! import must also account for all its files (`ways`), and only people remove photos (`removals`). A seed that
 //! fails is told with its steps, and so is the shortest history found that still fails.
 
 #![allow(
@@ -13,13 +14,17 @@
 )]
 
 mod bad_input;
+mod coverage;
 mod devices;
 mod history;
 mod losses;
 mod photos;
 mod promises;
+mod removals;
 mod safety;
 mod step;
+mod upkeep;
+mod ways;
 mod world;
 
 use std::sync::Mutex;
@@ -30,7 +35,7 @@ use std::time::{Duration, Instant};
 use harness::prng::Prng;
 
 use crate::history::{History, number_from};
-use crate::step::Kind;
+use crate::step::{Kind, Way, Work};
 
 /// Steps of a history in `make test`, and in `make soak`.
 const STEPS: usize = 40;
@@ -80,6 +85,54 @@ fn a_device_behind_a_firewall_loses_nothing() {
     if let Err(failed) = History::with_kinds(1, &kinds).play() {
         panic!("{failed}");
     }
+}
+
+/// Plays steps of these kinds, all of which must be possible.
+fn plays(seed: u64, kinds: impl IntoIterator<Item = Kind>) {
+    let kinds = Vec::from_iter(kinds);
+    let story = History::with_kinds(seed, &kinds)
+        .play()
+        .unwrap_or_else(|failed| panic!("{failed}"));
+    assert_eq!(story.lines().count(), kinds.len(), "{story}");
+}
+
+#[test]
+fn every_way_in_counts_its_files_and_outlasts_the_undo_of_another_import() {
+    plays(1, Way::ALL.iter().copied().map(Kind::DeliverAndUndo));
+}
+
+#[test]
+fn every_kind_of_unseen_work_keeps_a_whole_photo() {
+    plays(
+        0,
+        [Kind::Observe]
+            .into_iter()
+            .chain(Work::ALL.iter().copied().map(Kind::Race)),
+    );
+}
+
+#[test]
+fn keeping_the_best_and_changing_the_backup_lose_nothing() {
+    use Kind::{KeepBest, NewAddress, Recover, Redo, Rename, SecondDisk, Undo};
+    plays(
+        1,
+        [
+            KeepBest, Rename, Undo, Redo, Recover, SecondDisk, NewAddress,
+        ],
+    );
+}
+
+#[test]
+fn released_versions_delete_nothing_that_the_household_keeps() {
+    let commits = ["72c6356", "088a1b0"]
+        .into_iter()
+        .filter(|commit| harness::program::Program::released(commit).is_some());
+    plays(
+        0,
+        [Kind::Observe]
+            .into_iter()
+            .chain(commits.map(Kind::Released)),
+    );
 }
 
 /// Plays one seed, of which `KINFOLIO_STEPS` may name the only steps to take.

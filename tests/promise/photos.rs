@@ -43,6 +43,25 @@ impl World {
             Kind::Undo => Some(self.undo(at)),
             Kind::Look => self.look(step, at),
             Kind::KillAtWork => Some(self.kill_at_work(step, at)),
+            Kind::Arrive(way) => {
+                let photo = self.new_picture(step, 0);
+                self.deliver(step, at, way, photo)
+            }
+            Kind::DeliverAndUndo(way) => self.deliver_and_undo(step, at, way),
+            Kind::Work(work) => {
+                let photo = self.subject(step, at, work)?;
+                self.work(step, at, work, photo)
+            }
+            Kind::Race(work) => self.race(step, work),
+            Kind::KeepBest => self.keep_best(step, at),
+            Kind::Rename => self.rename(step, at),
+            Kind::Redo => Some(format!(
+                "{} redoes: {}",
+                self.devices[at].name,
+                self.devices[at]
+                    .ask("POST", "/api/v1/redo", &json!({}))
+                    .status
+            )),
             _ => None,
         }
     }
@@ -54,7 +73,7 @@ impl World {
     }
 
     /// A photo that was reported as safe, by its place in the list.
-    fn one_photo(&self, roll: u64) -> Option<usize> {
+    pub fn one_photo(&self, roll: u64) -> Option<usize> {
         self.photo_of(roll, |photo| photo.safe)
     }
 
@@ -84,6 +103,7 @@ impl World {
         }
         if told["status"] == "added" {
             let device = self.devices[at].id.clone();
+            self.photos[photo].imported_on.insert(device.clone());
             self.acknowledged(photo, &device, "added", Value::Null);
         }
         format!(
@@ -162,6 +182,7 @@ impl World {
         if answer.status != 200 {
             return format!("{what}: {}", refused(&answer));
         }
+        self.photos[photo].is_unwanted |= change["trash"] == true;
         self.acknowledged(photo, &id, "changed", change.clone());
         format!("{what} ({})", answer.json()["state"])
     }
@@ -181,7 +202,7 @@ impl World {
     }
 
     /// Whether a device says this of a photo.
-    fn is(&self, at: usize, photo: &Photo, what: &str) -> bool {
+    pub fn is(&self, at: usize, photo: &Photo, what: &str) -> bool {
         let path = format!("/api/v1/photos/{}", photo.id);
         let answer = self.devices[at].client().get(&path);
         answer.status == 200 && answer.json()[what] == true
@@ -194,9 +215,9 @@ impl World {
         Some(self.purge_this(at, photo))
     }
 
-    fn purge_this(&mut self, at: usize, photo: usize) -> String {
+    pub fn purge_this(&mut self, at: usize, photo: usize) -> String {
         let device = &self.devices[at];
-        let height = device.ledger()["height"].as_u64().unwrap_or_default();
+
         let id = &self.photos[photo].id;
         let body = json!({ "ids": [id], "last_copies": [id] });
         let answer = device.ask("POST", "/api/v1/purge", &body);
@@ -204,12 +225,18 @@ impl World {
         if answer.status != 200 {
             return format!("{what}: {}", refused(&answer));
         }
-        // Somebody may have taken it out of the trash whom this device has not heard of.
+        // Somebody may have worked on it whom this device has not heard of.
         let purged = &self.photos[photo];
-        let rescuers = purged.rescuers_unknown_at(height, &device.shown);
+        let rescuers = purged.rescuers_unknown_to(
+            &device
+                .client()
+                .get(&format!("/api/v1/photos/{id}/history"))
+                .json(),
+        );
         let kept = self.devices.iter().any(|one| {
-            let has = is_good(&one.home.blob(&purged.id), &purged.id);
-            has && one.id != device.id && rescuers.contains(&one.id)
+            !purged.spoiled_on.contains(&one.id)
+                && one.id != device.id
+                && rescuers.contains(&one.id)
         });
         self.photos[photo].safe &= kept;
         self.photos[photo].was_purged = true;
@@ -252,9 +279,12 @@ impl World {
         Some(format!("{trashed}; alone, {rescued}; meanwhile, {purged}"))
     }
 
-    fn undo(&mut self, at: usize) -> String {
+    pub fn undo(&mut self, at: usize) -> String {
         let device = &self.devices[at];
         let answer = device.ask("POST", "/api/v1/undo", &json!({}));
+        for photo in &mut self.photos {
+            photo.is_unwanted |= photo.imported_on.contains(&device.id);
+        }
         let done = match answer.status {
             200 => format!("{} ({})", answer.json()["what"], answer.json()["state"]),
             _ => refused(&answer),
@@ -287,6 +317,9 @@ impl World {
             .map(|nth| self.new_picture(step, nth))
             .collect();
         for &photo in &photos {
+            self.photos[photo]
+                .imported_on
+                .insert(self.devices[at].id.clone());
             let photo = &self.photos[photo];
             let file = folder.join(format!("IMG_{:04}.png", photo.number));
             fs::write(file, &photo.bytes).expect("a file");
@@ -358,6 +391,11 @@ impl World {
     fn kill_at_work(&mut self, step: &PlannedStep, at: usize) -> String {
         let known = self.one_photo(step.photo);
         let new: Vec<_> = (0..3).map(|nth| self.new_picture(step, nth)).collect();
+        for &photo in &new {
+            self.photos[photo]
+                .imported_on
+                .insert(self.devices[at].id.clone());
+        }
         let wait = Duration::from_millis(Prng::new(step.roll).below(WORK_MS_MAX));
         let device = &self.devices[at];
         let (node, client) = device.on.as_ref().expect("it is on");
@@ -444,7 +482,7 @@ impl World {
 }
 
 /// A change of a sort that the roll decides, which no other step makes.
-fn change(step: &PlannedStep) -> Value {
+pub fn change(step: &PlannedStep) -> Value {
     let word = format!("word{}", step.number);
     match Prng::new(step.roll).below(9) {
         0 => json!({ "caption": word }),
@@ -455,7 +493,9 @@ fn change(step: &PlannedStep) -> Value {
         5 => json!({ "favorite": step.number.is_multiple_of(2) }),
         6 => json!({ "taken_at": format!("2019-07-12T10:{:02}:30+02:00", step.number % 60) }),
         7 => json!({ "position": [48.5, step.number % 90] }),
-        _ => json!({ "caption": word, "rating": 5, "add_tags": ["all", word] }),
+        _ => {
+            json!({ "caption": word, "rating": 5, "add_tags": ["all", word], "remove_tags": ["x"], "remove_albums": ["x"], "remove_people": ["x"] })
+        }
     }
 }
 

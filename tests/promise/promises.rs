@@ -4,8 +4,6 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::safety::Edits;
-
 /// A picture that somebody has wanted to import.
 pub struct Photo {
     /// Never given to another.
@@ -25,6 +23,10 @@ pub struct Photo {
     pub spoiled_on: BTreeSet<String>,
     /// Whether it was ever purged, which a device that still shows it may not know.
     pub was_purged: bool,
+    /// Whether a person has asked for the trash, or undone an import that may be its own.
+    pub is_unwanted: bool,
+    /// The devices on which a person has added it.
+    pub imported_on: BTreeSet<String>,
     /// Every edit that was in a history of it.
     pub told: Vec<Told>,
     /// Edits that were acknowledged.
@@ -69,6 +71,8 @@ impl Photo {
             spoiled_in_backup: false,
             spoiled_on: BTreeSet::new(),
             was_purged: false,
+            is_unwanted: false,
+            imported_on: BTreeSet::new(),
             told: Vec::new(),
             acknowledged: Vec::new(),
         }
@@ -188,16 +192,22 @@ impl Photo {
         self.told.iter().any(pending) || self.acknowledged.iter().any(unseen)
     }
 
-    /// Devices that have taken it out of the trash, and of which a device at this height that shows these
-    /// edits does not know it.
-    pub fn rescuers_unknown_at(&self, height: u64, shown: &Edits) -> Vec<String> {
+    /// The devices that have worked on it, with edits that are not among the `shown` ones.
+    pub fn rescuers_unknown_to(&self, shown: &Value) -> Vec<String> {
         let mut rescuers = Vec::new();
         for told in &self.told {
-            let unknown = told.height.is_none_or(|block| block > height)
-                && !shown.contains(&(self.id.clone(), told.edit.clone()));
-            match told.change["trash"].as_bool() {
-                Some(false) if unknown => rescuers.push(told.author.clone()),
-                Some(true) => rescuers.retain(|one| *one != told.author),
+            let is_unknown = shown["entries"]
+                .as_array()
+                .into_iter()
+                .flatten()
+                .all(|entry| entry["edit"] != *told.edit);
+            match (told.change["trash"].as_bool(), told.what.as_str()) {
+                (Some(true), _) | (None, "undone" | "purged") => {
+                    rescuers.retain(|one| *one != told.author);
+                }
+                (Some(false), _) | (None, "changed" | "found") if is_unknown => {
+                    rescuers.push(told.author.clone());
+                }
                 _ => {}
             }
         }

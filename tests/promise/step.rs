@@ -70,9 +70,83 @@ pub enum Kind {
     Burn,
     /// All devices are on and come to agree.
     Settle,
+    /// A new picture comes in this way.
+    Arrive(Way),
+    /// One device imports a picture, it also comes in this way, and the import is undone.
+    DeliverAndUndo(Way),
+    /// Somebody works on a photo.
+    Work(Work),
+    /// Somebody works on one file of a photo, and another device purges all its files without knowing of that.
+    Race(Work),
+    /// A copy of a photo of several files is kept as the best.
+    KeepBest,
+    /// A tag is made and renamed.
+    Rename,
+    /// A device repeats what it has taken back.
+    Redo,
+    /// A device joins without a vote.
+    Observe,
+    /// A second disk is filled in the place of the backup's, and put away.
+    SecondDisk,
+    /// The backup gets another address.
+    NewAddress,
+    /// A device goes on alone although the others are only off.
+    Recover,
+    /// A device with the program of this commit joins, sees a purge fail, and is updated.
+    Released(&'static str),
 }
 
-/// How often each happens, in relation to the others.
+/// Defines an enum with the list of its values, so that the plans have them all.
+macro_rules! listed {
+    ($(#[$doc:meta])* $name:ident: $($value:ident),+) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum $name { $($value),+ }
+
+        impl $name {
+            pub const ALL: &[Self] = &[$(Self::$value),+];
+        }
+    };
+}
+
+listed! {
+    /// How a file comes in.
+    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest
+}
+
+listed! {
+    /// What somebody does to a photo.
+    Work: Describe, Field, Rotate, Shift, Separate, Sidecar, Cover, Reorder, Face, UndoTrash
+}
+
+/// All kinds, each with how often it happens.
+pub fn all_kinds() -> Vec<(Kind, u64)> {
+    let ways = Way::ALL
+        .iter()
+        .flat_map(|&way| [(Kind::Arrive(way), 2), (Kind::DeliverAndUndo(way), 1)]);
+    let work = Work::ALL
+        .iter()
+        .flat_map(|&work| [(Kind::Work(work), 2), (Kind::Race(work), 1)]);
+    let others = [
+        Kind::KeepBest,
+        Kind::Rename,
+        Kind::Redo,
+        Kind::Observe,
+        Kind::SecondDisk,
+        Kind::NewAddress,
+        Kind::Recover,
+        Kind::Released("72c6356"),
+        Kind::Released("088a1b0"),
+    ];
+    KINDS
+        .into_iter()
+        .chain(ways)
+        .chain(work)
+        .chain(others.map(|kind| (kind, 2)))
+        .collect()
+}
+
+/// The basic kinds, and how often each happens. Seeds below 100 have no others, so that new kinds leave them as they are.
 const KINDS: [(Kind, u64); 32] = [
     (Kind::Import, 10),
     (Kind::Again, 5),
@@ -124,7 +198,11 @@ pub struct PlannedStep {
 /// The first `count` steps of this seed. Each seed does without half of the kinds, so that the others meet.
 pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
     let mut prng = Prng::new(seed);
-    let mut kinds = KINDS.to_vec();
+    let mut kinds = if seed < 100 {
+        KINDS.to_vec()
+    } else {
+        all_kinds()
+    };
     kinds.retain(|(kind, _)| {
         let always = matches!(kind, Kind::Import | Kind::Edit | Kind::On);
         // The random numbers are drawn in any case, so that the others stay as they are.

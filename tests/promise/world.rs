@@ -42,6 +42,8 @@ pub struct Device {
     pub on: Option<(Node, Client)>,
     /// Whether it may delete originals of which there are others.
     pub drops: bool,
+    /// Whether it has joined without a vote.
+    pub is_observer: bool,
     /// Whether it may have agreed to something that the others do not know.
     pub owes: bool,
     /// The height that it showed last.
@@ -129,7 +131,7 @@ impl World {
         fs::copy(world.devices[0].home.recovery_key(), world.recovery_key())
             .expect("the key can be copied");
         while world.devices.len() < count {
-            assert!(world.join(), "a device cannot join");
+            assert!(world.join(&[]), "a device cannot join");
         }
         until("everyone votes", || {
             let members = world.devices[0].ledger()["members"].clone();
@@ -154,6 +156,7 @@ impl World {
             home,
             on: None,
             drops: false,
+            is_observer: false,
             owes: false,
             height: 0,
             copy: None,
@@ -168,18 +171,20 @@ impl World {
     }
 
     /// Lets a further device join by one that is on; whether that worked.
-    pub fn join(&mut self) -> bool {
+    pub fn join(&mut self, options: &[&str]) -> bool {
         let Some(host) = self.devices.iter().find(|one| one.on.is_some()) else {
             return false;
         };
         let name = format!("PC {}", self.made + 1);
-        let invited = host.home.run(["invite"]);
+        let invited = host.home.run(["invite"].iter().chain(options));
         let newcomer = Household::nowhere();
         let join = ["join", invited.stdout.trim(), "--device", &name];
         if invited.code != Some(0) || ran(&mut newcomer.command(join)).code != Some(0) {
             return false;
         }
         self.add(&name, newcomer);
+        self.devices.last_mut().expect("the new device").is_observer =
+            options.contains(&"--observer");
         true
     }
 
@@ -229,7 +234,7 @@ impl World {
             && self.cards.iter().all(|card| card.device != number)
     }
 
-    /// The three sentences.
+    /// All that must hold after each step.
     ///
     /// # Panics
     /// One of them is not true.
@@ -245,6 +250,7 @@ impl World {
         for at in 0..self.devices.len() {
             self.read_histories(at);
             self.check_safety(at);
+            self.check_trash(at);
         }
     }
 

@@ -1,0 +1,303 @@
+//! The ways in. Whatever a source has is in the library afterwards, or listed with a reason.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use harness::http::Answer;
+use harness::library::ran;
+use harness::pictures::{put, sidecar, small};
+use harness::prng::Prng;
+use harness::tools::{Server, free_address, project};
+use serde_json::{Value, json};
+
+use crate::step::{PlannedStep, Way};
+use crate::world::{Device, World, text, until};
+
+/// What a source has besides its pictures. None of it is imported.
+const OTHERS: [&str; 4] = [
+    "Thumbs.db",
+    "$RECYCLE.BIN/deleted.png",
+    "empty.png",
+    "~1.png.xmp",
+];
+
+impl World {
+    /// Brings a picture to a device. `None` if the device cannot offer that way now.
+    pub fn deliver(
+        &mut self,
+        step: &PlannedStep,
+        at: usize,
+        way: Way,
+        photo: usize,
+    ) -> Option<String> {
+        let (folder, mut photos) = (
+            self.dir.path().join(format!("source {}", step.number)),
+            vec![photo],
+        );
+        if matches!(
+            way,
+            Way::Folder | Way::Archive | Way::Watched | Way::ImmichServer
+        ) {
+            photos.extend([1, 2].map(|nth| self.new_picture(step, nth)));
+        }
+        self.devices[at].owes = true;
+        let (device, bytes) = (
+            &self.devices[at],
+            photos
+                .iter()
+                .map(|&one| &self.photos[one].bytes[..])
+                .collect::<Vec<_>>(),
+        );
+        match way {
+            Way::Folder => expect_sum(&import(device, &source(&folder, &bytes))?, 3, &OTHERS),
+            Way::Archive => {
+                source(&folder, &bytes);
+                ran(Command::new("tar")
+                    .args(["czf", "all.tgz", "Takeout"])
+                    .current_dir(&folder))
+                .succeeded();
+                expect_sum(&import(device, &folder.join("all.tgz"))?, 3, &OTHERS);
+            }
+            Way::Watched => watch(device, &source(&folder, &bytes))?,
+            Way::ImmichServer => expect_sum(
+                &move_in(device, &folder, &bytes)?,
+                3,
+                &["3.jpg", "lost.jpg"],
+            ),
+            Way::Form => form(device, "/api/v1/files", "file", bytes[0])?,
+            Way::ImmichApp => form(with_phones(device)?, "/api/assets", "assetData", bytes[0])?,
+            Way::WebDav => webdav(with_phones(device)?, step.number, bytes[0])?,
+            Way::Tus => tus(device, bytes[0])?,
+            Way::Guest => as_guest(device, bytes[0])?,
+        }
+        for photo in photos {
+            let photo = &mut self.photos[photo];
+            let record = device.client().get(&format!("/api/v1/photos/{}", photo.id));
+            assert_eq!(
+                record.status,
+                200,
+                "{} came by {way:?}, and is not in the library",
+                photo.name()
+            );
+            photo.safe = true;
+            if !matches!(
+                way,
+                Way::Watched | Way::ImmichApp | Way::WebDav | Way::Guest
+            ) {
+                photo.imported_on.insert(device.id.clone());
+            }
+        }
+        Some(format!(
+            "{} gets {} by {way:?}",
+            device.name,
+            self.photos[photo].name()
+        ))
+    }
+}
+
+/// The answer, unless the request was refused.
+pub fn accepted(answer: Answer) -> Option<Answer> {
+    (answer.status < 300).then_some(answer)
+}
+
+/// The receipt of an import that has read its source to the end.
+pub fn import(device: &Device, path: &Path) -> Option<Value> {
+    receipt(device.home.command(["import", "--json"]).arg(path), device)
+}
+
+fn receipt(command: &mut Command, device: &Device) -> Option<Value> {
+    // A restored device would wait for its backup.
+    let done = (device.ledger()["restored"] != true).then(|| ran(command))?;
+    assert!(matches!(done.code, Some(0 | 3)), "{done:?}");
+    Some(done.json())
+}
+
+/// Makes a folder with three pictures, where programs tend to overlook them.
+fn source(folder: &Path, pictures: &[&[u8]]) -> std::path::PathBuf {
+    let folder = folder.join("Takeout");
+    for (name, bytes) in ["~1.png", "Recycled/2.png", ".picasaoriginals/3.png"]
+        .iter()
+        .zip(pictures)
+    {
+        put(&folder.join(name), bytes);
+    }
+    for (name, bytes) in OTHERS.iter().zip([
+        b"cache".to_vec(),
+        small(&mut Prng::new(0)),
+        Vec::new(),
+        sidecar("xmp:Rating", "0"),
+    ]) {
+        put(&folder.join(name), &bytes);
+    }
+    folder
+}
+
+fn listed(report: &Value) -> Vec<String> {
+    let files = ["left_out", "rejected"]
+        .into_iter()
+        .filter_map(|list| report[list].as_array())
+        .flatten();
+    files
+        .filter(|file| !text(&file["reason"]).is_empty())
+        .map(|file| text(&file["path"]))
+        .collect()
+}
+
+fn expect_sum(receipt: &Value, pictures: u64, others: &[&str]) {
+    let (number, listed) = (
+        |name: &str| receipt[name].as_u64().unwrap(),
+        listed(receipt),
+    );
+    assert_eq!(
+        (
+            number("found"),
+            number("added") + number("duplicate"),
+            listed.len()
+        ),
+        (pictures + others.len() as u64, pictures, others.len()),
+        "{receipt}"
+    );
+    assert!(
+        others
+            .iter()
+            .all(|name| listed.iter().any(|path| path.ends_with(name))),
+        "{receipt}"
+    );
+}
+
+fn watch(device: &Device, folder: &Path) -> Option<()> {
+    (device.ledger()["restored"] != true).then_some(())?;
+    let switch = |option| ran(device.home.command(["import", option]).arg(folder)).succeeded();
+    let status = || device.home.ask_node("/api/v1/watched")["folders"][0].clone();
+    switch("--watch");
+    until("the watched folder is read", || {
+        Some(status())
+            .filter(|now| now["added"] == 0 || now["waiting"] != 0)
+            .map(|now| now.to_string())
+    });
+    assert_eq!(listed(&status()).len(), OTHERS.len(), "{}", status());
+    switch("--unwatch");
+    Some(())
+}
+
+fn move_in(device: &Device, folder: &Path, pictures: &[&[u8]]) -> Option<Value> {
+    for (number, bytes) in pictures.iter().cycle().take(4).enumerate() {
+        put(&folder.join(format!("{number}.jpg")), bytes);
+    }
+    put(&folder.join("key"), b"right");
+    let address = free_address();
+    let _server = Server::start(
+        Command::new("python3")
+            .arg(project("tests/it/other-libraries.py"))
+            .arg("immich")
+            .arg(folder)
+            .arg(&address),
+        &address,
+    );
+    let mut command = device.home.command([
+        "import",
+        "--json",
+        "--from-immich",
+        &format!("http://{address}"),
+    ]);
+    receipt(
+        command
+            .env("NO_PROXY", "*")
+            .stdin(fs::File::open(folder.join("key")).unwrap()),
+        device,
+    )
+}
+
+fn with_phones(device: &Device) -> Option<&Device> {
+    accepted(device.ask("PATCH", "/api/v1/phones", &json!({ "allowed": true }))).map(|_| device)
+}
+
+fn form(device: &Device, path: &str, field: &str, bytes: &[u8]) -> Option<()> {
+    let head = format!(
+        "--boundary\r\ncontent-disposition: form-data; name=\"{field}\"; filename=\"a.png\"\r\n\r\n"
+    );
+    let body = [head.as_bytes(), bytes, b"\r\n--boundary--\r\n"].concat();
+    accepted(device.client().ask(
+        "POST",
+        path,
+        &[("content-type", "multipart/form-data; boundary=boundary")],
+        &body,
+    ))
+    .map(drop)
+}
+
+fn webdav(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {
+    let send = |name: &str, bytes| {
+        accepted(
+            device
+                .client()
+                .ask("PUT", &format!("/dav/Inbox/{name}"), &[], bytes),
+        )
+    };
+    let other = format!("{number}.pdf");
+    send(&other, b"%PDF-1.4")?;
+    assert!(
+        listed(&device.home.ask_node("/api/v1/phones"))
+            .iter()
+            .any(|path| path.ends_with(&other))
+    );
+    send(&format!("~{number}.png"), bytes).map(drop)
+}
+
+fn tus(device: &Device, bytes: &[u8]) -> Option<()> {
+    let (client, version) = (device.client(), ("tus-resumable", "1.0.0"));
+    let begun = accepted(client.ask(
+        "POST",
+        "/api/v1/uploads",
+        &[
+            version,
+            ("upload-length", &bytes.len().to_string()),
+            ("upload-metadata", "filename YS5wbmc="),
+        ],
+        &[],
+    ))?;
+    let headers = [
+        version,
+        ("content-type", "application/offset+octet-stream"),
+        ("upload-offset", "0"),
+    ];
+    accepted(client.ask("PATCH", begun.header("location"), &headers, bytes)).map(drop)
+}
+
+fn as_guest(device: &Device, bytes: &[u8]) -> Option<()> {
+    device.ask("POST", "/api/v1/albums", &json!({ "name": "Party" }));
+    device.ask(
+        "PATCH",
+        "/api/v1/household",
+        &json!({ "public_address": "https://photos.example.org" }),
+    );
+    let link = accepted(device.ask(
+        "POST",
+        "/api/v1/links",
+        &json!({ "album": "Party", "expires": "1d", "uploads": true }),
+    ))?
+    .json();
+    let guest = device.on.as_ref()?.0.stranger();
+    let visit = accepted(guest.send(
+        "POST",
+        "/api/v1/visits",
+        &json!({ "secret": text(&link["url"]).split_once('#')?.1 }),
+    ))?;
+    let path = format!(
+        "/api/v1/visits/{}/files?name=a.png",
+        text(&link["link"]["id"])
+    );
+    accepted(guest.ask(
+        "POST",
+        &path,
+        &[("cookie", visit.header("set-cookie").split(';').next()?)],
+        bytes,
+    ))?;
+    device.ask(
+        "DELETE",
+        &format!("/api/v1/links/{}", text(&link["link"]["id"])),
+        &Value::Null,
+    );
+    Some(())
+}
