@@ -122,9 +122,13 @@ impl World {
     }
 
     pub fn with_released(&mut self, step: &PlannedStep, commit: &str) -> Option<String> {
-        (self.devices.len() <= DEVICES_MAX).then_some(())?;
+        // A released version that joins carries out the refused purges of the past in the backup: see docs/deleting.md.
+        let would_delete = self.backup.used && self.photos.iter().any(|photo| photo.was_purged);
+        (self.devices.len() <= DEVICES_MAX && !would_delete).then_some(())?;
         let (mut home, name) = (Household::nowhere(), format!("PC {}", self.made + 1));
         home.install(&Program::released(commit)?);
+        // This takes firewalls away, which keep a new device from joining.
+        self.switch(|_| false);
         let photo = self.settle_with_photo(step);
         let invitation = self.devices[0]
             .home

@@ -18,6 +18,7 @@ use kinfolio_catalog::{LibraryEdit, PhotoId};
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::purge_conflict;
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_node::{Height, TaskName};
@@ -194,10 +195,16 @@ async fn claim(
         ready.into_iter().map(times).collect::<Result<Vec<_>>>()
     });
     let has_majority = may_claim(backup);
+    let levels = backup.shown().view().levels()?;
+    let has_older = purge_conflict::others(backup)
+        .iter()
+        .any(|one| one.reachable && purge_conflict::is_older(&levels, one));
     let claims = lost.await?.into_iter();
     let claims = claims.map(async |(id, size, generation, lost)| {
         let task = task(id, generation, address, lost)?;
         let turn = match has_majority {
+            // An older version that takes the photo for purged deletes each new copy.
+            _ if has_older && lost > 1 => Turn::Theirs,
             true => claim::claim(backup, &task).await?,
             false => Turn::Undecided,
         };

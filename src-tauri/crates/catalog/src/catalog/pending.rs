@@ -95,7 +95,11 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[PhotoId]> {
     match edit {
         LibraryEdit::PhotoAdded(photo) => Some(std::slice::from_ref(&photo.id)),
         // It depends on the work on the other files of its photos.
-        LibraryEdit::Change { change, .. } if change.trash == Some(true) => None,
+        LibraryEdit::Change { change, .. }
+            if change.trash == Some(true) || change.separate == Some(true) =>
+        {
+            None
+        }
         LibraryEdit::Change { photos, .. }
         | LibraryEdit::Found { photos, .. }
         | LibraryEdit::Delivered { photos } => Some(photos),

@@ -294,7 +294,8 @@ impl<'t> Replay<'t> {
         change: &Change,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
-        if change.trash == Some(true) {
+        // Somebody who has not seen a file being separated still takes it for a part of its photo.
+        if change.trash == Some(true) || change.separate == Some(true) {
             self.prepare_removal(place, photos.iter().copied())?;
         }
         self.merge(place, photos, change, raw, |author, row, change, names| {

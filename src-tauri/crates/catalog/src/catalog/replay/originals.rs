@@ -105,6 +105,13 @@ impl Replay<'_> {
         let seen = seen.min(place.author.seen.height);
         for id in originals {
             self.state.take_leftover(bucket, id, generation, seen)?;
+            // An older version has carried out a purge that the household refused.
+            if self
+                .working(id)?
+                .is_some_and(|one| one.now.generation == generation)
+            {
+                self.lost(place, &[*id], Some(bucket))?;
+            }
         }
         Ok(())
     }

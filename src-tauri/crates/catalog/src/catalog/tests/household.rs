@@ -406,11 +406,11 @@ fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
     chain.block(1, 7, &[deleted(0, 7)]);
     apply(&chain);
     check(true, 3, None);
-    // This does not apply to a copy of the current generation.
+    // An older version may delete the current generation. It no longer counts then, and is stored again.
     chain.block(1, 8, &[deleted(3, 8)]);
     apply(&chain);
-    check(true, 3, None);
-    chain.block(1, 9, &purged(1));
+    check(false, 3, None);
+    chain.block(1, 9, &[&[stored(3)], &purged(1)[..]].concat());
     apply(&chain);
     check(false, 3, Some((10, 3)));
 

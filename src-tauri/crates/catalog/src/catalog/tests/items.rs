@@ -143,6 +143,46 @@ fn a_file_in_the_trash_leaves_its_item_and_comes_back() {
 }
 
 #[test]
+fn unseen_work_on_one_file_keeps_the_others_in_either_order() {
+    for (work, is_first) in [add_tag("x"), separate(true)]
+        .iter()
+        .flat_map(|work| [(work, true), (work, false)])
+    {
+        let dir = tempfile::tempdir().unwrap();
+        let catalog = open(&dir);
+        let mut chain = Chain::founded();
+        chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+        chain.block(
+            1,
+            1,
+            &[file(1, "IMG_1.JPG", DAY), file(2, "IMG_1.DNG", DAY)],
+        );
+        let photos = vec![id(1), id(2)];
+        let mut blocks = [
+            (
+                1,
+                vec![change(&photos, trash(true)), LibraryEdit::Purged { photos }],
+            ),
+            (2, vec![change(&[id(1)], work.clone())]),
+        ];
+        blocks.rotate_left(usize::from(is_first));
+        for (device, edits) in blocks {
+            chain.block(device, 2, &edits);
+        }
+        catalog.apply(chain.blocks()).unwrap();
+        let view = catalog.view().unwrap();
+        assert!(!view.photo(&id(2)).unwrap().unwrap().trashed);
+        assert_eq!(
+            (
+                view.contains_unpurged(&id(2)).unwrap(),
+                view.is_purge_contested(&id(2)).unwrap()
+            ),
+            (is_first, !is_first)
+        );
+    }
+}
+
+#[test]
 fn a_wrong_pair_is_separated_and_that_can_be_undone() {
     for (is_supported, expect) in [(true, vec![vec![1], vec![2]]), (false, vec![vec![1, 2]])] {
         let dir = tempfile::tempdir().unwrap();
