@@ -59,6 +59,13 @@ fn bucket(client: &Client) -> Value {
     client.get("/api/v1/tasks").is(200).json()["bucket"].clone()
 }
 
+/// The line of `/metrics` with the value of this metric.
+fn metric(client: &Client, name: &str) -> Option<String> {
+    let text = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
+    let line = text.lines().find(|line| line.starts_with(name));
+    line.map(str::to_owned)
+}
+
 /// Waits until the bucket holds every original and every block that is here. Returns the tip of that moment.
 fn all_is_there(client: &Client) -> Value {
     eventually("the bucket holds all", || {
@@ -373,6 +380,9 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     let home = Household::found();
     let node = home.serve_with(place.set());
     all_is_there(&node.client());
+    eventually("the metrics say that nothing is behind", || {
+        metric(&node.client(), "kinfolio_bucket_blocks_behind").filter(|line| line.ends_with(" 0"))
+    });
     assert!(node.terminate().success());
 
     let other = Household::found();
@@ -416,9 +426,9 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
         bucket(&client)["trouble"].as_str().map(str::to_owned)
     });
     assert!(told.contains("there are two histories"), "{told}");
-    let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
-    assert!(
-        metrics.contains("kinfolio_bucket_blocks_behind"),
-        "{metrics}"
-    );
+    // How far the bucket is behind may be unknown with two histories, so monitoring relies on this gauge.
+    eventually("the metrics have the alarm", || {
+        metric(&client, "kinfolio_bucket_up")
+            .filter(|line| line.contains("there are two histories") && line.ends_with(" 0"))
+    });
 }
