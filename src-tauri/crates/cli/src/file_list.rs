@@ -10,7 +10,7 @@ use serde::{Serialize, Serializer};
 
 use crate::api::Api;
 use crate::failure::{Failure, Result};
-use crate::output::{grouped, print_error, safe};
+use crate::output::{grouped, print_error, safe, unless_reader_left};
 
 pub(crate) struct FileList {
     pub(crate) count: u64,
@@ -79,7 +79,7 @@ impl FileList {
             }
             out.flush()
         };
-        print().map_err(Failure::Print)
+        print().or_else(unless_reader_left)
     }
 }
 

@@ -103,7 +103,7 @@ impl Output {
             .map_err(io::Error::from)
             .and_then(|()| writeln!(out))
             .and_then(|()| out.flush())
-            .map_err(Failure::Print)
+            .or_else(unless_reader_left)
     }
 
     /// Writes what was held back. The reader of a pipe may be slow or run `kinfolio`, so close the library first.
@@ -111,7 +111,16 @@ impl Output {
         let mut out = io::stdout().lock();
         out.write_all(self.held.take().as_bytes())
             .and_then(|()| out.flush())
-            .map_err(Failure::Print)
+            .or_else(unless_reader_left)
+    }
+}
+
+/// A reader that leaves early, such as `head`, is no failure. The command goes on to its own exit code, because a
+/// script may delete a card if that is 0.
+pub(crate) fn unless_reader_left(error: io::Error) -> Result<()> {
+    match error.kind() {
+        io::ErrorKind::BrokenPipe => Ok(()),
+        _ => Err(Failure::Print(error)),
     }
 }
 

@@ -11,10 +11,10 @@ use kinfolio_library::import::path_text;
 use serde::Serialize;
 
 use crate::api::Api;
-use crate::failure::{Failure, PARTLY_DONE, Result};
+use crate::failure::{PARTLY_DONE, Result};
 use crate::file_list::FileList;
 use crate::job::watched;
-use crate::output::{Output, counted, grouped, print_error};
+use crate::output::{Output, counted, grouped};
 
 #[derive(Debug, Args)]
 pub(crate) struct CheckArgs {
@@ -42,21 +42,14 @@ pub(crate) async fn run(root: &Path, args: &CheckArgs, output: &Output) -> Resul
     api.close().await;
     let report = report?;
     // The worst come last, where they are seen.
-    let mut lists = report.lists.iter().rev().filter(|_| !output.is_json());
-    let printed = lists
-        .try_for_each(|(name, list)| list.print(words(*name), std::io::stdout()))
-        .and_then(|()| output.print_large(&report, describe))
-        .and_then(|()| output.flush());
-    if report.all_safe {
-        return printed.map(|()| ExitCode::SUCCESS);
+    for (name, list) in report.lists.iter().rev().filter(|_| !output.is_json()) {
+        list.print(words(*name), std::io::stdout())?;
     }
-    // A reader that leaves early, such as `head`, must not turn this into a success.
-    if let Err(error) = printed
-        && !matches!(&error, Failure::Print(cause) if cause.kind() == std::io::ErrorKind::BrokenPipe)
-    {
-        print_error(&format!("kinfolio: {error}"));
-    }
-    Ok(ExitCode::from(PARTLY_DONE))
+    output.print_large(&report, describe)?;
+    Ok(match report.all_safe {
+        true => ExitCode::SUCCESS,
+        false => ExitCode::from(PARTLY_DONE),
+    })
 }
 
 async fn report(api: &Api, body: &CheckBody, output: &Output) -> Result<Report> {
