@@ -7,7 +7,10 @@ use std::path::Path;
 use std::process::Stdio;
 
 use harness::library::{Household, Node, eventually};
+use harness::pictures::put;
 use serde_json::{Value, json};
+
+use crate::accounting::picture;
 
 const PHOTOS: u32 = 70;
 
@@ -213,4 +216,38 @@ fn a_card_that_was_read_completely_is_not_waited_for() {
         (job["waiting_for"] != json!([card]) && job["found"].as_u64() >= Some(PHOTOS.into()))
             .then_some(())
     });
+}
+
+#[test]
+fn a_disk_that_returns_while_another_one_is_read_is_read_too() {
+    let home = Household::found();
+    let (card, disk) = (home.large_sample("card", PHOTOS), home.folder("disk"));
+    put(&disk.join("a.png"), &picture(1));
+    let node = home.serve();
+    let paths = json!({ "paths": [card, disk] });
+    assert!(
+        home.at_socket()
+            .send("POST", "/api/v1/imports", &paths)
+            .status
+            < 300
+    );
+    node.kill();
+    let away = |path: &Path| path.with_extension("away");
+    for path in [&card, &disk] {
+        fs::rename(path, away(path)).unwrap();
+    }
+    let _node = home.serve();
+    let both = json!([card, disk]);
+    eventually("it waits for both", || {
+        (job(&home)["waiting_for"] == both).then_some(())
+    });
+    fs::rename(away(&card), &card).unwrap();
+    eventually("it reads the card", || {
+        (job(&home)["added"] != 0).then_some(())
+    });
+    fs::rename(away(&disk), &disk).unwrap();
+    let job = eventually("it is done", || {
+        Some(job(&home)).filter(|job| job["state"] == "done")
+    });
+    assert_eq!(job["added"], PHOTOS + 1, "{job}");
 }

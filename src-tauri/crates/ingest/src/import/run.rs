@@ -59,6 +59,7 @@ pub(super) async fn run(
         admission,
         met: HashSet::new(),
         unread: HashSet::new(),
+        has_skipped: false,
         begun,
         told: begun,
     };
@@ -71,6 +72,7 @@ pub(super) async fn run(
         let (waited, summary) = match ended {
             _ if plan.is_automatic => break ended,
             Ok(summary) if !summary.cancelled => match import.gone().await {
+                gone if gone.is_empty() && import.has_skipped => (Waited::Back, summary),
                 gone if gone.is_empty() => break ended,
                 gone => (import.wait_for(gone).await, summary),
             },
@@ -122,6 +124,8 @@ struct Import<'a> {
     met: HashSet<PhotoId>,
     /// The escaped paths from which this run has had no file yet, although they had some before.
     unread: HashSet<String>,
+    /// Whether a path was gone when this run began. It may be back by the end, and has to be read then.
+    has_skipped: bool,
     begun: Instant,
     told: Instant,
 }
@@ -141,6 +145,7 @@ impl Import<'_> {
         if self.resumed {
             let gone: HashSet<_> = self.look().await.into_iter().map(|one| one.path).collect();
             paths.retain(|path| !gone.contains(path));
+            self.has_skipped = !gone.is_empty();
             self.unread
                 .extend(gone.iter().map(|path| escaped_path(path)));
         }

@@ -2,14 +2,17 @@
 //! unplugged, the import can continue later instead of starting again.
 //!
 //! An unmounted disk may leave an empty folder behind, and another card may be mounted at the same
-//! path. So a folder counts as present only while at least one of a few files that were seen in it
-//! at first still exists.
+//! path, with the same names if it is from the same camera. So a folder counts as present only while
+//! at least one of a few files that were seen in it at first still begins with the same bytes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
+use std::fs::{self, File};
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use kinfolio_photos::arriving::has_media_name;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use walkdir::{DirEntry, WalkDir};
 
 use super::path_text;
@@ -21,6 +24,9 @@ const FILES_PER_FOLDER: usize = 4;
 /// Entries of a folder that are searched for such files.
 const ENTRIES_MAX: usize = 4_096;
 
+/// The beginning of a file that identifies it. A photo has its capture time there.
+const HEAD_BYTES: u64 = 4_096;
+
 /// What was found at the paths of an import when it started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct SourceSnapshot {
@@ -28,6 +34,28 @@ pub(crate) struct SourceSnapshot {
     missing: BTreeSet<PathBuf>,
     /// Some of the files in each folder.
     files: BTreeMap<PathBuf, Vec<PathBuf>>,
+    /// The beginnings of those that could be read.
+    heads: BTreeMap<PathBuf, Head>,
+}
+
+/// The first bytes of a file. They stay the same while it grows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Head {
+    length: u64,
+    hash: [u8; 8],
+}
+
+impl Head {
+    fn of(file: &Path, length_max: u64) -> Option<Self> {
+        // Opening a pipe would block.
+        file.is_file().then_some(())?;
+        let mut bytes = Vec::new();
+        let mut head = File::open(file).ok()?.take(length_max);
+        Some(Self {
+            length: head.read_to_end(&mut bytes).ok()? as u64,
+            hash: *Sha256::digest(bytes).first_chunk()?,
+        })
+    }
 }
 
 /// The saved form. Journals from earlier versions do not have it.
@@ -36,6 +64,7 @@ pub(crate) struct SourceSnapshot {
 pub(super) struct Written {
     missing: Vec<String>,
     files: BTreeMap<String, Vec<String>>,
+    heads: BTreeMap<String, Head>,
 }
 
 /// A path that no longer exists.
@@ -60,6 +89,9 @@ impl SourceSnapshot {
                 Err(_) => drop(seen.missing.insert(path.clone())),
             }
         }
+        let files = seen.files.values().flatten();
+        let heads = files.filter_map(|file| Some((file.clone(), Head::of(file, HEAD_BYTES)?)));
+        seen.heads = heads.collect();
         seen
     }
 
@@ -89,7 +121,13 @@ impl SourceSnapshot {
             let is_folder = files.is_some() || path.extension().is_none();
             return !is_folder && path.parent().is_some_and(Path::exists);
         }
-        files.is_none_or(|files| files.is_empty() || files.iter().any(|file| file.exists()))
+        files.is_none_or(|files| files.is_empty() || files.iter().any(|file| self.is_same(file)))
+    }
+
+    fn is_same(&self, file: &Path) -> bool {
+        let compare = |head: &Head| Some(Head::of(file, head.length)? == *head);
+        let is_same = self.heads.get(file).and_then(compare);
+        is_same.unwrap_or_else(|| file.exists())
     }
 
     pub(super) fn written(&self) -> Written {
@@ -98,9 +136,12 @@ impl SourceSnapshot {
         };
         let files = self.files.iter();
         let files = files.map(|(path, files)| (path_text::write(path), texts(&mut files.iter())));
+        let heads = self.heads.iter();
+        let heads = heads.map(|(path, head)| (path_text::write(path), *head));
         Written {
             missing: texts(&mut self.missing.iter()),
             files: files.collect(),
+            heads: heads.collect(),
         }
     }
 }
@@ -113,9 +154,12 @@ impl From<Written> for SourceSnapshot {
         };
         let files = written.files.into_iter();
         let files = files.filter_map(|(path, files)| Some((path_text::read(&path)?, read(files))));
+        let heads = written.heads.into_iter();
+        let heads = heads.filter_map(|(path, head)| Some((path_text::read(&path)?, head)));
         Self {
             missing: read(written.missing).into_iter().collect(),
             files: files.collect(),
+            heads: heads.collect(),
         }
     }
 }
@@ -127,8 +171,13 @@ fn some_files(folder: &Path) -> Vec<PathBuf> {
     let entries = entries.filter_entry(|entry| entry.depth() == 0 || !is_hidden(entry));
     let files = entries.take(ENTRIES_MAX).flatten();
     let files = files.filter(|entry| entry.file_type().is_file());
+    let mut files: Vec<_> = files.map(DirEntry::into_path).collect();
+    // A camera writes the same files of its own to every card.
+    if files.iter().any(|path| has_media_name(path)) {
+        files.retain(|path| has_media_name(path));
+    }
     let mut by_folder: BTreeMap<Option<PathBuf>, usize> = BTreeMap::new();
-    let few = files.map(DirEntry::into_path).filter(|path| {
+    let few = files.into_iter().filter(|path| {
         let count = by_folder.entry(path.parent().map(Path::to_owned));
         let count = count.or_default();
         *count += 1;
@@ -156,6 +205,7 @@ mod tests {
             fs::create_dir_all(&photos).unwrap();
             fs::write(photos.join("1.jpg"), "one").unwrap();
             fs::write(photos.join("2.jpg"), "two").unwrap();
+            fs::write(photos.join("NIKON001.DSC"), "camera").unwrap();
         };
         make();
         let typo = dir.path().join("tpyo");
@@ -186,6 +236,12 @@ mod tests {
             other,
             "another card; one file of it was deleted"
         );
+        make();
+        fs::write(photos.join("1.jpg"), "uno").unwrap();
+        fs::write(photos.join("2.jpg"), "dos").unwrap();
+        assert_eq!(seen.gone(&paths), other, "another card with the same names");
+        fs::write(photos.join("2.jpg"), "two, and more").unwrap();
+        assert_eq!(seen.gone(&paths), [], "a file has grown");
         make();
         assert_eq!(seen.gone(&paths), []);
         fs::remove_file(photos.join("1.jpg")).unwrap();
