@@ -211,6 +211,14 @@ fn immich_is_copied_once_with_albums_people_and_stacks() {
             .stderr
             .contains("2 of the 5 files did not arrive")
     );
+    assert!(
+        import("old")
+            .exited(1)
+            .stderr
+            .contains("1 of the 5 files did not arrive")
+    );
+    let receipt = import("behind a proxy").exited(3).json();
+    assert_eq!(names(&receipt["rejected"]), ["1.jpg", "lost.jpg"]);
     let again = import("few permissions").exited(3);
     assert!(again.stderr.contains("stack.read"));
     let again = again.json();

@@ -4,6 +4,8 @@ Usage: other-libraries.py takeout|digikam|apple PHOTOS, or immich PHOTOS ADDRESS
 The tables have only the columns that Kinfolio reads.
 """
 
+import base64
+import hashlib
 import io
 import json
 import sqlite3
@@ -126,6 +128,8 @@ ASSETS = [
     {"id": "3", "ownerId": "partner"},
     {"id": "lost"},
 ]
+for asset, photo in zip(ASSETS, PHOTOS, strict=False):
+    asset["checksum"] = base64.b64encode(hashlib.sha1(photo, usedforsecurity=False).digest()).decode()
 ANSWERS = {
     "server/ping": {"res": "pong"},
     "users/me": {"id": "me"},
@@ -149,6 +153,8 @@ class Immich(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         originals = {f"assets/{n}/original": photo for n, photo in enumerate(PHOTOS)}
+        if self.headers["x-api-key"] == "behind a proxy":
+            originals["assets/1/original"] = b"<html>Please sign in</html>"
         self.answer({**ANSWERS, **originals}.get(self.path.removeprefix("/api/")))
 
     def do_POST(self) -> None:
@@ -157,7 +163,9 @@ class Immich(BaseHTTPRequestHandler):
         usual = {"ownerId": "me", "visibility": "timeline", "fileCreatedAt": "2018-01-01T00:00:00.000Z"}
         found = [{**usual, "originalFileName": f"{one['id']}.jpg", **one} for one in ASSETS]
         found = found[:1] if "albumIds" in asked or "tagIds" in asked else found
-        found = [one for one in found if one["visibility"] == asked["visibility"]]
+        # Servers before version 1.133 do not know this filter, and leave out the archive.
+        visibility = "timeline" if self.headers["x-api-key"] == "old" else asked["visibility"]
+        found = [one for one in found if one["visibility"] == visibility]
         found = [one for one in found if str(one["fileCreatedAt"]) <= asked.get("takenBefore", "9")]
         found = found[1:] if self.headers["x-api-key"] == "forgetful" else found
         found = found[::-1] if asked["page"] > 1 else found

@@ -7,14 +7,17 @@ use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::Offset;
+use kinfolio_library::catalog::Sha1;
 use kinfolio_library::import::{Download, Job};
 use kinfolio_library::messages::of_imports;
 use kinfolio_library::upload::Upload;
 use kinfolio_library::{Library, LibraryEntry};
 use reqwest::{Client, Response, StatusCode, redirect};
+use ring::digest;
 use serde_json::{Value, json};
 
 /// How long the server may be silent.
@@ -30,6 +33,9 @@ const VISIBILITIES: [&str; 3] = ["timeline", "archive", "hidden"];
 
 const REFUSED: &str = "Immich refuses the key: create one in its account settings with the permissions user.read, \
                        asset.read and asset.download";
+
+const SKIPPED: &str =
+    "Immich has not listed all photos with equal capture times: update it, and import again";
 
 /// The most assets that Immich puts on a page.
 const PAGE: u32 = 1000;
@@ -139,9 +145,10 @@ impl Server {
         download: &Download,
         mut each: impl FnMut(&Value),
     ) -> Result<(), String> {
+        // An older server ignores the visibility, and lists the same assets each time.
+        let mut met = HashSet::new();
         for visibility in VISIBILITIES {
-            let (mut filter, mut met, mut until, mut page) =
-                (filter.clone(), HashSet::new(), Timestamp::MAX, 1);
+            let (mut filter, mut until, mut page) = (filter.clone(), Timestamp::MAX, 1);
             let mut on_these_pages = HashSet::new();
             loop {
                 (filter["visibility"], filter["page"], filter["size"]) =
@@ -194,7 +201,7 @@ fn text(value: &Value) -> String {
 
 async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Result<(), String> {
     let me = server.json("users/me", None).await?["id"].clone();
-    let mut assets = HashMap::new();
+    let (mut assets, mut checksums) = (HashMap::new(), HashMap::new());
     let everything = json!({ "withExif": true, "withPeople": true });
     // A search also finds the photos of partners.
     let (mut of_partners, mut visible) = (0, 0);
@@ -202,6 +209,7 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
         if asset["ownerId"] == me {
             visible += usize::from(asset["visibility"] != "hidden");
             assets.insert(text(&asset["id"]), entry(asset, labels));
+            checksums.extend(checksum(asset).map(|sha1| (text(&asset["id"]), sha1)));
         } else {
             of_partners += 1;
             download.leave_out(
@@ -283,45 +291,70 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
         .map(Ok);
     wanted
         .try_for_each_concurrent(PARALLEL, |(id, (name, entry))| {
-            fetch(server, download, id, name, entry)
+            let (sha1, entry) = (checksums.get(&id).copied(), Some(entry));
+            fetch(
+                server,
+                download,
+                id,
+                sha1,
+                Upload {
+                    entry,
+                    ..Upload::named(&name)
+                },
+            )
         })
         .await?;
     match server.has_skipped.load(Ordering::Relaxed) {
-true => Err("Immich has not listed all photos with equal capture times: update it, and import again".to_owned()), false => Ok(()), }
+        true => Err(SKIPPED.to_owned()),
+        false => Ok(()),
+    }
+}
+
+/// The SHA-1 of an asset's file. For a file of an external library, Immich has only a hash of its path.
+fn checksum(asset: &Value) -> Option<Sha1> {
+    let encoded = asset["checksum"]
+        .as_str()
+        .filter(|_| asset["libraryId"].is_null())?;
+    BASE64_STANDARD.decode(encoded).ok()?.try_into().ok()
 }
 
 async fn fetch(
     server: &Server,
     download: &Download,
     id: String,
-    name: String,
-    entry: LibraryEntry,
+    sha1: Option<Sha1>,
+    about: Upload,
 ) -> Result<(), String> {
     let response = match server.ask(&format!("assets/{id}/original"), None).await {
         Ok(response) => response,
         Err(error) => {
-            download.reject(&name, &error);
+            download.reject(&about.name, &error);
             // One file may be missing there, but without the server the rest would fail too.
             return server.ask("server/ping", None).await.map(drop);
         }
     };
-    let bytes = stream::try_unfold(response, async |mut response| {
-        let piece = response
-            .chunk()
-            .await
-            .map_err(|error| io::Error::other(reason(error)))?;
-        Ok::<_, io::Error>(piece.map(|piece: bytes::Bytes| (piece, response)))
-    });
-    download
-        .add(
-            Upload {
-                entry: Some(entry),
-                ..Upload::named(&name)
-            },
-            bytes,
-        )
-        .await
-        .map_err(|error| error.to_string())
+    let hash = digest::Context::new(&digest::SHA1_FOR_LEGACY_USE_ONLY);
+    let bytes = stream::try_unfold(
+        (response, hash),
+        move |(mut response, mut hash)| async move {
+            let piece = response.chunk().await;
+            match piece.map_err(|error| io::Error::other(reason(error)))? {
+                Some(piece) => {
+                    hash.update(&piece);
+                    Ok(Some((piece, (response, hash))))
+                }
+                // A proxy may have answered with a page of its own.
+                None if sha1
+                    .is_some_and(|sha1| hash.clone().finish().as_ref() != sha1.as_slice()) =>
+                {
+                    Err(io::Error::other("it differs from its checksum in Immich"))
+                }
+                None => Ok(None),
+            }
+        },
+    );
+    let added = download.add(about, bytes).await;
+    added.map_err(|error| error.to_string())
 }
 
 /// The name of an asset's file, and what is known about it.
