@@ -81,6 +81,8 @@ fn a_check_ends_with_0_only_while_every_picture_has_two_copies() {
     expect(&home.folder("twice.zip"), "rejected", "twice.zip");
     put(&home.folder("disk/#recycle/damaged.jpg"), b"no header");
     expect(&home.folder("disk"), "not_in_library", "damaged.jpg");
+    put(&home.folder("cloud/files_trashbin/a.zip.d16"), b"PK");
+    expect(&home.folder("cloud"), "not_in_library", "a.zip.d16");
 
     other.terminate();
     flip(&home.blob(id));
@@ -88,9 +90,11 @@ fn a_check_ends_with_0_only_while_every_picture_has_two_copies() {
     home.json(["edit", id, "--trash", "on"]);
     expect(&card.join("a.png"), "trashed", "a.png");
     fs::create_dir(home.folder("mount point")).unwrap();
+    let mut both = home.command(["check", "--json"]);
+    both.args([card.join("Thumbs.db"), home.folder("mount point")]);
     assert_eq!(
-        run(&home, "check", &home.folder("mount point"), 3)["found"],
-        0
+        names(&ran(&mut both).exited(3).json()["rejected"]),
+        ["mount point"]
     );
 }
 
@@ -173,6 +177,14 @@ fn a_watched_folder_follows_links_and_lists_the_rest() {
     let (_node, folder) = (home.serve(), home.folder("watched"));
     put(&folder.join("a.pdf"), b"%PDF-1.4");
     put(&home.folder("elsewhere/~b.png"), &picture(1));
+    put(
+        &folder.join("b.photoslibrary/database/Photos.sqlite"),
+        b"SQLite",
+    );
+    put(
+        &folder.join("b.photoslibrary/originals/0/trashed.png"),
+        &picture(2),
+    );
     for (name, to) in [
         ("linked", home.folder("elsewhere")),
         ("loop", folder.clone()),
@@ -185,5 +197,21 @@ fn a_watched_folder_follows_links_and_lists_the_rest() {
         Some(home.json(["import", "--watch"])["folders"][0].take())
             .filter(|status| status["added"] == 1)
     });
-    assert_eq!(names(&status["left_out"]), ["a.pdf", "loop", "own"]);
+    assert_eq!(
+        names(&status["left_out"]),
+        ["a.pdf", "b.photoslibrary", "loop", "own"]
+    );
+}
+
+#[test]
+fn a_reader_that_leaves_early_does_not_turn_a_failure_into_a_success() {
+    let (home, card) = (Household::found(), tempfile::tempdir().unwrap());
+    put(&card.path().join("empty.jpg"), b"");
+    for words in ["import", "import --json", "check", "check --json"] {
+        let (reader, writer) = std::io::pipe().unwrap();
+        drop(reader);
+        let mut command = home.command(words.split(' '));
+        let ended = command.arg(card.path()).stdout(writer).status().unwrap();
+        assert_eq!(ended.code(), Some(3), "{words}");
+    }
 }

@@ -1,6 +1,6 @@
 //! Answers "Can I delete this folder?": compares the files of folders, cards and archives with the library.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{ImportId, PhotoId};
 use kinfolio_common::random;
@@ -13,6 +13,7 @@ use kinfolio_photos::pipeline::inventory::Content;
 use kinfolio_photos::pipeline::messages::{DELETED_HERE, MISSING, UNREADABLE};
 use kinfolio_photos::{Cancel, original_check};
 use tokio::sync::watch;
+use walkdir::WalkDir;
 
 use crate::admission::Admission;
 use crate::file_list::FileList;
@@ -58,7 +59,7 @@ impl Check {
         self.files.iter().map(FileList::count).sum()
     }
 
-    /// Whether nothing is lost if all is deleted. An empty folder may be that of a disk that is not connected.
+    /// Whether nothing is lost if all is deleted. An archive without files proves nothing.
     pub fn is_all_safe(&self) -> bool {
         let harmless = self.files(Verdict::Safe).count() + self.files(Verdict::LeftOut).count();
         self.state == JobState::Done && harmless > 0 && harmless == self.found()
@@ -150,6 +151,12 @@ fn run(ingest: &Ingest, paths: &[PathBuf], publisher: &watch::Sender<Check>, sto
     for gone in seen.gone(paths) {
         note(escaped_path(&gone.path), Content::Unknown(MISSING.into()));
     }
+    for path in paths.iter().filter(|path| has_no_files(path)) {
+        note(
+            escaped_path(path),
+            Content::Unknown(messages::NO_FILES.into()),
+        );
+    }
     publisher.send_modify(|check| {
         check.state = if stop.is_cancelled() {
             JobState::Cancelled
@@ -157,6 +164,12 @@ fn run(ingest: &Ingest, paths: &[PathBuf], publisher: &watch::Sender<Check>, sto
             JobState::Done
         }
     });
+}
+
+/// Whether this is a folder with nothing but folders in it, as a disk that is not connected leaves one behind.
+fn has_no_files(path: &Path) -> bool {
+    let mut entries = WalkDir::new(path).min_depth(1).into_iter();
+    path.is_dir() && entries.all(|entry| entry.is_ok_and(|entry| entry.file_type().is_dir()))
 }
 
 fn judge(

@@ -17,6 +17,7 @@ kinfolio_messages::messages! {
     HAS_ONE_COPY = "the household has only one copy: connect the backup or start another PC";
     COPY_DAMAGED = "its copy in the library is missing or damaged: import it again";
     NOT_IN_LIBRARY = "it is not in the library: import it";
+    NO_FILES = "this folder has no files: connect its disk, or check without it";
     IN_TRASH = "its photo is in the trash";
     OF_PARTNER = "it belongs to another account: import it with the key of that account";
     NOT_PERMITTED = "some details are missing, because the key lacks the permission {permission}: add it, and import again";

@@ -195,6 +195,12 @@ impl Libraries {
     }
 }
 
+/// Whether a folder is a library of Apple Photos.
+#[must_use]
+pub fn is_apple_library(folder: &Path) -> bool {
+    folder.join(apple::FILE).is_file()
+}
+
 /// Whether a file is one of digiKam's databases.
 pub(crate) fn is_database(path: &Path) -> bool {
     digikam::OWN_FILES.iter().any(|own| path.ends_with(own))

@@ -110,6 +110,10 @@ export const libraryMessages: Record<MessageText, string> = {
   'its copy in the library is missing or damaged: import it again':
     'ihre Kopie in der Bibliothek fehlt oder ist beschädigt: importieren Sie sie erneut',
   'it is not in the library: import it': 'sie ist nicht in der Bibliothek: importieren Sie sie',
+  'this folder has no files: connect its disk, or check without it':
+    'dieser Ordner enthält keine Dateien: schließen Sie seinen Datenträger an, oder prüfen Sie ohne ihn',
+  'this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not':
+    'dies ist eine Mediathek von Apple Fotos: importieren Sie sie von Hand, damit ihre Alben mitkommen und ihr Papierkorb nicht',
   'its photo is in the trash': 'ihr Foto liegt im Papierkorb',
   'it belongs to another account: import it with the key of that account':
     'sie gehört zu einem anderen Konto: importieren Sie sie mit dessen Schlüssel',

@@ -14,6 +14,7 @@ use crate::file_list::{Entry, FileList};
 use kinfolio_messages::Message;
 use kinfolio_photos::arriving::{self, Arrival};
 use kinfolio_photos::names::escaped_path;
+use kinfolio_photos::other_libraries::is_apple_library;
 use kinfolio_photos::pipeline::{is_passed_over, messages, reason};
 use sha2::{Digest, Sha256};
 
@@ -213,6 +214,9 @@ impl Scanner {
         );
         if real.starts_with(&self.library) {
             return Some(messages::OWN_COPY.into());
+        }
+        if is_apple_library(&real) {
+            return Some(messages::APPLE_LIBRARY.into());
         }
         if root.starts_with(&real) {
             return Some(messages::LINK_LOOP.with("path", escaped_path(&real)));

@@ -118,10 +118,10 @@ fn is_stored_copy(path: &Path, id: PhotoId) -> bool {
 
 /// Damaged pictures and archives count too. macOS names its own files after photos.
 fn may_be_picture(path: &Path, size: u64) -> io::Result<bool> {
-    let is_of_macos = path
-        .file_name()
-        .is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"));
-    let is_archive = path.extension().is_some_and(|ending| {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_of_macos = name.starts_with("._");
+    // A trash may append an ending of its own, as in Nextcloud's `wedding.zip.d1600000000`.
+    let is_archive = name.split('.').skip(1).any(|ending| {
         ARCHIVES
             .iter()
             .any(|known| ending.eq_ignore_ascii_case(known))

@@ -25,6 +25,7 @@ kinfolio_messages::messages! {
     OWN_COPY = "Kinfolio keeps its own copies here: do not delete it";
     SNAPSHOTS = "this folder holds snapshots of the disk, and was not opened";
     SAME_FOLDER = "it is a link to a folder that is read anyway";
+    APPLE_LIBRARY = "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not";
     OUTSIDE = "the database lists it, but it is outside of what you chose: import its folder too";
     LISTED_MISSING = "the database lists it, but it is not there: connect its disk, and import its folder";
     SHARED_ALBUM = "it is only in a shared album: add it to the library in Photos, then import again";
