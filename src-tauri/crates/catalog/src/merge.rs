@@ -174,6 +174,8 @@ pub(crate) struct Annotations {
     fields: BTreeMap<String, Register<Option<String>>>,
     pub(crate) faces: MarkLog,
     worked: RecentWork,
+    /// The last undo that put the photo back into the trash, after the edit whose value it brought back.
+    trashed_again: Option<(Stamp, Stamp)>,
 }
 
 impl Annotations {

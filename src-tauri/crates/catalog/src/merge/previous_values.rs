@@ -107,7 +107,13 @@ impl PreviousValues {
 
     /// Whether restoring these values moves the photo to the trash.
     pub(crate) fn was_trashed(&self) -> bool {
-        self.trash.as_ref().and_then(Register::value) == Some(&true)
+        self.trashed_by().is_some()
+    }
+
+    /// The edit that had moved the photo to the trash, if restoring these values puts it back there.
+    pub(crate) fn trashed_by(&self) -> Option<Stamp> {
+        let last = self.trash.as_ref()?.last()?;
+        last.value.then_some(last.by.stamp)
     }
 
     /// The previous states of labels of one list.

@@ -143,8 +143,13 @@ impl Annotations {
     }
 
     fn is_trashed_unseen_by(&self, author: &Author) -> bool {
-        let last = self.trash.last();
-        last.is_some_and(|last| last.value && !author.has_seen(&last.by.stamp))
+        let Some(last) = self.trash.last().filter(|last| last.value) else {
+            return false;
+        };
+        let again = self
+            .trashed_again
+            .filter(|(edit, _)| *edit == last.by.stamp);
+        !author.has_seen(&last.by.stamp) || again.is_some_and(|(_, undo)| !author.has_seen(&undo))
     }
 
     /// Whether the photo may be purged: it is in the trash, and the author has seen all work on it.
@@ -197,6 +202,10 @@ impl Annotations {
         let undone = self.take_back(stamp, before, true);
         if was_trashed && !self.trashed() {
             self.worked.note(author.stamp);
+        }
+        if !was_trashed && self.trashed() && author.level >= FeatureLevel::WHOLE_PHOTOS {
+            // The value keeps its first writer, so that a further undo can take that back too.
+            self.trashed_again = self.trash.last().map(|last| (last.by.stamp, author.stamp));
         }
         undone
     }

@@ -29,6 +29,10 @@ impl Replay<'_> {
                 Some(id) => BTreeSet::from([id]),
                 None => self.photos_of(at)?,
             };
+            let rescued = self.rescued_by(at, &photos)?;
+            if !rescued.is_empty() {
+                self.prepare_removal(place, rescued)?;
+            }
             for id in self.in_import_order(photos)? {
                 let Some((edit, is_effective)) = self.take_back(place, at, id)? else {
                     continue;
@@ -49,6 +53,25 @@ impl Replay<'_> {
         self.state.put_undone(undo, Undone { undone, skipped })
     }
 
+    /// Those of `photos` that the edit at `at` found in the trash, so that undoing it may put them back there.
+    fn rescued_by(
+        &mut self,
+        at: EditPosition,
+        photos: &BTreeSet<PhotoId>,
+    ) -> Result<Vec<PhotoId>, CatalogError> {
+        let mut rescued = Vec::new();
+        for id in photos {
+            if let Some(row) = self.state.history(id, at)?
+                && let HistoryKind::Changed { before, .. } | HistoryKind::AddedAgain(before) =
+                    row.what
+                && before.was_trashed()
+            {
+                rescued.push(*id);
+            }
+        }
+        Ok(rescued)
+    }
+
     /// Reverts the effect of the edit at `at` on one photo. Returns that edit and whether anything was left to
     /// revert, or `None` if it did not affect the photo.
     pub(super) fn take_back(
@@ -65,8 +88,9 @@ impl Replay<'_> {
             HistoryKind::Reread(before) => Some(self.undo_reread(at, &id, before)?),
             _ => None,
         };
-        let is_work =
-            matches!(&row.what, HistoryKind::Changed { before, .. } if !before.was_trashed());
+        // An undo asks for the trash only if its author knows that the photo was there before.
+        let is_work = matches!(&row.what, HistoryKind::Changed { before, .. }
+            if before.trashed_by().is_none_or(|edit| !place.author.has_seen(&edit)));
         let is_delivered_again = row.what == HistoryKind::Added && self.is_delivered_again(&id)?;
         let Some(working) = self.working(&id)? else {
             return Err(CatalogError::Row("history"));

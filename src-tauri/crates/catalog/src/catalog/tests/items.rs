@@ -150,14 +150,8 @@ fn unseen_work_on_one_file_keeps_the_others_in_either_order() {
     {
         let dir = tempfile::tempdir().unwrap();
         let catalog = open(&dir);
-        let mut chain = Chain::founded();
-        chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
-        chain.block(
-            1,
-            1,
-            &[file(1, "IMG_1.JPG", DAY), file(2, "IMG_1.DNG", DAY)],
-        );
-        let photos = vec![id(1), id(2)];
+        let (mut chain, files) = with_pair();
+        let photos = files.to_vec();
         let mut blocks = [
             (
                 1,
@@ -179,6 +173,54 @@ fn unseen_work_on_one_file_keeps_the_others_in_either_order() {
             ),
             (is_first, !is_first)
         );
+    }
+}
+
+/// A chain of height 2 with a photo and its RAW file.
+fn with_pair() -> (Chain, [PhotoId; 2]) {
+    let mut chain = Chain::founded();
+    chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+    chain.block(
+        1,
+        1,
+        &[file(1, "IMG_1.JPG", DAY), file(2, "IMG_1.DNG", DAY)],
+    );
+    (chain, [id(1), id(2)])
+}
+
+#[test]
+fn unseen_work_keeps_a_photo_whose_rescue_is_undone() {
+    for (is_first, seen, stays) in [(true, 4, true), (false, 4, true), (false, 5, false)] {
+        let (mut chain, files) = with_pair();
+        chain.acts(1, 2, &[(1, change(&files, trash(true)))]);
+        chain.acts(1, 3, &[(2, change(&files, trash(false)))]);
+        let mut edits = [
+            (1, 4, undo(1, 2)),
+            (2, seen, change(&[id(1)], add_tag("x"))),
+        ];
+        edits.rotate_left(usize::from(is_first));
+        for (device, base, edit) in edits {
+            chain.acts(device, base, &[(3, edit)]);
+        }
+        let dir = tempfile::tempdir().unwrap();
+        let catalog = open(&dir);
+        catalog.apply(chain.blocks()).unwrap();
+        let trashed = files.map(|file| catalog.photo(&file).unwrap().unwrap().trashed);
+        assert_eq!(trashed, [!stays; 2], "first: {is_first}, seen: {seen}");
+    }
+}
+
+#[test]
+fn an_undo_is_work_although_another_device_has_trashed_the_photo_before() {
+    for work in [trash(true), add_tag("x")] {
+        let (mut chain, files) = with_pair();
+        chain.block(1, 2, &[change(&files, trash(true))]);
+        chain.acts(2, 2, &[(1, change(&[id(1)], work)), (2, undo(2, 1))]);
+        let dir = tempfile::tempdir().unwrap();
+        let catalog = open(&dir);
+        catalog.apply(chain.blocks()).unwrap();
+        let trashed = files.map(|file| catalog.photo(&file).unwrap().unwrap().trashed);
+        assert_eq!(trashed, [false; 2]);
     }
 }
 
