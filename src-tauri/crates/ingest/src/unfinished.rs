@@ -6,7 +6,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use kinfolio_catalog::{Change, HistoryEvent, Photo, PhotoId, View};
+use kinfolio_catalog::{Change, HistoryEvent, Photo, PhotoId, TakenSource, View};
 use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
 use kinfolio_core::file_names;
@@ -81,10 +81,17 @@ fn says_no_more(part: &Photo, whole: &Photo) -> bool {
         (&part.albums, &whole.albums),
         (&part.people, &whole.people),
     ];
+    let is_dated = part.taken_by_hand
+        || matches!(
+            part.metadata.taken.source,
+            TakenSource::Xmp | TakenSource::Takeout
+        );
     lists
         .iter()
         .all(|(ours, theirs)| ours.iter().all(|label| theirs.contains(label)))
         && whole.caption.contains(&part.caption)
+        && (!is_dated || part.taken_at == whole.taken_at)
+        && part.position.is_none_or(|at| whole.position == Some(at))
         && part.rating <= whole.rating
         && part.favorite <= whole.favorite
         && part.fields.iter().all(|field| whole.fields.contains(field))

@@ -197,7 +197,8 @@ fn taken(
     let mut modified = None;
     match known.source {
         TakenSource::Takeout => sources.takeout = Some(Evidence::Instant(instant_ms)),
-        TakenSource::Xmp if !is_in_file(&sources, known.at) => {
+        // A file's own XMP has never counted for more than its EXIF, so beside that, the date is from a sidecar.
+        TakenSource::Xmp if sources.original.is_some() || !is_in_file(&sources, known.at) => {
             sources.sidecar = Some(Evidence::Local(known.at));
         }
         TakenSource::FileTime => modified = time(instant_ms),

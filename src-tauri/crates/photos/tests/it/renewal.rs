@@ -96,6 +96,14 @@ fn only_dates_that_came_from_the_file_are_updated() {
     check("a.jpg", &photo(), "2019-07-21T23:30:00Z", Xmp, camera);
     // A person has corrected the date in a sidecar.
     check("a.jpg", &photo(), "1965-08-12T10:00:00-05:00", Xmp, None);
+    // Its program has written the same date into the file's XMP, and left the EXIF as it was.
+    let xmp = r#"<x:xmpmeta xmlns:x="adobe:ns:meta/">
+        <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+        <rdf:Description xmlns:exif="http://ns.adobe.com/exif/1.0/" exif:DateTimeOriginal="1965-08-12T10:00:00"/>
+        </rdf:RDF></x:xmpmeta>"#;
+    let body = [b"http://ns.adobe.com/xap/1.0/\0", xmp.as_bytes()].concat();
+    let both = segment(&photo(), 0xE1, &body);
+    check("a.jpg", &both, "1965-08-12T10:00:00-05:00", Xmp, None);
     check(
         "a.jpg",
         &photo(),
