@@ -1,6 +1,6 @@
 //! Situations in which a photo or somebody's work must stay. `tests/promise` has more.
 
-use harness::library::{Household, Node, eventually, ran};
+use harness::library::{Household, Node, eventually, flip, ran};
 use harness::pictures::{put, with_raw_and_video};
 use harness::prng::Prng;
 use harness::program::Program;
@@ -208,4 +208,35 @@ fn a_photo_outlasts_an_undo_if_a_phone_was_told_that_it_is_there() {
     );
     home.json(["undo"]);
     assert_eq!(home.json(["show", &id])["trashed"], false);
+}
+
+#[test]
+fn a_best_photo_whose_original_is_lost_does_not_replace_the_others() {
+    let home = Household::found();
+    let node = home.serve();
+    let [best, other] = [1, 2].map(|seed| upload(&node.client(), "scan.png", &picture(seed)));
+    std::fs::remove_file(home.blob(&best)).unwrap();
+    home.json(["alike", "--keep", &best, &other]);
+    assert_eq!(home.json(["show", &other])["trashed"], false);
+}
+
+#[test]
+fn the_last_copy_of_a_wanted_photo_outlasts_a_purge_although_it_is_damaged() {
+    let home = Household::found();
+    let node = home.serve();
+    let (laptop, other) = observer(&home, &Program::built());
+    let id = upload(&node.client(), "a.png", &picture(1));
+    until("the laptop has a copy", || {
+        home.json(["search", "is:safe"])["total"] == 1
+    });
+    other.terminate();
+    laptop.json(["edit", &id, "--caption", "Keep this"]);
+    flip(&laptop.blob(&id));
+    purge(&home, &id);
+    until("the other copy is deleted", || !home.blob(&id).exists());
+    let _other = laptop.serve();
+    until("the photo is back", || {
+        home.json(["search", "keep"])["total"] == 1
+    });
+    assert!(laptop.blob(&id).exists());
 }

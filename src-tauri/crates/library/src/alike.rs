@@ -12,6 +12,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use kinfolio_catalog::{Change, ChangeError, Kind, LibraryEdit, Photo, PhotoId, Role, View};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::safety::Places;
 use kinfolio_core::selection::known;
 use kinfolio_core::submit::{Done, send, undoable_context};
 
@@ -51,7 +52,7 @@ pub async fn groups(
     let here = library.clone();
     library
         .blocking(move || {
-            let view = here.shown().view();
+            let (view, places) = (here.shown().view(), Places::of(&here));
             let alike = here.index().alike(&view, of_items)?;
             let some = alike.groups.iter().skip(skip).take(limit.min(GROUPS_MAX));
             let mut groups = Vec::new();
@@ -59,11 +60,15 @@ pub async fn groups(
                 let mut photos = view.photos(ids)?;
                 // The index may not include the latest changes yet.
                 photos.retain(|photo| !photo.trashed && !photo.purged);
-                let mut files = HashMap::new();
+                let mut ranks = HashMap::new();
                 for photo in &photos {
-                    files.insert(photo.id, view.parts(&photo.id)?.len());
+                    let worth = worth(photo, view.parts(&photo.id)?.len());
+                    ranks.insert(
+                        photo.id,
+                        (places.is_lost(&view, &photo.id)?, Reverse(worth)),
+                    );
                 }
-                photos.sort_by_key(|photo| Reverse(worth(photo, files[&photo.id])));
+                photos.sort_by_key(|photo| &ranks[&photo.id]);
                 if photos.len() > 1 {
                     groups.push(Group { photos });
                 }
@@ -106,7 +111,7 @@ pub async fn keep(
     if others.is_empty() {
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
-    let count = 1 + others.len() as u64;
+    let (count, places) = (1 + others.len() as u64, Places::of(library));
     let plan = library.read(move |view| {
         let files = |id: PhotoId| {
             if of_items {
@@ -121,8 +126,13 @@ pub async fn keep(
         for id in others {
             theirs.extend(files(id)?.into_iter().filter(|file| !own.contains(file)));
         }
-        let mut remaining = view.photos(&view.item(&kept)?)?;
-        remaining.retain(|file| !theirs.contains(&file.id));
+        let mut remaining = Vec::new();
+        for file in view.photos(&view.item(&kept)?)? {
+            // A file whose original is lost replaces nothing.
+            if !theirs.contains(&file.id) && !places.is_lost(view, &file.id)? {
+                remaining.push(file);
+            }
+        }
         let theirs = view.photos(&Vec::from_iter(theirs))?;
         let mut edits = gains::edits(view, kept, own, &theirs)?;
         let (mut photos, mut stayed) = (Vec::new(), Vec::new());
@@ -163,11 +173,14 @@ fn is_replaced(view: &View, file: &Photo, kept: &[Photo]) -> Result<bool> {
         Some((kept_ms, other_ms)) => kept_ms.saturating_add(1000) >= other_ms,
         None => one.size >= file.size,
     };
+    let is_gif = |one: &Photo| one.metadata.mime == "image/gif";
     let is_part = view.is_part(&file.id)?;
     Ok(match Role::of(&file.name, file.metadata.kind) {
         Role::Raw => of_kind(Kind::Raw).next().is_some(),
         Role::Video if is_part => has_motion,
         Role::Video => of_kind(Kind::Video).any(is_as_long),
+        // It may be animated.
+        Role::Photo if is_gif(file) => kept.iter().any(is_gif),
         Role::Photo if is_part => of_kind(Kind::Photo).count() > 1,
         Role::Edited
             if kept

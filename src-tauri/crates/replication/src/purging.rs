@@ -15,7 +15,7 @@ use kinfolio_core::pending;
 use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::submit::send;
 use kinfolio_node::MemberStatus;
-use kinfolio_photos::original_check;
+use kinfolio_photos::original_check::{self, OriginalFault};
 
 use crate::Replication;
 
@@ -96,10 +96,13 @@ impl Worker<Replication> for Purging {
 enum PurgeDecision {
     /// Nothing: it is deleted, or it must stay.
     Settled,
-    /// Keep it: somebody edited the photo without knowing of the purge. Contains the photo's record
-    /// in the ledger.
-    Wanted(Box<PhotoAdded>),
-    /// See [`Fate::Wait`].
+    /// Keep it: somebody edited the photo without knowing of the purge.
+    Wanted {
+        /// The photo's record in the ledger.
+        photo: Box<PhotoAdded>,
+        is_damaged: bool,
+    },
+    /// See [`Fate::Wait`]. The same for a wanted original that cannot be read now.
     Undecided,
 }
 
@@ -125,9 +128,17 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
         if held.map_err(|error| here.original_error(error))?.is_some()
             && fate == Fate::Restore
             && let Some(photo) = view.snapshot().added(&id)?
-            && original_check::inspect(here.originals(), id, photo.size).is_none()
         {
-            return Ok(PurgeDecision::Wanted(Box::new(photo)));
+            // The other copies may be deleted already, so even a damaged one stays.
+            return Ok(
+                match original_check::inspect(here.originals(), id, photo.size) {
+                    Some(OriginalFault::Unreadable { .. }) => PurgeDecision::Undecided,
+                    fault => PurgeDecision::Wanted {
+                        photo: Box::new(photo),
+                        is_damaged: fault.is_some(),
+                    },
+                },
+            );
         }
         let removed = here.originals().remove(&id);
         removed.map_err(|error| here.original_error(error))?;
@@ -140,7 +151,13 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
     let settled = match decided.await {
         Ok(PurgeDecision::Settled) => Ok(true),
         Ok(PurgeDecision::Undecided) => Ok(false),
-        Ok(PurgeDecision::Wanted(photo)) => add_again(replication, *photo).await.map(|()| true),
+        Ok(PurgeDecision::Wanted { photo, is_damaged }) => {
+            let added = add_again(replication, *photo).await;
+            if is_damaged {
+                replication.suspect_copies().here(id);
+            }
+            added.map(|()| true)
+        }
         Err(error) => Err(error),
     };
     replication.claims().release([id]);
