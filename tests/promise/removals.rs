@@ -280,7 +280,11 @@ impl World {
     }
 
     pub fn deliver_and_undo(&mut self, step: &PlannedStep, at: usize, way: Way) -> Option<String> {
-        let other = choose(step.roll, (0..self.devices.len()).filter(|&one| one != at))?;
+        let other = match way {
+            // A phone may send it to the same device, so that no other device has worked on it.
+            Way::WebDav => at,
+            _ => choose(step.roll, (0..self.devices.len()).filter(|&one| one != at))?,
+        };
         self.settle();
         let photo = self.new_picture(step, 0);
         self.send_picture(at, photo);
