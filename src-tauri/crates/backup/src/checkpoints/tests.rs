@@ -26,11 +26,11 @@ fn a_checkpoint_is_due_when_it_saves_much() {
 /// Writes this many edits.
 async fn write(backup: &Backup, edits: u64) {
     let edits = (0..edits).map(|n| Bytes::from(n.to_be_bytes().to_vec()));
+    let next = backup.node().tip().height + 1;
     let receipt = backup.node().submit(edits.collect()).await.unwrap();
-    backup
-        .wait_until_shown(receipt.height.unwrap())
-        .await
-        .unwrap();
+    // On a busy machine, they are still pending when the node answers.
+    let height = receipt.height.unwrap_or(next);
+    backup.wait_until_shown(height).await.unwrap();
 }
 
 /// Stores a checkpoint's content without its manifest, as if the process had been killed.
