@@ -13,6 +13,9 @@ use crate::library::TIMEOUT;
 /// The key under which an element's reference is sent; WebDriver's own constant.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
+/// WebDriver's error for an element that is no longer on the page.
+const STALE: &str = "stale element reference";
+
 /// How long the mouse takes from one point to the next, in milliseconds.
 const MOVE_MS: u64 = 60;
 
@@ -25,9 +28,14 @@ pub struct Page {
     session: String,
 }
 
-/// An element of the page.
+/// An element of the page, and how to find it again if the page has replaced it.
 #[derive(Clone, Debug)]
-pub struct Element(String);
+pub struct Element {
+    reference: String,
+    selector: String,
+    /// Its position among the elements that the selector found.
+    index: usize,
+}
 
 impl Page {
     /// Switches *On this day* on or off. It is off at first, so that tests see the same page on every day of the year.
@@ -198,7 +206,7 @@ impl Page {
     /// # Errors
     /// It is not there.
     pub fn middle(&self, element: &Element) -> Result<(f64, f64), Failure> {
-        let place = self.call("GET", &format!("/element/{}/rect", element.0), None)?;
+        let place = self.call_on(element, "GET", "rect", None)?;
         let number = |name: &str| place[name].as_f64().unwrap_or_default();
         Ok((
             number("x") + number("width") / 2.0,
@@ -217,7 +225,12 @@ impl Page {
         Ok(references
             .iter()
             .filter_map(|one| one[ELEMENT].as_str())
-            .map(|id| Element(id.to_owned()))
+            .enumerate()
+            .map(|(index, reference)| Element {
+                reference: reference.to_owned(),
+                selector: selector.to_owned(),
+                index,
+            })
             .collect())
     }
 
@@ -238,9 +251,11 @@ impl Page {
         what: &str,
         mut ask: impl FnMut() -> Result<Option<T>, Failure>,
     ) -> Result<T, Failure> {
-        // A page that is being loaded again has no answer yet.
+        // A page that is being loaded again, or that has just removed an element, has no answer yet.
         let ask = || match ask() {
-            Err(Failure::Driver { error, .. }) if error == "no such frame" => Ok(None),
+            Err(Failure::Driver { error, .. }) if error == "no such frame" || error == STALE => {
+                Ok(None)
+            }
             answer => answer,
         };
         wait_for(what, TIMEOUT, ask).inspect_err(|failure| {
@@ -260,12 +275,8 @@ impl Page {
     /// # Errors
     /// It cannot be clicked.
     pub fn click(&self, element: &Element) -> Result<(), Failure> {
-        self.call(
-            "POST",
-            &format!("/element/{}/click", element.0),
-            Some(&json!({})),
-        )
-        .map(|_| ())
+        self.call_on(element, "POST", "click", Some(&json!({})))
+            .map(|_| ())
     }
 
     /// Types into an element. Special keys are WebDriver's, e.g. [`ENTER`].
@@ -274,12 +285,8 @@ impl Page {
     /// It cannot be typed into.
     pub fn type_into(&self, element: &Element, text: &str) -> Result<(), Failure> {
         let request = json!({ "text": text });
-        self.call(
-            "POST",
-            &format!("/element/{}/value", element.0),
-            Some(&request),
-        )
-        .map(|_| ())
+        self.call_on(element, "POST", "value", Some(&request))
+            .map(|_| ())
     }
 
     /// Empties a text field.
@@ -287,12 +294,8 @@ impl Page {
     /// # Errors
     /// It is none.
     pub fn clear(&self, element: &Element) -> Result<(), Failure> {
-        self.call(
-            "POST",
-            &format!("/element/{}/clear", element.0),
-            Some(&json!({})),
-        )
-        .map(|_| ())
+        self.call_on(element, "POST", "clear", Some(&json!({})))
+            .map(|_| ())
     }
 
     /// An attribute as the page's source has it; empty when it is absent.
@@ -300,11 +303,7 @@ impl Page {
     /// # Errors
     /// The element has gone.
     pub fn attribute(&self, element: &Element, name: &str) -> Result<String, Failure> {
-        let value = self.call(
-            "GET",
-            &format!("/element/{}/attribute/{name}", element.0),
-            None,
-        )?;
+        let value = self.call_on(element, "GET", &format!("attribute/{name}"), None)?;
         Ok(value.as_str().unwrap_or_default().to_owned())
     }
 
@@ -313,7 +312,7 @@ impl Page {
     /// # Errors
     /// The element has gone.
     pub fn text(&self, element: &Element) -> Result<String, Failure> {
-        let value = self.call("GET", &format!("/element/{}/text", element.0), None)?;
+        let value = self.call_on(element, "GET", "text", None)?;
         Ok(value.as_str().unwrap_or_default().to_owned())
     }
 
@@ -360,6 +359,28 @@ impl Page {
         let path = shots()?.join(format!("{name}.png"));
         fs::write(&path, png)
             .map_err(|source| Failure::io(format!("write {}", path.display()), source))
+    }
+
+    /// Sends a command about an element. If the element is stale, the command had no effect, so it is sent again for
+    /// the element that has taken its place.
+    fn call_on(
+        &self,
+        element: &Element,
+        method: &str,
+        command: &str,
+        body: Option<&Value>,
+    ) -> Result<Value, Failure> {
+        let mut reference = element.reference.clone();
+        wait_for(&element.selector, TIMEOUT, || {
+            let answer = self.call(method, &format!("/element/{reference}/{command}"), body);
+            if matches!(&answer, Err(Failure::Driver { error, .. }) if error == STALE)
+                && let Some(new) = self.all(&element.selector)?.into_iter().nth(element.index)
+            {
+                reference = new.reference;
+                return Ok(None);
+            }
+            answer.map(Some)
+        })
     }
 
     pub(crate) fn call(
