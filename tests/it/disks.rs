@@ -163,6 +163,45 @@ fn an_empty_mount_point_is_not_a_backup_and_causes_no_original_to_be_dropped() {
 }
 
 #[test]
+fn an_empty_mount_point_does_not_replace_a_disk_that_was_unplugged_before_the_first_write() {
+    let backup = Backup::new(false);
+    let home = &backup.home;
+    // A backup that holds nothing yet can still become an encrypted one.
+    home.json(["household", "--encrypt-bucket", "yes"]);
+    home.json(["household", "--encrypt-bucket", "no"]);
+    backup.unplug("drawer");
+    let node = home.serve();
+    let client = node.client();
+    let originals = import(home, 2);
+    trouble_with(&client, "is empty");
+
+    backup.plug_in("drawer");
+    all_is_there(&client);
+    assert!(holds(&backup.mount, &originals));
+    assert!(!backup.mount.join(".kinfolio-chosen").exists());
+}
+
+#[test]
+fn the_other_pc_does_not_take_its_empty_mount_point_for_a_disk_that_was_just_chosen() {
+    let [(home, first), (laptop, second)] = Household::two();
+    eventually("both know each other's version", || {
+        (home.json(["status"])["feature_level"].as_u64() > Some(2)).then_some(())
+    });
+    assert!(first.terminate().success() && second.terminate().success());
+    let mount = home.folder("backup");
+    fs::create_dir(&mount).unwrap();
+    let backup = Backup { home, mount };
+    backup.home.json(["household", "--bucket", &backup.url()]);
+    backup.unplug("drawer");
+    let nodes = [backup.home.serve(), laptop.serve()];
+    for node in &nodes {
+        trouble_with(&node.client(), "is empty");
+    }
+    backup.plug_in("drawer");
+    all_is_there(&nodes[0].client());
+}
+
+#[test]
 fn each_of_two_alternating_disks_restores_the_household() {
     for encrypted in [false, true] {
         let backup = Backup::new(encrypted);

@@ -123,13 +123,16 @@ async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     let Some(is_on_own_disk) = backup.link().is_on_own_disk(&address) else {
         return Ok(());
     };
-    let (view, found) = (
-        backup.shown().view(),
-        BackupFolder {
-            address,
-            is_on_own_disk,
-        },
-    );
+    let found = BackupFolder {
+        address,
+        is_on_own_disk,
+    };
+    record_folder(backup, found).await
+}
+
+/// Records this device's backup folder, unless the ledger has it already.
+pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Result<()> {
+    let view = backup.shown().view();
     let is_news = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
         && view.backup_folders()?.get(&backup.device().0) != Some(&found);
     drop(view);

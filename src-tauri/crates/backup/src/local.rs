@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
-use kinfolio_common::platform::mounted_disks;
+use kinfolio_bucket::Bucket;
+use kinfolio_common::platform::{is_same_file_system, mounted_disks};
+use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use parking_lot::Mutex;
@@ -24,6 +26,8 @@ pub(crate) struct LocalFile {
 #[serde(default)]
 pub(crate) struct Local {
     pub(crate) folder: Option<FoundFolder>,
+    /// The addresses at which this device has left a marker or a placeholder.
+    pub(crate) claimed: BTreeSet<String>,
     /// The late bundles about which nobody wants to be asked again.
     pub(crate) dismissed: BTreeSet<String>,
     /// The address and encryption of the backup that this device was restored from, while the settings lack them.
@@ -39,6 +43,18 @@ pub(crate) struct FoundFolder {
     pub(crate) address: String,
     /// Whether it is on the file system of the originals.
     pub(crate) is_on_own_disk: bool,
+}
+
+impl FoundFolder {
+    /// `None` for a cloud. `root` is the library's folder.
+    pub(crate) fn new(setting: &str, bucket: &Bucket, root: &Path) -> Option<Self> {
+        Some(Self {
+            setting: setting.to_owned(),
+            address: address_of(&bucket.to_string()).to_owned(),
+            is_on_own_disk: is_same_file_system(bucket.folder()?, &root.join("blobs"))
+                .unwrap_or(true),
+        })
+    }
 }
 
 impl LocalFile {

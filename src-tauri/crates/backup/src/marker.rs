@@ -1,6 +1,7 @@
 //! Recognises the household's backup in a folder by its marker.
 
 use std::fs;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use kinfolio_bucket::{Bucket, BucketError};
@@ -18,6 +19,10 @@ use crate::segments::{SegmentError, check, read};
 
 /// Explains the marker file to someone who opens it. Only in backups that are not encrypted.
 const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";
+
+/// The name of an empty file that identifies a chosen folder until it has a marker. The marker cannot be written when
+/// the folder is chosen, because it decides whether the backup is encrypted, which can be set later.
+const PLACEHOLDER: &str = ".kinfolio-chosen";
 
 /// Entries that a new file system has by itself.
 const NOBODYS: [&str; 3] = ["lost+found", "System Volume Information", ".Trash-1000"];
@@ -155,28 +160,37 @@ pub(crate) struct KnownHousehold {
 
 impl KnownHousehold {
     /// The bucket in this folder, with the household's name for it, and bound to the disk that is
-    /// connected now.
+    /// connected now. `is_claimed`: whether this device has left a marker or a placeholder at its address.
     ///
     /// # Errors
     /// [`DiskError`] if the folder holds something else.
-    pub(crate) async fn recognise(&self, bucket: Bucket) -> Result<Bucket> {
+    pub(crate) async fn recognise(&self, bucket: Bucket, is_claimed: bool) -> Result<Bucket> {
         let address = bucket.to_string();
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
         let unmarked = bucket.clone().guarded(&address, false);
+        // Also before the marker is read, because the placeholder is removed once there is a marker.
+        let has_placeholder = placeholder(&bucket).is_some_and(|file| file.exists());
         if let Some(mark) = mark_of(&bucket).await? {
             return match mark.household == household.to_string() {
                 true => Ok(bucket.guarded(&mark.name(&address), true)),
                 false => Err(DiskError::OtherHousehold { bucket: address }.into()),
             };
         }
-        if holds_ledger(&bucket, household).await? || !self.is_used(&address).await? {
+        let is_other = !has_placeholder && (is_claimed || self.is_found(&address)?);
+        if holds_ledger(&bucket, household).await? || !(is_other || self.is_used(&address).await?) {
             return Ok(unmarked);
         }
         Err(match is_empty(&bucket) {
             true => DiskError::Empty { bucket: address }.into(),
             false => DiskError::Foreign { bucket: address }.into(),
         })
+    }
+
+    /// Whether a device has recorded a backup folder at this address.
+    fn is_found(&self, address: &str) -> Result<bool> {
+        let folders = self.catalog.view()?.backup_folders()?;
+        Ok(folders.values().any(|folder| folder.address == address))
     }
 
     /// Whether the household already has a backup at this address.
@@ -206,9 +220,19 @@ pub(crate) async fn holds_ledger(bucket: &Bucket, household: HouseholdId) -> Res
     }
 }
 
-/// Whether its folder is empty, apart from entries of the file system.
+/// The path of a folder's placeholder. `None` for a cloud.
+pub(crate) fn placeholder(bucket: &Bucket) -> Option<PathBuf> {
+    Some(bucket.folder()?.join(PLACEHOLDER))
+}
+
+/// Whether its folder is empty, apart from a placeholder and entries of the file system.
 pub(crate) fn is_empty(bucket: &Bucket) -> bool {
     let entries = bucket.folder().and_then(|folder| fs::read_dir(folder).ok());
     let mut names = entries.into_iter().flatten().flatten();
-    names.all(|entry| NOBODYS.iter().any(|name| entry.file_name() == *name))
+    names.all(|entry| {
+        NOBODYS
+            .iter()
+            .chain([&PLACEHOLDER])
+            .any(|name| entry.file_name() == *name)
+    })
 }

@@ -4,14 +4,12 @@
 use std::path::PathBuf;
 
 use kinfolio_bucket::{Address, Bucket, BucketError};
-use kinfolio_common::platform::is_same_file_system;
-use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
 
 use super::Link;
 use crate::error::as_bucket_error;
 use crate::local::{FoundFolder, same_folder_elsewhere};
-use crate::marker::DiskError;
+use crate::marker::{DiskError, placeholder};
 
 /// A bucket, and what is wrong with its encryption.
 type Opened = (Bucket, Option<BucketError>);
@@ -57,19 +55,26 @@ impl Link {
 
     async fn recognised(&self, url: &str) -> Result<Opened> {
         let (bucket, wrong) = self.unlocked(url).await?;
+        let is_claimed = self.local.get().claimed.contains(&bucket.to_string());
         match bucket.is_folder() {
-            true => Ok((self.household.recognise(bucket).await?, wrong)),
+            true => Ok((self.household.recognise(bucket, is_claimed).await?, wrong)),
             false => Ok((bucket, wrong)),
         }
     }
 
     pub(super) fn remember_folder(&self, setting: &str, bucket: &Bucket) {
-        let found = bucket.folder().map(|folder| FoundFolder {
-            setting: setting.to_owned(),
-            address: address_of(&bucket.to_string()).to_owned(),
-            is_on_own_disk: is_same_file_system(folder, &self.root.join("blobs")).unwrap_or(true),
+        let found = FoundFolder::new(setting, bucket, &self.root);
+        let marked = found.as_ref().filter(|_| bucket.is_marked());
+        let claimed = marked.map(|found| found.address.clone());
+        let saved = self.local.change(|local| {
+            local.folder = found;
+            local.claimed.extend(claimed);
         });
-        if let Err(error) = self.local.change(|local| local.folder = found) {
+        if let Some(placeholder) = placeholder(bucket).filter(|_| bucket.is_marked()) {
+            // Beside a marker it has no effect, so it does not matter if it stays.
+            let _ = std::fs::remove_file(placeholder);
+        }
+        if let Err(error) = saved {
             tracing::warn!(%error, "cannot save where the backup is on this device");
         }
     }
