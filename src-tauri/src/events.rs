@@ -40,7 +40,7 @@ pub async fn forward(app: AppHandle, library: Library) {
 }
 
 fn typed(event: &Event) -> serde_json::Value {
-    let (name, mut body) = kinfolio_http::event::named(event);
+    let (name, mut body) = kinfolio_http::event::named(event, true);
     if let Some(fields) = body.as_object_mut() {
         fields.insert("type".to_owned(), name.into());
     }

@@ -67,6 +67,12 @@ impl Caller {
         }
     }
 
+    /// Whether the caller may see the paths of files that are not in the library.
+    pub(crate) fn is_admin(&self) -> bool {
+        self.grant()
+            .is_some_and(|grant| grant.scope.allows(Scope::Admin))
+    }
+
     /// Whether the credentials are still valid, for responses that last.
     pub(crate) fn is_valid(&self, library: &Library) -> bool {
         match self {

@@ -61,8 +61,8 @@ pub struct DevicesEvent {
     pub quorum: bool,
 }
 
-/// An event's name and its JSON.
-pub fn named(event: &Event) -> (&'static str, serde_json::Value) {
+/// An event's name and its JSON, for an admin or for somebody else.
+pub fn named(event: &Event, is_admin: bool) -> (&'static str, serde_json::Value) {
     let (name, value) = match event {
         Event::Core(CoreEvent::Block { height, tip }) => {
             let body = BlockEvent {
@@ -95,7 +95,10 @@ pub fn named(event: &Event) -> (&'static str, serde_json::Value) {
             };
             ("devices", serde_json::to_value(body))
         }
-        Event::Import(job) => ("import", serde_json::to_value(ImportJob::new(job))),
+        Event::Import(job) => (
+            "import",
+            serde_json::to_value(ImportJob::new(job).shown_to(is_admin)),
+        ),
         Event::Core(CoreEvent::Changing) => ("changing", Ok(serde_json::json!({}))),
         Event::Recognition => ("recognition", Ok(serde_json::json!({}))),
         Event::Export(job) => ("export", serde_json::to_value(ExportJob::from(&**job))),

@@ -84,7 +84,7 @@ pub struct ImportJob {
     /// Number of files that were left out on purpose, or only read with their photos.
     #[serde(default)]
     pub left_out_count: u64,
-    /// The first thousand of those, each with the reason.
+    /// The first thousand of those, each with the reason. Empty without the scope `admin`.
     #[serde(default)]
     pub left_out: Vec<Rejected>,
     /// Number of files that were imported although some of their metadata could not be read.
@@ -166,6 +166,14 @@ pub struct Rejected {
 }
 
 impl ImportJob {
+    /// Hides the paths of files that were left out from all but admins: they can name anything on the disk.
+    pub(crate) fn shown_to(mut self, is_admin: bool) -> Self {
+        if !is_admin {
+            self.left_out.clear();
+        }
+        self
+    }
+
     /// Converts the whole job.
     pub(crate) fn new(job: &Job) -> Self {
         Self {

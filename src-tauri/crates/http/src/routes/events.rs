@@ -59,7 +59,7 @@ pub(crate) async fn stream(
     let last = headers
         .get("last-event-id")
         .and_then(|id| id.to_str().ok()?.parse().ok());
-    let (library, is_local) = (app.library.clone(), caller.is_local());
+    let (library, is_local, is_admin) = (app.library.clone(), caller.is_local(), caller.is_admin());
     // Before the replay, so that nothing falls between the two.
     let events = BroadcastStream::new(library.events());
     let (since, mut announced) = (last.or(params.since), library.height());
@@ -83,9 +83,9 @@ pub(crate) async fn stream(
             Event::Core(CoreEvent::Block { height, .. }) => {
                 let complete =
                     std::mem::replace(&mut announced, height).min(height.saturating_sub(1));
-                encoded(&event).id(complete.to_string())
+                encoded(&event, is_admin).id(complete.to_string())
             }
-            _ => encoded(&event),
+            _ => encoded(&event, is_admin),
         });
     let (library, watched) = (app.library.clone(), caller.clone());
     let ended = async move {
@@ -105,17 +105,18 @@ fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event
         let Ok(page) = changes::since(&library, since?, PHOTOS_NAMED_MAX).await else {
             let (height, ids) = (library.height(), None);
             return Some((
-                encoded(&Event::Core(CoreEvent::Photos { height, ids })),
+                encoded(&Event::Core(CoreEvent::Photos { height, ids }), false),
                 (library, None),
             ));
         };
         let (height, ids) = (page.height, Some(page.ids));
-        let event = encoded(&Event::Core(CoreEvent::Photos { height, ids })).id(height.to_string());
+        let event =
+            encoded(&Event::Core(CoreEvent::Photos { height, ids }), false).id(height.to_string());
         Some((event, (library, page.more.then_some(height))))
     })
 }
 
-fn encoded(event: &Event) -> sse::Event {
-    let (name, value) = named(event);
+fn encoded(event: &Event, is_admin: bool) -> sse::Event {
+    let (name, value) = named(event, is_admin);
     sse::Event::default().event(name).data(value.to_string())
 }

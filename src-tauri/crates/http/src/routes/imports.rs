@@ -2,15 +2,15 @@
 
 use std::path::PathBuf;
 
-use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
+use axum::{Extension, Json};
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
 use kinfolio_library::{Library, LibraryEntry};
 
 use crate::App;
-use crate::access::Access;
+use crate::access::{Access, Caller};
 use crate::dto::import::{ImportBody, ImportJob, Imports};
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
@@ -22,10 +22,16 @@ use crate::problem::Problem;
     tag = "import",
     responses((status = 200, body = Imports))
 )]
-pub(crate) async fn list(State(library): State<Library>) -> Result<Json<Imports>, Problem> {
+pub(crate) async fn list(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<Imports>, Problem> {
     let mut jobs = import::unfinished(library.ingest()).await?;
     jobs.extend(import::list(library.ingest()));
-    let imports = jobs.iter().map(ImportJob::new).collect();
+    let imports = jobs
+        .iter()
+        .map(|job| ImportJob::new(job).shown_to(caller.is_admin()))
+        .collect();
     Ok(Json(Imports { imports }))
 }
 
@@ -87,9 +93,11 @@ pub(crate) async fn start(
 )]
 pub(crate) async fn get(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<ImportJob>, Problem> {
-    Ok(Json(ImportJob::new(&import::get(library.ingest(), id)?)))
+    let job = import::get(library.ingest(), id)?;
+    Ok(Json(ImportJob::new(&job).shown_to(caller.is_admin())))
 }
 
 /// Cancels an import; photos already added stay
