@@ -5,6 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
+use harness::http::Client;
 use harness::library::{Household, eventually, flip, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
@@ -213,5 +214,76 @@ fn a_reader_that_leaves_early_does_not_turn_a_failure_into_a_success() {
         let mut command = home.command(words.split(' '));
         let ended = command.arg(card.path()).stdout(writer).status().unwrap();
         assert_eq!(ended.code(), Some(3), "{words}");
+    }
+}
+
+#[test]
+fn only_the_originals_of_another_library_are_imported_and_nothing_of_the_own_one() {
+    let (home, other) = (Household::found(), Household::found());
+    put(&other.folder("a.png"), &picture(1));
+    run(&other, "import", &other.folder("a.png"), 0);
+    let folder = home.folder("home");
+    put(&folder.join("b.png"), &picture(2));
+    symlink(home.root(), folder.join("own")).unwrap();
+    symlink(other.root(), folder.join("old")).unwrap();
+    let receipt = run(&home, "import", &folder, 0);
+    assert_eq!(receipt["added"], 2, "{receipt}");
+    home.finds("type:photo", 2);
+    assert_eq!(
+        names(&receipt["left_out"])
+            .iter()
+            .filter(|name| **name == "identity")
+            .count(),
+        2
+    );
+}
+
+#[test]
+fn files_that_stand_for_absent_photos_are_named() {
+    let home = Household::found();
+    let folder = home.folder("Downloads");
+    let json = json!({ "title": "b.jpg", "photoTakenTime": { "timestamp": "1564610400" } });
+    put(
+        &folder.join("Takeout/Photos from 2019/b.jpg.json"),
+        json.to_string().as_bytes(),
+    );
+    put(&folder.join("wedding.7z"), b"7z\xbc\xaf\x27\x1c");
+    put(&folder.join("takeout-a-002.zip.crdownload"), b"PK");
+    put(&folder.join(".IMG_2.HEIC.icloud"), b"bplist00");
+    let receipt = run(&home, "import", &folder, 3);
+    assert_eq!(names(&receipt["warned"]), ["b.jpg.json", "wedding.7z"]);
+    for report in [receipt, run(&home, "check", &folder, 3)] {
+        assert_eq!(
+            names(&report["rejected"]),
+            [".IMG_2.HEIC.icloud", "takeout-a-002.zip.crdownload"]
+        );
+    }
+}
+
+#[test]
+fn only_an_admin_sees_which_files_an_import_has_left_out() {
+    let home = Household::found();
+    let (node, folder) = (home.serve(), home.folder("disk"));
+    put(&folder.join("$RECYCLE.BIN/private.pdf"), b"%PDF-");
+    run(&home, "import", &folder, 0);
+    let token = home
+        .run(["tokens", "add", "Frame", "--scope", "read"])
+        .succeeded()
+        .stdout;
+    let reader = Client::new(&node.address, Some(token.trim()));
+    for (client, expected) in [(node.client(), &["private.pdf"][..]), (reader, &[])] {
+        let listed = client.get("/api/v1/imports").is(200).json()["imports"][0].take();
+        let alone = client
+            .get(&format!(
+                "/api/v1/imports/{}",
+                listed["id"].as_str().unwrap()
+            ))
+            .json();
+        for job in [listed, alone] {
+            assert_eq!(
+                (names(&job["left_out"]), &job["left_out_count"]),
+                (expected.to_vec(), &json!(1))
+            );
+        }
     }
 }

@@ -147,13 +147,12 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
     let library = made("apple", &home).join("Photos Library.photoslibrary");
     let before = contents(&library.join("database"));
     let receipt = import(&home, &[home.folder("apple")], 3);
-    assert_eq!(names(&receipt["rejected"]), ["IMG_3.JPG", "outside.jpg"]);
-    assert!(names(&receipt["left_out"]).contains(&"shared.jpg"));
     assert_eq!(
-        (&receipt["added"], &receipt["rejected"][0]["path"]),
-        (&json!(2), &json!("IMG_3.JPG")),
-        "{receipt}"
+        names(&receipt["rejected"]),
+        ["IMG_1.JPG (MOV)", "IMG_3.JPG", "outside.jpg"]
     );
+    assert!(names(&receipt["left_out"]).contains(&"shared.jpg"));
+    assert_eq!(receipt["added"], 2, "{receipt}");
     let all = "album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
     expect(
         &home,

@@ -109,8 +109,8 @@ pub(crate) enum Failure {
         "the running Kinfolio sent an unexpected answer ({detail}): restart it, so that it has the same version as this command"
     )]
     NotUnderstood { detail: String },
-    /// A path to import does not exist.
-    #[error("cannot import {path} ({source}): check the path")]
+    /// A path to import or check does not exist.
+    #[error("cannot read {path} ({source}): check the path")]
     BadPath { path: String, source: io::Error },
     /// Cannot listen on the address.
     #[error("cannot listen on {address}: {source}; choose another address with {option} ADDR")]

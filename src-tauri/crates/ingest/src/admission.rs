@@ -205,7 +205,8 @@ impl Admission {
             fields: &settings(&ingest).fields,
             level: features::level(&ingest)?,
         };
-        let warnings = prepared.metadata.warnings.clone();
+        let mut warnings = prepared.metadata.warnings.clone();
+        warnings.extend(prepared.advice);
         let edit = record::added(id, prepared.size, prepared.metadata, described, source);
         self.batch
             .push(id, edit.encode_on(self.context()), Instant::now());

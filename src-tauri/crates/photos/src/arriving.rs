@@ -51,16 +51,30 @@ pub enum Arrival {
 
 /// Whether a name is that of a hidden file, of one that is still being written, or of a system's own.
 pub fn is_temporary(path: &Path) -> bool {
-    let name = path
-        .file_name()
+    let name = lowercase_name(path);
+    name.starts_with('.') && !kinfolio_metadata::ORIGINALS_FOLDERS.contains(&name.as_str())
+        || has_temporary_ending(path)
+        || is_passed_over(path, false, |_| false)
+}
+
+pub(crate) fn has_temporary_ending(path: &Path) -> bool {
+    let name = lowercase_name(path);
+    TEMPORARY_ENDINGS
+        .iter()
+        .any(|ending| name.ends_with(ending))
+}
+
+/// Whether a file is what macOS leaves behind when it moves a file to iCloud Drive: `.IMG_1.HEIC.icloud`.
+pub(crate) fn is_icloud_placeholder(path: &Path) -> bool {
+    let name = lowercase_name(path);
+    name.starts_with('.') && name.ends_with(".icloud")
+}
+
+fn lowercase_name(path: &Path) -> String {
+    path.file_name()
         .unwrap_or_default()
         .to_string_lossy()
-        .to_lowercase();
-    name.starts_with('.') && !kinfolio_metadata::ORIGINALS_FOLDERS.contains(&name.as_str())
-        || TEMPORARY_ENDINGS
-            .iter()
-            .any(|ending| name.ends_with(ending))
-        || is_passed_over(path, false, |_| false)
+        .to_lowercase()
 }
 
 /// Whether a name ends like that of a photo or a video.
@@ -75,13 +89,23 @@ pub fn has_media_name(path: &Path) -> bool {
 
 /// Why a file that has arrived by itself is not imported.
 pub fn why_left_out(path: &Path) -> Message {
-    match is_temporary(path) {
-        _ if is_passed_over(path, path.is_dir(), Path::exists) => {
-            messages::PASSED_OVER.with("name", escaped(path.file_name().unwrap_or_default()))
-        }
-        true => messages::TEMPORARY.into(),
-        false => messages::NO_PHOTO.into(),
+    if is_passed_over(path, path.is_dir(), Path::exists) {
+        return messages::PASSED_OVER.with("name", escaped(path.file_name().unwrap_or_default()));
     }
+    let reason = if is_icloud_placeholder(path) {
+        messages::ICLOUD_PLACEHOLDER
+    } else if is_temporary(path) {
+        messages::TEMPORARY
+    } else if path.metadata().is_ok_and(|file| file.len() == 0) {
+        messages::EMPTY
+    } else if has_media_name(path) {
+        messages::NOT_AS_NAMED
+    } else if lowercase_name(path).ends_with(".xmp") {
+        messages::DESCRIBES
+    } else {
+        messages::NO_PHOTO
+    };
+    reason.into()
 }
 
 /// Looks at the content of the file at `path`, which is going to be called `name`.

@@ -7,6 +7,7 @@ mod digikam;
 use std::collections::{HashMap, HashSet};
 use std::ffi::OsString;
 use std::fs;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use kinfolio_messages::Message;
@@ -122,7 +123,21 @@ impl Libraries {
     /// Reads the database that a folder has, if any.
     pub(crate) fn read_in(&mut self, folder: &Path, scratch: &Path) {
         self.open(&folder.join(digikam::FILE), scratch, digikam::read);
-        self.open(&folder.join(apple::FILE), scratch, apple::read);
+        let file = folder.join(apple::FILE);
+        match fs::metadata(&file) {
+            Err(error)
+                if error.kind() == ErrorKind::PermissionDenied
+                    && folder.join(apple::ORIGINALS).is_dir() =>
+            {
+                if self.opened.insert(file.clone()) {
+                    self.faults.push((
+                        escaped_path(&file),
+                        messages::DATABASE_UNREADABLE.with("error", error),
+                    ));
+                }
+            }
+            _ => drop(self.open(&file, scratch, apple::read)),
+        }
     }
 
     /// Accounts for the files that the databases list, and that are not in the `searched` paths.

@@ -22,6 +22,7 @@ use std::time::SystemTime;
 
 use bytes::Bytes;
 use jiff::tz::TimeZone;
+use kinfolio_messages::Message;
 use thiserror::Error;
 use tokio::sync::mpsc;
 
@@ -35,7 +36,7 @@ use crate::preview_store::{PreviewError, PreviewStore};
 use crate::source::Source;
 use crate::taken::FileDates;
 use crate::{Cancel, names};
-use kinfolio_metadata::{Metadata, PhotoId, TakenSource};
+use kinfolio_metadata::{Kind, Metadata, PhotoId, TakenSource};
 pub use walk::passed_over::is_passed_over;
 pub use walk::reason;
 
@@ -115,6 +116,19 @@ pub struct Prepared {
     /// Details from people, in the file and its sidecars. `metadata` already takes their position and date into
     /// account.
     pub described: Described,
+    /// What the receipt says if the file stands for photos that have not arrived with it.
+    pub advice: Option<Message>,
+}
+
+/// See [`Prepared::advice`]. `path` has the file's content.
+fn advice(path: &Path, name: &str, folder: &str, metadata: &Metadata) -> Option<Message> {
+    if metadata.kind != Kind::File {
+        return None;
+    }
+    if archives::has_any_ending(Path::new(name), &archives::ALL_ENDINGS) {
+        return Some(messages::ARCHIVE_KEPT.into());
+    }
+    late_json::read(path, folder).map(|_| messages::PHOTO_ABSENT.into())
 }
 
 impl Prepared {
@@ -173,14 +187,14 @@ pub enum Outcome {
         /// The path of the file or folder, with unprintable characters escaped.
         path: String,
         /// The reason.
-        reason: kinfolio_messages::Message,
+        reason: Message,
     },
     /// Not imported on purpose.
     LeftOut {
         /// The path, with unprintable characters escaped.
         path: String,
         /// The reason.
-        reason: kinfolio_messages::Message,
+        reason: Message,
     },
     /// A JSON file with a result of its own also describes this photo of an earlier import.
     Described {
@@ -383,6 +397,7 @@ impl Pipeline {
         let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
         let (metadata, described) = self.inspect(source, &stored.id, &name, modified, sidecars)?;
         Ok(Prepared {
+            advice: advice(&path, &name, &folder, &metadata),
             path,
             name,
             folder,

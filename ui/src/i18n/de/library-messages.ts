@@ -93,7 +93,22 @@ export const libraryMessages: Record<MessageText, string> = {
     'hier bewahrt Kinfolio seine eigenen Kopien auf: bitte nicht löschen',
   'this folder holds snapshots of the disk, and was not opened':
     'dieser Ordner enthält Schnappschüsse des Laufwerks und wurde nicht geöffnet',
-  'it is a link to a folder that is read anyway': 'es ist ein Link zu einem Ordner, der ohnehin gelesen wird',
+  'it belongs to a library of Kinfolio, of which only the originals are imported':
+    'das gehört zu einer Bibliothek von Kinfolio, von der nur die Originale importiert werden',
+  'another path leads to the same folder, which is read only once':
+    'ein anderer Pfad führt zum selben Ordner, der nur einmal gelesen wird',
+  'the download of this archive is not finished: wait for it, or download it again':
+    'der Download dieses Archivs ist nicht abgeschlossen: warten Sie darauf, oder laden Sie es erneut herunter',
+  'this archive is kept as one file. To see its photos, unpack it and import the folder':
+    'dieses Archiv wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie es und importieren Sie den Ordner',
+  'the photo that it describes has not arrived. If the Takeout has another part, import that too':
+    'das Foto, das sie beschreibt, ist nicht angekommen. Wenn das Takeout einen weiteren Teil hat, importieren Sie auch diesen',
+  'it only stands for a file in iCloud: download that file, then try again':
+    'sie steht nur für eine Datei in iCloud: laden Sie diese herunter, und versuchen Sie es erneut',
+  'its end is missing. It is imported when it is complete, or after a day as it is':
+    'ihr Ende fehlt. Sie wird importiert, sobald sie vollständig ist, oder nach einem Tag so, wie sie ist',
+  'it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand':
+    'sie ist trotz ihres Namens weder Foto noch Video: vielleicht ist sie beschädigt. Wenn Sie sie behalten wollen, importieren Sie sie von Hand',
   'the database lists it, but it is outside of what you chose: import its folder too':
     'die Datenbank führt sie auf, aber sie liegt außerhalb Ihrer Auswahl: importieren Sie auch ihren Ordner',
   'the database lists it, but it is not there: connect its disk, and import its folder':
@@ -189,7 +204,7 @@ export const libraryMessages: Record<MessageText, string> = {
     'der Ort bleibt unverändert; in der Datei steht {told}',
   'its field `{field}` stays as it is here; the file says {told}':
     'das Feld `{field}` bleibt unverändert; in der Datei steht {told}',
-  '{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself':
+  '{path} is not there any more. What was imported stays, and the rest waits: connect it again, or put it back, and the import goes on by itself':
     '{path} ist nicht mehr verfügbar. Bereits importierte Fotos bleiben erhalten. Schließen Sie das Laufwerk wieder an, oder legen Sie den Ordner zurück, dann geht der Import von selbst weiter',
   'this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`':
     'dieses Gerät wurde aus {backup} wiederhergestellt. Bevor es Fotos hinzufügen kann, muss es dort prüfen, ob ein anderes Gerät seinen Platz eingenommen hat. Schließen Sie dieses Backup an, dann geht der Import von selbst weiter. Gibt es das Backup nicht mehr, führen Sie `kinfolio devices recover` aus',

@@ -253,16 +253,16 @@ fn describe(receipt: &Receipt) -> String {
             "were damaged on this device: their originals are repaired",
         ),
         (
-            receipt.completed,
-            "had details that their photos lacked: they were added",
-        ),
-        (
             receipt.trashed,
             "are in the trash; to restore everything there: kinfolio edit is:trashed --trash off",
         ),
     ];
     for (count, note) in notes.into_iter().filter(|(count, _)| *count > 0) {
         push_line!(text, "{} of the duplicates {note}", grouped(count));
+    }
+    if receipt.completed > 0 {
+        let photos = counted(receipt.completed, "photo", "photos");
+        push_line!(text, "{photos} got missing details from these files");
     }
     if !receipt.complete {
         push_line!(text, "The import is not complete: keep its source.");

@@ -87,7 +87,7 @@ impl Scanner {
         self.waiting.len()
     }
 
-    /// The files and folders that cannot be read.
+    /// The files and folders that cannot be read, or not completely.
     pub(super) fn rejected(&self) -> FileList {
         let files = self
             .waiting
@@ -184,13 +184,17 @@ impl Scanner {
                 continue;
             };
             if let Some(reason) = self.seen().why_left_out(&fingerprint) {
-                self.left_out.add(&path, reason.into());
+                let reason = match reason.0 == messages::NO_PHOTO.0 {
+                    true => arriving::why_left_out(&path),
+                    false => reason.into(),
+                };
+                self.left_out.add(&path, reason);
             } else if self.seen().contains(&fingerprint) {
                 // 088a1b0 has not noted which files it left out.
                 if !arriving::has_media_name(&path)
                     && arriving::look_at(&path, &path).ok() == Some(Arrival::Other)
                 {
-                    self.left_out.add(&path, messages::NO_PHOTO.into());
+                    self.left_out.add(&path, arriving::why_left_out(&path));
                 }
             } else {
                 self.waiting.insert(
@@ -249,11 +253,12 @@ impl Scanner {
                     match arriving::look_at(&path, &path) {
                         Ok(Arrival::Other) => {
                             others.push(seen::left_out(fingerprint, &messages::NO_PHOTO.into()));
-                            self.left_out.add(&path, messages::NO_PHOTO.into());
+                            self.left_out.add(&path, arriving::why_left_out(&path));
                             continue;
                         }
                         Ok(Arrival::Incomplete) if now - file.since < ABANDONED => {
-                            file.due = now + RETRY;
+                            (file.due, file.trouble) =
+                                (now + RETRY, Some(messages::END_MISSING.into()));
                         }
                         Ok(_) => ready.push(path.clone()),
                         Err(error) => {
@@ -363,6 +368,18 @@ mod tests {
         assert!(
             look(&mut scanner, 3600).is_empty(),
             "the rest of c.jpg may still come"
+        );
+
+        assert_eq!(
+            scanner.rejected().first(),
+            [(escaped_path(&at("c.jpg")), messages::END_MISSING.into())]
+        );
+        assert!(
+            scanner
+                .left_out
+                .list()
+                .first()
+                .contains(&(escaped_path(&at("e.jpg")), messages::EMPTY.into()))
         );
 
         fs::rename(at("b.jpg.part"), at("b.jpg")).unwrap();

@@ -1,17 +1,24 @@
 //! Reads the database of Apple Photos from macOS 10.15 on. The names of some tables and columns change with each
 //! version, so they are searched for.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::path::Path;
 
 use jiff::Timestamp;
 use jiff::tz::Offset;
 use rusqlite::{Connection, Row};
+use walkdir::WalkDir;
 
 use super::{Libraries, LibraryEntry, pairs};
 use crate::pipeline::messages;
 
 pub(super) const FILE: &str = "database/Photos.sqlite";
+
+pub(super) const ORIGINALS: &str = "originals";
+
+/// The further originals of a photo: their type in `ZINTERNALRESOURCE`, what follows the id in their name, and what
+/// people call them.
+const FURTHER_FILES: [(u8, &str, &str); 2] = [(17, "_4", "RAW"), (18, "_3", "MOV")];
 
 /// Apple counts seconds from 2001.
 const EPOCH_S: f64 = 978_307_200.0;
@@ -76,7 +83,30 @@ pub(super) fn read(
     );
     add(&people, |entry, name| entry.people.push(name))?;
 
-    let originals = beside.with_file_name("originals");
+    let originals = beside.with_file_name(ORIGINALS);
+    if find("ZINTERNALRESOURCE", "ZDATASTORESUBTYPE").is_ok() {
+        let files = WalkDir::new(&originals).max_depth(2).into_iter().flatten();
+        let stems: HashSet<_> = files
+            .filter_map(|file| Some(file.path().file_stem()?.to_str()?.to_owned()))
+            .collect();
+        for (kind, suffix, called) in FURTHER_FILES {
+            let query = format!(
+                "SELECT DISTINCT ZASSET, '' FROM ZINTERNALRESOURCE WHERE ZDATASTORESUBTYPE = {kind} AND ZVERSION = 0"
+            );
+            for (folder, file, entry) in pairs(database, &query)?
+                .iter()
+                .filter_map(|(id, _)| photos.get(id))
+            {
+                let id = file.get(..ID_LENGTH).unwrap_or(file);
+                // A photo that is missing itself is named below.
+                let is_here = folder.len() <= 1 && !entry.is_deleted && stems.contains(id);
+                if is_here && !stems.contains(&format!("{id}{suffix}")) {
+                    let name = format!("{} ({called})", entry.name.as_ref().unwrap_or(file));
+                    all.faults.push((name, messages::ONLY_IN_ICLOUD.into()));
+                }
+            }
+        }
+    }
     for (folder, file, entry) in photos.into_values() {
         let name = entry.name.clone().unwrap_or_else(|| file.clone());
         let path = originals.join(&folder).join(&file);

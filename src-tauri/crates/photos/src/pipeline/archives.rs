@@ -24,6 +24,11 @@ const UNPACKED_MAX: usize = 6;
 
 const ENDINGS: [&str; 3] = [".zip", ".tgz", ".tar.gz"];
 
+/// The endings of archives, whether they can be opened or not.
+pub(super) const ALL_ENDINGS: [&str; 11] = [
+    "zip", "tar", "tgz", "gz", "bz2", "xz", "zst", "7z", "rar", "iso", "dmg",
+];
+
 /// A file that is needed until this is dropped.
 pub(super) struct Unpacked {
     /// Its path for people, which begins with that of its archive.
@@ -48,6 +53,18 @@ pub(super) fn stem(path: &Path) -> Option<&str> {
         let (stem, end) = name.split_at_checked(name.len().checked_sub(ending.len())?)?;
         end.eq_ignore_ascii_case(ending).then_some(stem)
     })
+}
+
+/// Whether a name has one of these endings, also before another one: a trash may append its own, as in Nextcloud's
+/// `wedding.zip.d1600000000`.
+pub(super) fn has_any_ending(path: &Path, endings: &[&str]) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_known = |ending: &str| {
+        endings
+            .iter()
+            .any(|known| ending.eq_ignore_ascii_case(known))
+    };
+    name.split('.').skip(1).any(is_known)
 }
 
 /// Whether a file is an archive of a Takeout, by its name or by its first file. Other archives are imported as files.

@@ -16,9 +16,9 @@ use crate::names::escaped_path;
 use crate::source::Source;
 use crate::{original_check, sniff};
 
-/// The endings of archives, whether they can be opened or not.
-const ARCHIVES: [&str; 11] = [
-    "zip", "tar", "tgz", "gz", "bz2", "xz", "zst", "7z", "rar", "iso", "dmg",
+/// The endings of pictures and videos that an import keeps as plain files.
+const OTHER_PICTURES: [&str; 12] = [
+    "xcf", "psb", "kra", "ora", "exr", "hdr", "tga", "pcd", "mxf", "dv", "vob", "ogv",
 ];
 
 /// What a file has turned out to be.
@@ -120,12 +120,8 @@ fn is_stored_copy(path: &Path, id: PhotoId) -> bool {
 fn may_be_picture(path: &Path, size: u64) -> io::Result<bool> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let is_of_macos = name.starts_with("._");
-    // A trash may append an ending of its own, as in Nextcloud's `wedding.zip.d1600000000`.
-    let is_archive = name.split('.').skip(1).any(|ending| {
-        ARCHIVES
-            .iter()
-            .any(|known| ending.eq_ignore_ascii_case(known))
-    });
-    let is_named_so = !is_of_macos && (crate::arriving::has_media_name(path) || is_archive);
+    let is_other = archives::has_any_ending(path, &archives::ALL_ENDINGS)
+        || archives::has_any_ending(path, &OTHER_PICTURES);
+    let is_named_so = !is_of_macos && (crate::arriving::has_media_name(path) || is_other);
     Ok(is_named_so || sniff::sniff(&Source::new(path, size, None).head()?).kind != Kind::File)
 }

@@ -1,4 +1,4 @@
-//! Reasons why a file is not imported.
+//! Reasons why a file is not imported, or not as one would expect.
 
 kinfolio_messages::messages! {
     EMPTY = "it is empty (0 bytes)";
@@ -23,8 +23,9 @@ kinfolio_messages::messages! {
     DELETED_THERE = "it is in the trash of the program that it comes from";
     DELETED_HERE = "its photo was deleted for good. Import the file by hand to bring it back";
     OWN_COPY = "Kinfolio keeps its own copies here: do not delete it";
+    OF_LIBRARY = "it belongs to a library of Kinfolio, of which only the originals are imported";
     SNAPSHOTS = "this folder holds snapshots of the disk, and was not opened";
-    SAME_FOLDER = "it is a link to a folder that is read anyway";
+    SAME_FOLDER = "another path leads to the same folder, which is read only once";
     APPLE_LIBRARY = "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not";
     OUTSIDE = "the database lists it, but it is outside of what you chose: import its folder too";
     LISTED_MISSING = "the database lists it, but it is not there: connect its disk, and import its folder";
@@ -32,6 +33,12 @@ kinfolio_messages::messages! {
     TEMPORARY = "its name is that of a hidden or unfinished file";
     NO_PHOTO = "it is neither a photo nor a video. If you want it, import it by hand";
     ARCHIVE_HIDES_FILES = "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program";
+    ARCHIVE_UNFINISHED = "the download of this archive is not finished: wait for it, or download it again";
+    ARCHIVE_KEPT = "this archive is kept as one file. To see its photos, unpack it and import the folder";
+    PHOTO_ABSENT = "the photo that it describes has not arrived. If the Takeout has another part, import that too";
+    ICLOUD_PLACEHOLDER = "it only stands for a file in iCloud: download that file, then try again";
+    END_MISSING = "its end is missing. It is imported when it is complete, or after a day as it is";
+    NOT_AS_NAMED = "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand";
     FOLDER_CHANGED = "files were added to this folder or taken out while it was being read: try again";
 }
 

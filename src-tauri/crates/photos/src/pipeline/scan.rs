@@ -8,6 +8,7 @@ use std::{fs, io};
 use super::archives::{self, Unpacked};
 use super::messages;
 use super::walk::{Found, Walk, left_out, rejected};
+use crate::arriving::{has_temporary_ending, is_icloud_placeholder};
 use crate::cancel::Cancel;
 use crate::other_libraries::{self, Libraries};
 
@@ -45,6 +46,12 @@ impl Scan<'_> {
                 Found::File { path, .. } if (self.opens)(path) => {
                     opened.push(path.clone());
                     continue;
+                }
+                Found::File { path, .. } if is_icloud_placeholder(path) => {
+                    found = rejected(path, messages::ICLOUD_PLACEHOLDER);
+                }
+                Found::File { path, .. } if is_unfinished_archive(path) => {
+                    found = rejected(path, messages::ARCHIVE_UNFINISHED);
                 }
                 Found::File { path, .. } if other_libraries::is_database(path) => {
                     found = left_out(path, messages::DESCRIBES);
@@ -94,6 +101,11 @@ impl Scan<'_> {
         }
         Ok(())
     }
+}
+
+/// Whether a file has a name such as `takeout-002.zip.crdownload`.
+fn is_unfinished_archive(path: &Path) -> bool {
+    has_temporary_ending(path) && archives::stem(&path.with_extension("")).is_some()
 }
 
 /// A hash of the names in a folder, without those that systems add when somebody looks at it. `None` without any.

@@ -144,6 +144,8 @@ impl<'a> Walk<'a> {
         let mut passed_over: Option<(usize, Message)> = None;
         // Links to links would multiply the work.
         let mut linked = HashSet::new();
+        // The last library of Kinfolio that was entered.
+        let mut library: Option<PathBuf> = None;
         std::iter::from_fn(move || {
             loop {
                 let next = entries.next()?;
@@ -157,6 +159,8 @@ impl<'a> Walk<'a> {
                     .map_or_else(|_| path.is_dir(), |entry| entry.file_type().is_dir());
                 let name = path.file_name().unwrap_or_default();
                 passed_over.take_if(|(top, _)| depth <= *top);
+                let is_of_library =
+                    depth > 0 && path.parent() == library.as_deref() && name != "blobs";
                 if passed_over.is_none()
                     && depth > 0
                     && is_passed_over(path, is_folder, Path::exists)
@@ -167,6 +171,8 @@ impl<'a> Walk<'a> {
                     let real = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
                     let closed = if self.excluded.iter().any(|own| real.starts_with(own)) {
                         Some(left_out(path, messages::OWN_COPY))
+                    } else if is_of_library {
+                        Some(left_out(path, messages::OF_LIBRARY))
                     } else if depth > 0 && passed_over::holds_snapshots(name) {
                         Some(left_out(path, messages::SNAPSHOTS))
                     } else {
@@ -184,8 +190,18 @@ impl<'a> Walk<'a> {
                     if passed_over.is_some() {
                         continue;
                     }
+                    if passed_over::is_kinfolio_library(path) {
+                        library = Some(path.to_owned());
+                    }
                 }
                 return Some(match &passed_over {
+                    _ if is_of_library => Err(left_out(path, messages::OF_LIBRARY)),
+                    // It has the albums and captions of the photos beside it.
+                    Some((top, _))
+                        if depth == *top && passed_over::is_picasa_ini(name) && path.is_file() =>
+                    {
+                        Err(accompanying(path))
+                    }
                     Some((_, reason)) => Err(left_out(path, reason.clone())),
                     None => next.map_err(|error| fault(&error, given)),
                 });

@@ -39,7 +39,7 @@ struct Finished {
     path: PathBuf,
     staged: Staged,
     /// `None` if the ledger knows the file, but its stored copy was missing or damaged.
-    fresh: Option<(String, String, Metadata)>,
+    fresh: Option<(String, String, Metadata, Option<Message>)>,
     /// Details from the file and its sidecars; for known files, as in [`Outcome::Duplicate`].
     described: Described,
 }
@@ -289,11 +289,16 @@ impl Job<'_> {
             (None, described)
         } else if self.met.lock().insert(staged.id) {
             let copy = staged.write_copy(originals)?.to_owned();
-            let source = Source::new(&copy, staged.size, staged.bytes.take());
-            let (metadata, described) =
-                self.pipeline
-                    .inspect(source, &staged.id, &name, staged.modified, beside.read())?;
-            (Some((name, folder, metadata)), described)
+            let content = Source::new(&copy, staged.size, staged.bytes.take());
+            let (metadata, described) = self.pipeline.inspect(
+                content,
+                &staged.id,
+                &name,
+                staged.modified,
+                beside.read(),
+            )?;
+            let advice = super::advice(source, &name, &folder, &metadata);
+            (Some((name, folder, metadata, advice)), described)
         } else {
             self.duplicate(&path, copy, duplicate_details(&staged), false);
             return Ok(());
@@ -363,7 +368,7 @@ impl Job<'_> {
         let stored = self.pipeline.originals.publish(files)?;
         for ((path, fresh, described), stored) in about.into_iter().zip(stored) {
             let (id, size, new) = (stored.id, stored.size, stored.new);
-            if let Some((name, folder, metadata)) = fresh {
+            if let Some((name, folder, metadata, advice)) = fresh {
                 self.counts.ready.fetch_add(1, Ordering::Relaxed);
                 self.send(Outcome::Ready(Box::new(Prepared {
                     path,
@@ -374,6 +379,7 @@ impl Job<'_> {
                     new,
                     metadata,
                     described,
+                    advice,
                 })));
             } else {
                 if stored.repaired {

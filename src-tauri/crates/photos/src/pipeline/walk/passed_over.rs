@@ -147,6 +147,16 @@ pub fn is_passed_over(path: &Path, is_folder: bool, exists: impl Fn(&Path) -> bo
         || is_in_apple_library(path, name)
 }
 
+/// Whether a folder is a library of Kinfolio. Only its originals are imported: its keys and passwords would otherwise
+/// reach the backup, and everyone who may read photos.
+pub(super) fn is_kinfolio_library(folder: &Path) -> bool {
+    folder.join("identity/household.block").exists()
+}
+
+pub(super) fn is_picasa_ini(name: &OsStr) -> bool {
+    is(name, ".picasa.ini") || is(name, "Picasa.ini")
+}
+
 pub(super) fn holds_snapshots(name: &OsStr) -> bool {
     SNAPSHOTS.iter().any(|known| is(name, known))
 }
