@@ -1,7 +1,7 @@
 //! Situations in which a photo or somebody's work must stay. `tests/promise` has more.
 
 use harness::library::{Household, Node, eventually, flip, ran};
-use harness::pictures::{put, with_raw_and_video};
+use harness::pictures::{put, sidecar, with_raw_and_video};
 use harness::prng::Prng;
 use harness::program::Program;
 use serde_json::{Value, json};
@@ -150,10 +150,22 @@ fn a_file_that_is_sent_again_replaces_only_an_untouched_beginning_of_itself() {
     let home = Household::found();
     let node = home.serve();
     home.json(["phones", "on"]);
-    for (seed, zeros, is_captioned, goes) in [
-        (1, 300..usize::MAX, false, true),
-        (2, 300..usize::MAX, true, false),
-        (3, 300..348, false, false),
+    let arrange = |id: &str| {
+        let cover = json!({ "cover": id });
+        home.json(["albums", "add", "Book"]);
+        drop(
+            node.client()
+                .send("PATCH", "/api/v1/albums/Book/settings", &cover)
+                .is(200),
+        );
+    };
+    for (seed, zeros, detail, goes) in [
+        (1, 300..usize::MAX, "", true),
+        (2, 300..usize::MAX, "caption", false),
+        (3, 300..348, "", false),
+        (4, 300..usize::MAX, "cover", false),
+        (5, 300..usize::MAX, "date", false),
+        (6, 300..usize::MAX, "place", false),
     ] {
         let (name, whole) = (format!("sent{seed}.png"), picture(seed));
         let send = |bytes: &[u8]| {
@@ -171,8 +183,21 @@ fn a_file_that_is_sent_again_replaces_only_an_untouched_beginning_of_itself() {
             .collect();
         send(&part);
         let id = hex::encode(<sha2::Sha256 as sha2::Digest>::digest(&part));
-        if is_captioned {
-            home.json(["edit", &id, "--caption", "Birthday"]);
+        let import_with = |sidecar: Vec<u8>| {
+            let folder = home.folder(detail);
+            put(&folder.join(&name), &part);
+            put(&folder.join(format!("{name}.xmp")), &sidecar);
+            ran(home.command(["import"]).arg(folder)).succeeded();
+        };
+        match detail {
+            "caption" => drop(home.json(["edit", &id, "--caption", "Birthday"])),
+            "cover" => arrange(&id),
+            "date" => import_with(sidecar("exif:DateTimeOriginal", "1965-04-01T10:00:00")),
+            "place" => import_with(sidecar(
+                r#"exif:GPSLatitude="35,30.0N" exif:GPSLongitude"#,
+                "24,1.0E",
+            )),
+            _ => {}
         }
         send(&whole);
         assert_eq!(home.json(["show", &id])["trashed"], goes, "{name}");
@@ -211,11 +236,72 @@ fn a_photo_outlasts_an_undo_if_a_phone_was_told_that_it_is_there() {
 }
 
 #[test]
-fn a_best_photo_whose_original_is_lost_does_not_replace_the_others() {
+fn a_phone_brings_back_a_photo_of_an_undone_import_but_not_one_that_a_person_has_trashed() {
     let home = Household::found();
     let node = home.serve();
-    let [best, other] = [1, 2].map(|seed| upload(&node.client(), "scan.png", &picture(seed)));
-    std::fs::remove_file(home.blob(&best)).unwrap();
+    home.json(["phones", "on"]);
+    let client = node.client();
+    for (seed, is_undone, is_sent) in [
+        (1, true, true),
+        (2, true, false),
+        (3, false, true),
+        (4, false, false),
+    ] {
+        let id = upload(&client, "a.png", &picture(seed));
+        match is_undone {
+            true => home.json(["undo"]),
+            false => home.json(["edit", &id, "--trash", "on"]),
+        };
+        assert_eq!(home.json(["show", &id])["trashed"], true);
+        let answer = match is_sent {
+            true => client.ask(
+                "PUT",
+                &format!("/dav/Inbox/{seed}.png"),
+                &[],
+                &picture(seed),
+            ),
+            false => client.send("POST", "/api/v1/phone/known", &json!({ "ids": [id] })),
+        };
+        assert!(answer.status < 300);
+        assert_eq!(home.json(["show", &id])["trashed"], !is_undone, "{seed}");
+    }
+}
+
+#[test]
+fn a_best_photo_that_is_lost_damaged_or_edited_does_not_replace_the_others() {
+    let home = Household::found();
+    let node = home.serve();
+    for (fault, seed) in ["lost", "flipped", "cut", "edited"].into_iter().zip(1..) {
+        let mut bytes = picture(seed);
+        if fault == "cut" {
+            bytes.truncate(bytes.len() / 2);
+        }
+        let name = if fault == "edited" {
+            "IMG_E0001.png"
+        } else {
+            "scan.png"
+        };
+        let best = upload(&node.client(), name, &bytes);
+        let other = upload(&node.client(), "other.png", &picture(seed + 10));
+        match fault {
+            "lost" => std::fs::remove_file(home.blob(&best)).unwrap(),
+            "flipped" => flip(&home.blob(&best)),
+            _ => {}
+        }
+        home.json(["alike", "--keep", &best, &other]);
+        assert_eq!(home.json(["show", &other])["trashed"], false, "{fault}");
+    }
+}
+
+#[test]
+fn a_still_photo_does_not_replace_a_gif() {
+    let home = Household::found();
+    let node = home.serve();
+    let mut gif = std::io::Cursor::new(Vec::new());
+    let pixels = image::load_from_memory(&picture(1)).unwrap().to_rgba8();
+    pixels.write_to(&mut gif, image::ImageFormat::Gif).unwrap();
+    let best = upload(&node.client(), "a.png", &picture(1));
+    let other = upload(&node.client(), "b.gif", gif.get_ref());
     home.json(["alike", "--keep", &best, &other]);
     assert_eq!(home.json(["show", &other])["trashed"], false);
 }

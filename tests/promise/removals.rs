@@ -289,14 +289,21 @@ impl World {
         let photo = self.new_picture(step, 0);
         self.send_picture(at, photo);
         self.agree_on(photo);
-        let delivered = self.deliver(step, other, way, photo)?;
-        let undone = self.undo(at);
+        let story = if step.photo.is_multiple_of(2) {
+            let delivered = self.deliver(step, other, way, photo)?;
+            format!("{delivered}, which it has already; {}", self.undo(at))
+        } else {
+            let undone = self.undo(at);
+            self.agree_on(photo);
+            let delivered = self.deliver(step, other, way, photo)?;
+            format!("{undone}; then {delivered}")
+        };
         self.agree_on(photo);
         assert!(
             !self.is(at, &self.photos[photo], "trashed"),
             "an undo has trashed what came by {way:?} too"
         );
-        Some(format!("{delivered}, which it has already; {undone}"))
+        Some(story)
     }
 
     pub fn keep_best(&mut self, step: &PlannedStep, at: usize) -> Option<String> {

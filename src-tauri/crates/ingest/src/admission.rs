@@ -18,6 +18,7 @@ use kinfolio_photos::{Described, Pipeline, PipelineOptions, Prepared};
 
 use crate::Ingest;
 use crate::batch::Batch;
+use crate::delivered::is_import_undone;
 use crate::merge::{MetadataMerger, change_of, together};
 use crate::origin::{Guest, Origin, Rights};
 use crate::record::{self, ImportSource};
@@ -235,9 +236,11 @@ impl Admission {
             let is_own = |photo: &Photo| {
                 photo.import == import || rights.is_undoable && photo.added_by == here
             };
+            let is_further_source = !photo.as_ref().is_none_or(is_own);
             Ok(Duplicate {
-                is_further_source: !photo.as_ref().is_none_or(is_own),
-                trashed: photo.is_some_and(|photo| photo.trashed),
+                is_further_source,
+                trashed: photo.is_some_and(|photo| photo.trashed)
+                    && !(is_further_source && is_import_undone(view, &id)?),
                 returned: copies
                     .iter()
                     .any(|(_, known)| !known.held && !known.held_elsewhere),

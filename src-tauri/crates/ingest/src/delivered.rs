@@ -1,45 +1,66 @@
 //! Records that a further source was told that a photo is there. That source may delete its file, so the photo has to
-//! outlast the undo of its import.
+//! outlast the undo of its import, whether that comes before or after.
 
-use kinfolio_catalog::{FeatureLevel, LibraryEdit, PhotoId, SenderId};
+use kinfolio_catalog::{Change, FeatureLevel, HistoryEvent, LibraryEdit, PhotoId, SenderId, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
 use kinfolio_core::{Core, features};
 
-/// Records it once for each of these photos that is outside the trash, unless the same `sender` has uploaded it.
+/// Records it once for each of these photos, unless the same `sender` has uploaded it. A photo that a person has moved
+/// to the trash stays there.
 ///
 /// # Errors
 /// The ledger cannot write.
 pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) -> Result<()> {
-    if ids.is_empty() || features::level(core)? < FeatureLevel::WHOLE_PHOTOS {
+    if ids.is_empty() {
         return Ok(());
     }
-    let new = core.read(move |view| {
-        let mut new = Vec::new();
-        for id in ids {
+    let is_supported = features::level(core)? >= FeatureLevel::WHOLE_PHOTOS;
+    let look = core.read(move |view| {
+        let (mut new, mut undone) = (Vec::new(), Vec::new());
+        for photo in view.photos(&ids)?.into_iter().filter(|photo| !photo.purged) {
+            let id = photo.id;
+            if photo.trashed {
+                if !is_import_undone(view, &id)? {
+                    continue;
+                }
+                undone.push(id);
+            }
             let is_own = sender.map(|sender| view.is_from(sender, &id)).transpose()? == Some(true);
-            if !is_own
-                && !view.is_delivered_again(&id)?
-                && view
-                    .photo(&id)?
-                    .is_some_and(|photo| !photo.trashed && !photo.purged)
-            {
+            if is_supported && !is_own && !view.is_delivered_again(&id)? {
                 new.push(id);
             }
         }
-        Ok(new)
+        Ok((new, undone))
     });
-    for photos in new.await?.chunks(PHOTOS_PER_PAYLOAD) {
-        send(
-            core,
-            vec![
-                LibraryEdit::Delivered {
-                    photos: photos.to_vec(),
-                }
-                .encode(),
-            ],
-        )
-        .await?;
+    let (new, undone) = look.await?;
+    let restore = Change {
+        trash: Some(false),
+        ..Change::default()
+    };
+    let delivered = new.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
+        let photos = photos.to_vec();
+        LibraryEdit::Delivered { photos }.encode()
+    });
+    let edits: Vec<_> = payloads(&undone, &restore, edit_context())
+        .chain(delivered)
+        .collect();
+    for edit in edits {
+        send(core, vec![edit]).await?;
     }
     Ok(())
+}
+
+/// Whether the last thing that moved a photo to or from the trash was the undo of its import.
+pub(crate) fn is_import_undone(view: &View, id: &PhotoId) -> Result<bool> {
+    let (mut added, mut is_undone) = (None, false);
+    for entry in view.history(id)? {
+        match entry.what {
+            HistoryEvent::Added => (added, is_undone) = (Some(entry.edit), false),
+            HistoryEvent::Undone { edit } if Some(edit) == added => is_undone = true,
+            HistoryEvent::Changed { change, .. } if change.trash.is_some() => is_undone = false,
+            _ => {}
+        }
+    }
+    Ok(is_undone)
 }

@@ -6,6 +6,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
+use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{Change, HistoryEvent, Photo, PhotoId, TakenSource, View};
 use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
@@ -99,6 +100,12 @@ fn says_no_more(part: &Photo, whole: &Photo) -> bool {
 
 /// Whether all that is recorded about a photo comes from files.
 fn is_untouched(view: &View, photo: &Photo) -> Result<bool> {
+    // A cover and an order belong to the album, so they are not in the photo's history.
+    let is_arranged =
+        |album: &Album| album.cover == Some(photo.id) || album.sequence.contains(&photo.id);
+    if view.albums()?.values().any(is_arranged) {
+        return Ok(false);
+    }
     Ok(view.history(&photo.id)?.iter().all(|entry| {
         matches!(
             entry.what,

@@ -15,6 +15,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::known;
 use kinfolio_core::submit::{Done, send, undoable_context};
+use kinfolio_photos::{OriginalStore, frames, messages, original_check};
 
 use crate::Library;
 
@@ -65,7 +66,11 @@ pub async fn groups(
                     let worth = worth(photo, view.parts(&photo.id)?.len());
                     ranks.insert(
                         photo.id,
-                        (places.is_lost(&view, &photo.id)?, Reverse(worth)),
+                        (
+                            places.is_lost(&view, &photo.id)?,
+                            is_damaged(photo),
+                            Reverse(worth),
+                        ),
                     );
                 }
                 photos.sort_by_key(|photo| &ranks[&photo.id]);
@@ -112,6 +117,7 @@ pub async fn keep(
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
     let (count, places) = (1 + others.len() as u64, Places::of(library));
+    let originals = library.originals().clone();
     let plan = library.read(move |view| {
         let files = |id: PhotoId| {
             if of_items {
@@ -128,8 +134,16 @@ pub async fn keep(
         }
         let mut remaining = Vec::new();
         for file in view.photos(&view.item(&kept)?)? {
-            // A file whose original is lost replaces nothing.
-            if !theirs.contains(&file.id) && !places.is_lost(view, &file.id)? {
+            // A file whose original is lost or damaged replaces nothing.
+            let is_spoilt_here = || {
+                originals.path(&file.id).exists()
+                    && original_check::inspect(&originals, file.id, file.size).is_some()
+            };
+            if !theirs.contains(&file.id)
+                && !places.is_lost(view, &file.id)?
+                && !is_damaged(&file)
+                && !is_spoilt_here()
+            {
                 remaining.push(file);
             }
         }
@@ -137,7 +151,7 @@ pub async fn keep(
         let mut edits = gains::edits(view, kept, own, &theirs)?;
         let (mut photos, mut stayed) = (Vec::new(), Vec::new());
         for file in theirs {
-            match is_replaced(view, &file, &remaining)? {
+            match is_replaced(view, &originals, &file, &remaining)? {
                 true => photos.push(file.id),
                 false => stayed.push(file.name),
             }
@@ -162,9 +176,19 @@ pub async fn keep(
     Ok((sent.done(count), stayed))
 }
 
-/// Whether the `kept` files have all that a file offers: its RAW data, its motion, an edited version or its
-/// original.
-fn is_replaced(view: &View, file: &Photo, kept: &[Photo]) -> Result<bool> {
+/// Whether the file was already damaged when it was imported.
+fn is_damaged(photo: &Photo) -> bool {
+    photo.metadata.warnings.iter().any(messages::is_damage)
+}
+
+/// Whether the `kept` files have all that a file offers: its RAW data, its motion, its frames or pages, an edited
+/// version or its original.
+fn is_replaced(
+    view: &View,
+    originals: &OriginalStore,
+    file: &Photo,
+    kept: &[Photo],
+) -> Result<bool> {
     let of_kind = |kind| kept.iter().filter(move |one| one.metadata.kind == kind);
     let has_motion = kept
         .iter()
@@ -173,22 +197,22 @@ fn is_replaced(view: &View, file: &Photo, kept: &[Photo]) -> Result<bool> {
         Some((kept_ms, other_ms)) => kept_ms.saturating_add(1000) >= other_ms,
         None => one.size >= file.size,
     };
-    let is_gif = |one: &Photo| one.metadata.mime == "image/gif";
+    let has_frames =
+        |one: &Photo| frames::may_have_several(&originals.path(&one.id), &one.metadata.mime);
+    let is_edited = |one: &Photo| Role::of(&one.name, one.metadata.kind) == Role::Edited;
     let is_part = view.is_part(&file.id)?;
     Ok(match Role::of(&file.name, file.metadata.kind) {
         Role::Raw => of_kind(Kind::Raw).next().is_some(),
         Role::Video if is_part => has_motion,
         Role::Video => of_kind(Kind::Video).any(is_as_long),
-        // It may be animated.
-        Role::Photo if is_gif(file) => kept.iter().any(is_gif),
-        Role::Photo if is_part => of_kind(Kind::Photo).count() > 1,
-        Role::Edited
-            if kept
-                .iter()
-                .all(|one| Role::of(&one.name, one.metadata.kind) != Role::Edited) =>
-        {
-            false
+        Role::Photo | Role::Edited if has_frames(file) => {
+            let is_like =
+                |one: &Photo| one.metadata.mime == file.metadata.mime && one.size >= file.size;
+            kept.iter().any(|one| is_like(one) && has_frames(one))
         }
+        Role::Photo if is_part => of_kind(Kind::Photo).count() > 1,
+        Role::Photo if kept.iter().filter(|one| one.is_picture()).all(is_edited) => false,
+        Role::Edited if !kept.iter().any(is_edited) => false,
         Role::Photo | Role::Edited => {
             kept.iter().any(Photo::is_picture) && (has_motion || file.metadata.motion.is_none())
         }
@@ -196,9 +220,9 @@ fn is_replaced(view: &View, file: &Photo, kept: &[Photo]) -> Result<bool> {
         Role::Companion | Role::Notes => {
             let mut main = view.photos(&view.item(&file.id)?)?;
             main.retain(|one| Role::of(&one.name, one.metadata.kind) < Role::Companion);
-            return main
-                .iter()
-                .try_fold(true, |all, one| Ok(all && is_replaced(view, one, kept)?));
+            return main.iter().try_fold(true, |all, one| {
+                Ok(all && is_replaced(view, originals, one, kept)?)
+            });
         }
         Role::File => true,
     })

@@ -11,6 +11,7 @@ pub mod converted_videos;
 pub mod described;
 pub mod exif;
 pub mod ffmpeg;
+pub mod frames;
 pub mod messages;
 pub mod metadata;
 pub mod names;

@@ -32,3 +32,19 @@ kinfolio_messages::messages! {
     FFMPEG_TILE = "no preview: ffmpeg reads only a tile of this AVIF";
     NOT_DRAWN = "no preview: it could not be drawn ({error})";
 }
+
+/// Whether a warning says that a part of the picture or video is missing or damaged.
+pub fn is_damage(warning: &kinfolio_messages::Message) -> bool {
+    [
+        JPEG_CUT,
+        JPEG_DAMAGED,
+        PICTURE_DAMAGED,
+        GAVE_UP,
+        FILE_CUT,
+        MOTION_CUT,
+        RAW_CUT,
+        FFMPEG_DAMAGED,
+    ]
+    .iter()
+    .any(|damage| warning.sentence() == damage.0)
+}

@@ -49,6 +49,14 @@ pub(crate) fn survey(bytes: &[u8]) -> Survey {
     survey
 }
 
+/// Whether a directory follows the first one. `None` for a BigTIFF or a damaged file.
+pub(crate) fn has_next_directory(bytes: &[u8]) -> Option<bool> {
+    let data = Data::new(bytes).filter(|_| !is_big(bytes))?;
+    let offset = data.u32(4)? as usize;
+    let next = offset.checked_add(2 + usize::from(data.u16(offset)?) * 12)?;
+    Some(data.u32(next)? != 0)
+}
+
 /// The bytes of an entry in the first directory, independent of its type.
 pub(crate) fn first_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
     if is_big(bytes) {
