@@ -8,7 +8,7 @@ kinfolio_messages::messages! {
     DATE_DIFFERS = "its date stays as it is here; the file says {told}";
     PLACE_DIFFERS = "its place stays as it is here; the file says {told}";
     FIELD_DIFFERS = "its field `{field}` stays as it is here; the file says {told}";
-    GONE = "{path} is not there any more. What was imported stays, and the rest waits: connect it again, or put it back, and the import goes on by itself";
+    GONE = "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself";
     BACKUP_GONE = "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`";
     UNDEFINED_FIELDS = "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields";
     NOT_DOWNLOADED = "it could not be downloaded ({error}): import again, which skips what is here";

@@ -204,7 +204,7 @@ export const libraryMessages: Record<MessageText, string> = {
     'der Ort bleibt unverändert; in der Datei steht {told}',
   'its field `{field}` stays as it is here; the file says {told}':
     'das Feld `{field}` bleibt unverändert; in der Datei steht {told}',
-  '{path} is not there any more. What was imported stays, and the rest waits: connect it again, or put it back, and the import goes on by itself':
+  '{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself':
     '{path} ist nicht mehr verfügbar. Bereits importierte Fotos bleiben erhalten. Schließen Sie das Laufwerk wieder an, oder legen Sie den Ordner zurück, dann geht der Import von selbst weiter',
   'this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`':
     'dieses Gerät wurde aus {backup} wiederhergestellt. Bevor es Fotos hinzufügen kann, muss es dort prüfen, ob ein anderes Gerät seinen Platz eingenommen hat. Schließen Sie dieses Backup an, dann geht der Import von selbst weiter. Gibt es das Backup nicht mehr, führen Sie `kinfolio devices recover` aus',

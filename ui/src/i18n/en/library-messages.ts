@@ -48,7 +48,7 @@ export const libraryMessages: Partial<Record<MessageText, string>> = {
   'its place stays as it is here; the file says {told}': 'its place was not changed; the file says {told}',
   'its field `{field}` stays as it is here; the file says {told}':
     'its field `{field}` was not changed; the file says {told}',
-  '{path} is not there any more. What was imported stays, and the rest waits: connect it again, or put it back, and the import goes on by itself':
+  '{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself':
     '{path} is no longer available. Photos already imported are kept. Connect the drive again, or put the folder back, and the import continues by itself',
   'this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`':
     'this device was restored from {backup}. Before it can add photos, it has to check there that no other device has taken its place. Connect that backup, and the import continues by itself. If the backup is permanently gone, run `kinfolio devices recover`',
