@@ -268,6 +268,12 @@ impl KeptOriginals {
             self.hindered = true;
             return Ok(());
         }
+        // A reader notes its request before it takes the claim, and then relies on the file.
+        if replication.state.recently_used.holds(&id) {
+            replication.claims().release([id]);
+            self.hindered = true;
+            return Ok(());
+        }
         let here = replication.clone();
         let deleted = replication.blocking(move || {
             let removed = here.originals().remove(&id);

@@ -12,7 +12,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo::is_stored;
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
-use kinfolio_photos::PreviewSize;
+use kinfolio_photos::{OriginalError, PreviewSize};
 
 use crate::{Replication, original, repair};
 
@@ -33,27 +33,36 @@ pub async fn original(
     let range = range.filter(|range| *range != (0..photo.size));
     if is_stored(replication, photo.id) {
         repair::ensure_intact(replication, photo).await?;
-    } else {
-        replication.state.recently_used.note(photo.id);
-        if range.is_none() && !repair::is_hashed_first(photo) {
-            let stream = original::stream(replication, photo).await;
-            return stream.inspect_err(|_| replication.suspect_copies().here(photo.id));
+        match open(replication, photo, range.clone()).await {
+            // A device that does not keep all originals may have dropped this one just now.
+            Err(OriginalError::NotFound { .. }) => {}
+            opened => return opened.map_err(|error| replication.original_error(error)),
         }
-        let brought = original::fetch(replication, photo, Priority::Urgent).await;
-        brought.inspect_err(|_| replication.suspect_copies().here(photo.id))?;
     }
-    let watched = range.is_none() && !repair::is_hashed_first(photo);
-    let opened = replication.originals().open_range(&photo.id, range).await;
-    match opened {
-        Ok(opened) => {
-            let bytes = opened.stream.map_err(io::Error::other).boxed();
-            Ok(match watched {
-                true => repair::watched(replication, photo.id, bytes),
-                false => bytes,
-            })
-        }
-        Err(error) => Err(replication.original_error(error)),
+    replication.state.recently_used.note(photo.id);
+    if range.is_none() && !repair::is_hashed_first(photo) {
+        let stream = original::stream(replication, photo).await;
+        return stream.inspect_err(|_| replication.suspect_copies().here(photo.id));
     }
+    let brought = original::fetch(replication, photo, Priority::Urgent).await;
+    brought.inspect_err(|_| replication.suspect_copies().here(photo.id))?;
+    let opened = open(replication, photo, range).await;
+    opened.map_err(|error| replication.original_error(error))
+}
+
+/// Streams this device's copy.
+async fn open(
+    replication: &Replication,
+    photo: &Photo,
+    range: Option<Range<u64>>,
+) -> Result<ByteStream, OriginalError> {
+    let is_watched = range.is_none() && !repair::is_hashed_first(photo);
+    let opened = replication.originals().open_range(&photo.id, range).await?;
+    let bytes = opened.stream.map_err(io::Error::other).boxed();
+    Ok(match is_watched {
+        true => repair::watched(replication, photo.id, bytes),
+        false => bytes,
+    })
 }
 
 /// A photo's preview as an upright JPEG. If it is missing, it is generated from the original or
