@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use harness::http::Client;
 use harness::library::{Household, Node, eventually, ran};
 use harness::three::Three;
 use serde_json::{Value, json};
@@ -123,11 +124,37 @@ fn a_rolled_back_folder_catches_up_with_the_other_devices() {
     three.nodes[1].take().unwrap().terminate();
     write(three.node(0), "without-it");
     put_back(&three.homes[1], &backup);
+    for n in [0, 2] {
+        three.node(n).signal("STOP");
+    }
     three.start(1);
-    write(three.node(1), "back");
+    // It opens its ledger again when it hears of its later state. Each edit around that moment gets an answer.
+    let write_again_if_asked = |client: Client, n: usize| {
+        eventually("the edit is acknowledged", || {
+            let answer = client.ask(
+                "POST",
+                &format!("/api/v1/files?name={n}.txt"),
+                &[],
+                n.to_string().as_bytes(),
+            );
+            let is_interrupted =
+                answer.status == 500 && answer.json()["detail"].to_string().contains("try again");
+            assert!(answer.status < 300 || is_interrupted, "{answer:?}");
+            (!is_interrupted).then_some(())
+        });
+    };
+    std::thread::scope(|scope| {
+        for n in 0..16 {
+            let client = three.client(1);
+            scope.spawn(move || write_again_if_asked(client, n));
+        }
+        for n in [0, 2] {
+            three.node(n).signal("CONT");
+        }
+    });
     well(&three);
     eventually("it finds all", || {
-        (three.found_by(1, "") == 5).then_some(())
+        (three.found_by(1, "") == 4 + 16).then_some(())
     });
     assert!(log_of(&three.homes[1]).contains("restored from a backup"));
 }

@@ -161,7 +161,7 @@ pub enum NodeError {
     },
     /// This device's disk went back in time: another device has seen a later incarnation of it.
     /// When the ledger is opened again, its votes count as lost.
-    #[error("device {by} has seen this device in a later state: the disk went back in time")]
+    #[error("device {by} knows a later state of this library, which catches up now: try again")]
     WentBack {
         /// The device that has seen it.
         by: DeviceId,

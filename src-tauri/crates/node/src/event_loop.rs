@@ -256,9 +256,7 @@ impl EventLoop {
             }
             request => request,
         };
-        if self.engine.is_none()
-            && let Err(error) = self.reopen()
-        {
+        if let Err(error) = self.ensure_open() {
             let error = Arc::new(error);
             let error = match request {
                 Request::Submit { .. } | Request::Change { .. } => SubmitError::NotTaken(error),
@@ -314,10 +312,7 @@ impl EventLoop {
     }
 
     fn brought(&mut self, (entries, replies): IncomingEntries) {
-        let refused = match self.engine {
-            Some(_) => None,
-            None => self.reopen().err(),
-        };
+        let refused = self.ensure_open().err();
         let refused = refused.map(|error| SubmitError::NotTaken(Arc::new(error)));
         let refused = refused.or_else(|| self.no_writes());
         for Entry { id, payload } in entries {

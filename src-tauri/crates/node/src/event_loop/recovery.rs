@@ -192,17 +192,24 @@ impl EventLoop {
     /// opened again, because there may be no request that would do it.
     pub(super) fn on_free_space(&mut self, free_bytes: u64, disk_full: bool) {
         self.network.set_disk_space(free_bytes, disk_full);
-        if self.engine.is_none()
-            && !disk_full
-            && let Err(error) = self.reopen()
-        {
+        if !disk_full && let Err(error) = self.ensure_open() {
             tracing::debug!(%error, "the ledger cannot be opened again yet");
+        }
+    }
+
+    /// Opens the ledger if it is closed. A repair that is due comes first: at the end of the turn it would replace the
+    /// engine, and requests that the engine has taken would never be answered.
+    pub(super) fn ensure_open(&mut self) -> Result<(), NodeError> {
+        self.recover();
+        match self.engine {
+            Some(_) => Ok(()),
+            None => self.reopen(),
         }
     }
 
     /// Opens the ledger again as a new incarnation after a failure, such as a full disk. Does not
     /// if its files were replaced: the rest of the library was probably replaced with them.
-    pub(super) fn reopen(&mut self) -> Result<(), NodeError> {
+    fn reopen(&mut self) -> Result<(), NodeError> {
         if let Some(path) = self.replaced.clone() {
             return Err(StoreError::Replaced { path }.into());
         }
