@@ -287,3 +287,19 @@ fn only_an_admin_sees_which_files_an_import_has_left_out() {
         }
     }
 }
+
+#[test]
+fn the_printed_receipt_counts_left_out_files_on_a_line_of_their_own() {
+    let home = Household::found();
+    put(&home.folder("card/a.png"), &picture(1));
+    put(&home.folder("card/Thumbs.db"), b"cache");
+    let printed = ran(home.command(["import"]).arg(home.folder("card")))
+        .succeeded()
+        .stdout;
+    let lines: Vec<_> = printed.lines().collect();
+    assert!(
+        lines[0].starts_with("1 file found: 1 added + 0 duplicate + 0 rejected,"),
+        "{printed}"
+    );
+    assert_eq!(lines[1], "1 left out as well, so the source has 2 files");
+}

@@ -225,24 +225,29 @@ async fn receipt(api: &Api, job: ImportJob) -> Receipt {
 
 fn describe(receipt: &Receipt) -> String {
     let mut text = String::new();
-    let more = [
-        (receipt.left_out.count, "left out"),
-        (receipt.waiting, "waiting"),
-    ]
-    .map(|(count, what)| match count {
+    let waiting = match receipt.waiting {
         0 => String::new(),
-        count => format!(" + {} {what}", grouped(count)),
-    })
-    .concat();
+        count => format!(" + {} waiting", grouped(count)),
+    };
+    // Scripts read this line, which has never counted the files that are left out.
+    let wanted = receipt.found.saturating_sub(receipt.left_out.count);
     push_line!(
         text,
-        "{} found: {} added + {} duplicate + {} rejected{more}, in {:.1} s",
-        counted(receipt.found, "file", "files"),
+        "{} found: {} added + {} duplicate + {} rejected{waiting}, in {:.1} s",
+        counted(wanted, "file", "files"),
         grouped(receipt.added),
         grouped(receipt.duplicate),
         grouped(receipt.rejected.count),
         receipt.seconds
     );
+    if receipt.left_out.count > 0 {
+        push_line!(
+            text,
+            "{} left out as well, so the source has {}",
+            grouped(receipt.left_out.count),
+            counted(receipt.found, "file", "files")
+        );
+    }
     let notes = [
         (
             receipt.returned,
