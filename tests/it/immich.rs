@@ -34,7 +34,69 @@ fn expect_fields(value: &Value, fields: &str) {
     }
 }
 
-fn send(app: &Client, name: &str, photo: &[u8]) -> Answer {
+/// What the app of version 3 asks for.
+const TYPES: &str = "AuthUsersV1 UsersV1 AssetsV2 AssetExifsV1 AssetEditsV1 PartnersV1 PartnerAssetsV2 PartnerAssetExifsV1 \
+    AlbumsV2 AlbumUsersV1 AlbumAssetsV2 AlbumAssetExifsV1 AlbumToAssetsV1 MemoriesV1 MemoryToAssetsV1 StacksV1 \
+    PartnerStacksV1 UserMetadataV1 PeopleV1 AssetFacesV2 AssetOcrV1";
+
+/// The app. It sends no token, only the cookies that signing in has set.
+pub(crate) struct App {
+    client: Client,
+    cookies: String,
+}
+
+impl App {
+    pub(crate) fn sign_in(node: &Node, token: &str) -> Self {
+        Self::at(node, &login(node, token).is(201))
+    }
+
+    fn at(node: &Node, login: &Answer) -> Self {
+        let set = login
+            .headers
+            .iter()
+            .filter(|(name, _)| name == "set-cookie");
+        let cookies: Vec<_> = set
+            .filter_map(|(_, value)| value.split(';').next())
+            .collect();
+        Self {
+            client: node.stranger(),
+            cookies: cookies.join("; "),
+        }
+    }
+
+    fn ask(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> Answer {
+        let headers = [headers, &[("cookie", self.cookies.as_str())]].concat();
+        self.client.ask(method, path, &headers, body)
+    }
+
+    fn get(&self, path: &str) -> Answer {
+        self.ask("GET", path, &[], b"")
+    }
+
+    pub(crate) fn send(&self, method: &str, path: &str, body: &Value) -> Answer {
+        let json = ("content-type", "application/json; charset=utf-8");
+        self.ask(method, path, &[json], body.to_string().as_bytes())
+    }
+
+    /// Asks for an album and puts an asset into it. Returns the error for that asset, or null.
+    pub(crate) fn sort(&self, asset: &Value, album: &str) -> Value {
+        let new = json!({ "albumName": album, "albumUsers": [], "assetIds": [] });
+        let album = self.send("POST", "/api/albums", &new).is(201).json();
+        assert_eq!(album["albumUsers"][0]["role"], "owner");
+        let path = format!("/api/albums/{}/assets", album["id"].as_str().unwrap());
+        self.send("PUT", &path, &json!({ "ids": [asset] }))
+            .is(200)
+            .json()[0]["error"]
+            .clone()
+    }
+}
+
+fn login(node: &Node, password: &str) -> Answer {
+    let given = json!({ "email": "a@example.org", "password": password });
+    node.stranger().send("POST", "/api/auth/login", &given)
+}
+
+pub(crate) fn send(app: &App, name: &str, photo: &[u8]) -> Answer {
     let field = |name: &str, more: &str| {
         format!("--b\r\ncontent-disposition: form-data; name=\"{name}\"{more}\r\n\r\n")
     };
@@ -63,10 +125,9 @@ fn send(app: &Client, name: &str, photo: &[u8]) -> Answer {
     )
 }
 
-/// The assets in the stream, which are then confirmed.
-fn sync(app: &Client) -> Vec<Value> {
-    let wanted =
-        json!({ "types": ["AuthUsersV1", "UsersV1", "AssetsV2", "AlbumsV2", "PartnersV1"] });
+/// The lines of the stream. The last one of each type in a row is confirmed.
+fn stream(app: &App) -> Vec<Value> {
+    let wanted = json!({ "reset": false, "types": TYPES.split(' ').collect::<Vec<_>>() });
     let text =
         String::from_utf8(app.send("POST", "/api/sync/stream", &wanted).is(200).body).unwrap();
     let lines: Vec<Value> = text
@@ -75,12 +136,16 @@ fn sync(app: &Client) -> Vec<Value> {
         .collect();
     expect_fields(&lines[0]["data"], SYNC_USER);
     assert_eq!(lines.last().unwrap()["type"], "SyncCompleteV1");
-    let acks: Vec<_> = lines.iter().map(|line| &line["ack"]).collect();
-    assert_eq!(
-        app.send("POST", "/api/sync/ack", &json!({ "acks": acks }))
-            .status,
-        204
-    );
+    for run in lines.chunk_by(|one, next| one["type"] == next["type"]) {
+        let acks = json!({ "acks": [run.last().unwrap()["ack"]] });
+        assert_eq!(app.send("POST", "/api/sync/ack", &acks).status, 204);
+    }
+    lines
+}
+
+/// The assets in the stream.
+fn sync(app: &App) -> Vec<Value> {
+    let lines = stream(app);
     let assets = lines
         .iter()
         .filter(|line| line["type"] == "AssetV2")
@@ -111,21 +176,17 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
             fields,
         );
     }
-    let login = |password: &str| {
-        anybody.send(
-            "POST",
-            "/api/auth/login",
-            &json!({ "email": "a@example.org", "password": password }),
-        )
-    };
+    assert_eq!(login(&one, &"x".repeat(100_000)).status, 413);
     assert_eq!(
-        (login("wrong").status, anybody.get("/api/users/me").status),
+        (
+            login(&one, "wrong").status,
+            anybody.get("/api/users/me").status
+        ),
         (401, 401)
     );
-    let session = login(&token).is(201).json();
-    expect_fields(&session, LOGIN);
-    let at = |node: &Node| Client::new(node.api(), session["accessToken"].as_str());
-    let (here, there) = (at(&one), at(&two));
+    let session = login(&one, &token).is(201);
+    expect_fields(&session.json(), LOGIN);
+    let (here, there) = (App::at(&one, &session), App::at(&two, &session));
     assert_eq!(
         here.ask("POST", "/api/auth/validateToken", &[], b"").json()["authStatus"],
         true
@@ -195,14 +256,7 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     // Without a majority, and after a new installation.
     two.kill();
     assert_eq!(send(&here, "IMG_3.JPG", &gradient(160)).status, 201);
-    assert_eq!(
-        sync(&Client::new(
-            one.api(),
-            login(&token).json()["accessToken"].as_str()
-        ))
-        .len(),
-        3
-    );
+    assert_eq!(sync(&App::sign_in(&one, &token)).len(), 3);
 }
 
 #[test]
@@ -214,6 +268,14 @@ fn the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
         .run(["tokens", "add", "Script", "--scope", "add"])
         .succeeded()
         .stdout;
+    // immich-go begins with this.
+    let pause = json!({ "command": "pause", "force": true });
+    let paused = Client::new(node.api(), Some(token.trim())).send(
+        "PUT",
+        "/api/jobs/thumbnailGeneration",
+        &pause,
+    );
+    expect_fields(&paused.is(200).json(), "jobCounts queueStatus");
     let folder = home.folder("photos");
     for (name, blue) in [("Lake/a.jpg", 10), ("Lake/b.jpg", 60), ("Hills/a.jpg", 110)] {
         fs::create_dir_all(folder.join(name).parent().unwrap()).unwrap();
@@ -240,4 +302,74 @@ fn the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
         "{again}"
     );
     assert_eq!(home.ask_node("/api/v1/ledger")["height"], height);
+}
+
+#[test]
+fn the_app_gets_its_own_thumbnails_and_albums_and_a_websocket() {
+    let home = Household::found();
+    let node = home.serve();
+    let [app, other] = ["Phone", "Tablet"].map(|name| App::sign_in(&node, &connect(&home, name)));
+    let asset = send(&app, "IMG_1.JPG", &gradient(10)).is(201).json()["id"].clone();
+    let path = format!("/api/assets/{}", asset.as_str().unwrap());
+    for (size, width) in [("thumbnail", 256..1080), ("preview", 1080..1600)] {
+        let path = format!("{path}/thumbnail?size={size}&edited=true");
+        let picture = image::load_from_memory(&app.get(&path).is(200).body).unwrap();
+        assert!(width.contains(&picture.width()), "{size}");
+        assert_eq!(other.get(&path).status, 400);
+    }
+    // A 401 would sign it out.
+    for missing in ["/api/memories", &format!("{path}/original")] {
+        assert_eq!(app.get(missing).status, 404, "{missing}");
+    }
+
+    home.run(["edit", "IMG_1.JPG", "--add-album", "Private"])
+        .succeeded();
+    assert_eq!(app.sort(&asset, "Camera"), Value::Null);
+    assert_eq!(app.sort(&asset, "Camera"), "duplicate");
+    home.finds("album:Camera", 1);
+    let lines = stream(&app);
+    let kinds: Vec<_> = lines.iter().map(|line| &line["type"]).collect();
+    assert_eq!(
+        kinds[2..6],
+        ["AlbumV2", "AlbumUserV1", "AssetV2", "AlbumToAssetV1"]
+    );
+    let album = &lines[2]["data"];
+    expect_fields(
+        album,
+        "createdAt description id isActivityEnabled name order thumbnailAssetId updatedAt",
+    );
+    assert_eq!(
+        lines[5]["data"],
+        json!({ "albumId": album["id"], "assetId": asset })
+    );
+    assert_eq!(app.get("/api/albums").json(), json!([album]));
+    assert_eq!(other.get("/api/albums").json(), json!([]));
+
+    // Node's own client checks the handshake and the frames.
+    let script = "const [url, cookie] = process.argv.slice(1), socket = new WebSocket(url, { headers: { cookie } });
+        socket.onmessage = ({ data }) => data[0] == '0' ? socket.send('40') : (console.log(data), socket.close(1000));
+        socket.onclose = ({ code }) => console.log(code)";
+    let socket = "/api/socket.io/?EIO=4&transport=websocket";
+    let url = format!("ws://{}{socket}", node.api());
+    let said = ran(Command::new(tool("immich-cli-3/node/bin/node")).args([
+        "-e",
+        script,
+        &url,
+        &app.cookies,
+    ]))
+    .succeeded()
+    .stdout;
+    assert!(
+        said.starts_with("40{\"sid\":") && said.ends_with("1000\n"),
+        "{said}"
+    );
+    assert_eq!(node.stranger().get(socket).status, 401);
+
+    home.run(["edit", "IMG_1.JPG", "--hide", "on"]).succeeded();
+    assert_eq!(send(&app, "IMG_1.JPG", &gradient(10)).status, 200);
+    assert_eq!(app.get(&format!("{path}/thumbnail")).status, 400);
+    assert!(sync(&app).is_empty());
+
+    let left = app.ask("POST", "/api/auth/logout", &[], b"").is(200);
+    assert_eq!(App::at(&node, &left).get("/api/users/me").status, 401);
 }

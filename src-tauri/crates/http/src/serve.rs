@@ -19,6 +19,7 @@ use hyper::body::{Frame, Incoming, SizeHint};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
+use kinfolio_common::limits::HEADERS_TIME_MAX;
 use kinfolio_common::platform::socket;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
@@ -34,12 +35,9 @@ use connections::{Answering, Connection, Connections};
 /// Time limit for requests in progress to finish.
 const GRACE: Duration = Duration::from_secs(5);
 
-/// Time limit for a client to send all headers, from the start of the connection or from the last response.
-const HEADERS_WITHIN: Duration = Duration::from_secs(30);
-
 /// Serves `router` to the clients of `listener`, until `stop` is cancelled.
 pub async fn on(listener: impl Listener, router: Router, stop: CancellationToken) {
-    serve(listener, plain, router, stop, HEADERS_WITHIN).await;
+    serve(listener, plain, router, stop, HEADERS_TIME_MAX).await;
 }
 
 /// The library's own socket, for [`on`].
@@ -70,7 +68,7 @@ impl Listener for Socket {
 pub async fn on_network(listener: TcpListener, tls: Tls, router: Router, stop: CancellationToken) {
     let tls = Arc::new(tls);
     let open = move |stream, address| plain_or_tls(Arc::clone(&tls), stream, address);
-    serve(listener, open, router, stop, HEADERS_WITHIN).await;
+    serve(listener, open, router, stop, HEADERS_TIME_MAX).await;
 }
 
 trait Duplex: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -170,7 +168,8 @@ async fn serve_connection(
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new())
         .header_read_timeout(headers_within);
-    let mut serving = pin!(http.serve_connection(TokioIo::new(stream), service));
+    let serving = http.serve_connection(TokioIo::new(stream), service);
+    let mut serving = pin!(serving.with_upgrades());
     let ended = tokio::select! {
         ended = serving.as_mut() => Some(ended),
         () = connection.closed.cancelled() => return,

@@ -1,19 +1,23 @@
 //! What clients ask about the server and the user before they upload.
 
-use axum::Json;
 use axum::extract::{Path, State};
-use axum::http::StatusCode;
+use axum::http::{HeaderName, StatusCode, header};
+use axum::response::{AppendHeaders, IntoResponse};
+use axum::{Extension, Json};
 use kinfolio_library::access::Scope;
 use kinfolio_library::phones::{self, Sender};
 use kinfolio_library::{Library, household};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::request::{Answer, Guest, User};
+use crate::request::{Answer, COOKIE, Guest, IsHttps, User};
 use crate::{Refusal, ids};
 
 /// The version of the description that this follows. Clients choose their requests by it.
 const MAJOR: u8 = 3;
+
+/// 400 days, the longest that clients keep a cookie.
+const COOKIE_SECONDS: u32 = 400 * 24 * 3600;
 
 pub(crate) async fn well_known(_: Guest) -> Json<Value> {
     Json(json!({ "api": { "endpoint": "/api" } }))
@@ -79,21 +83,49 @@ pub(crate) struct Credentials {
 pub(crate) async fn login(
     State(library): State<Library>,
     guest: Guest,
-    Json(given): Json<Credentials>,
-) -> Result<(StatusCode, Json<Value>), Refusal> {
+    Extension(is_https): Extension<IsHttps>,
+    given: Result<Json<Credentials>, axum::extract::rejection::JsonRejection>,
+) -> Result<impl IntoResponse, Refusal> {
+    let Json(given) = given.map_err(|error| {
+        let text =
+            "the sign-in is too large or cannot be read: send JSON with the token as its password";
+        Refusal(error.status(), text.to_owned())
+    })?;
     let user = about(&library, guest.sign_in(&given.password).await?);
     let session = u64::from_be_bytes(kinfolio_common::random());
+    let token = format!("{}.{session}", given.password.trim());
     let body = json!({
-        "accessToken": format!("{}.{session}", given.password.trim()),
+        "accessToken": token,
         "userId": user["id"], "userEmail": user["email"], "name": user["name"],
         "isAdmin": false, "isOnboarded": true, "profileImagePath": "", "shouldChangePassword": false,
     });
-    Ok((StatusCode::CREATED, Json(body)))
+    let cookies = cookies(&token, COOKIE_SECONDS, is_https);
+    Ok((StatusCode::CREATED, cookies, Json(body)))
+}
+
+/// The cookies that Immich sets.
+fn cookies(
+    token: &str,
+    seconds: u32,
+    IsHttps(is_https): IsHttps,
+) -> AppendHeaders<[(HeaderName, String); 3]> {
+    let secure = if is_https { "; Secure" } else { "" };
+    let all = [
+        (COOKIE, token),
+        ("immich_auth_type", "password"),
+        ("immich_is_authenticated", "true"),
+    ];
+    AppendHeaders(all.map(|(name, value)| {
+        let line =
+            format!("{name}={value}; HttpOnly; SameSite=Lax; Path=/; Max-Age={seconds}{secure}");
+        (header::SET_COOKIE, line)
+    }))
 }
 
 /// The app forgets its token. Only the household can revoke it.
-pub(crate) async fn logout(_: User) -> Json<Value> {
-    Json(json!({ "successful": true, "redirectUri": "/" }))
+pub(crate) async fn logout(_: User, Extension(is_https): Extension<IsHttps>) -> impl IntoResponse {
+    let body = json!({ "successful": true, "redirectUri": "/" });
+    (cookies("", 0, is_https), Json(body))
 }
 
 pub(crate) async fn validate(_: User) -> Json<Value> {
@@ -144,4 +176,12 @@ pub(crate) async fn key(State(library): State<Library>, User { sender, .. }: Use
 /// Clients pause Immich's queues during an upload. Kinfolio has none.
 pub(crate) async fn jobs(_: User) -> Json<Value> {
     Json(json!({}))
+}
+
+/// Any queue is empty, whatever the command.
+pub(crate) async fn command_job(_: User) -> Json<Value> {
+    Json(json!({
+        "jobCounts": { "active": 0, "completed": 0, "delayed": 0, "failed": 0, "paused": 0, "waiting": 0 },
+        "queueStatus": { "isActive": false, "isPaused": false },
+    }))
 }

@@ -2,16 +2,19 @@
 
 use axum::Json;
 use axum::body::Body;
-use axum::extract::{Path, State};
+use axum::extract::{Path, Query, State};
 use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::IntoResponse;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use futures_util::TryStreamExt;
 use jiff::Timestamp;
+use kinfolio_common::limits::{FORM_FIELD_BYTES_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_library::access::Scope;
-use kinfolio_library::catalog::{Change, Kind, Position, SenderId, Sha1};
+use kinfolio_library::browse::PreviewSize;
+use kinfolio_library::catalog::{Adjustments, Change, Kind, Position, SenderId, Sha1};
 use kinfolio_library::phones::uploads::{self, Hashed};
 use kinfolio_library::upload::{self, Received, Upload};
-use kinfolio_library::{Library, LibraryEntry, Origin};
+use kinfolio_library::{Library, LibraryEntry, pictures};
 use multer::{Constraints, Multipart, SizeLimit};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -19,8 +22,6 @@ use serde_json::{Value, json};
 use crate::request::{Answer, User};
 use crate::{Refusal, ids};
 
-const FIELD_BYTES_MAX: u64 = 64 << 10;
-const SIDECAR_BYTES_MAX: u64 = 16 << 20;
 const PAGE_MAX: usize = 1000;
 
 /// The fields of all schemas that describe an asset. `duration` is left to the caller, because its type differs.
@@ -60,18 +61,18 @@ async fn read_form(
         .get(header::CONTENT_TYPE)
         .and_then(|kind| kind.to_str().ok());
     let limits = SizeLimit::new()
-        .per_field(FIELD_BYTES_MAX)
-        .for_field("sidecarData", SIDECAR_BYTES_MAX);
+        .per_field(FORM_FIELD_BYTES_MAX)
+        .for_field("sidecarData", SIDECAR_BYTES_MAX as u64);
     let whole = library
         .settings()
         .limits
         .upload_bytes_max
-        .saturating_add(2 * SIDECAR_BYTES_MAX);
+        .saturating_add(2 * SIDECAR_BYTES_MAX as u64);
     let limits =
         Constraints::new().size_limit(limits.for_field("assetData", u64::MAX).whole_stream(whole));
     let boundary = multer::parse_boundary(kind.unwrap_or_default()).map_err(broken)?;
     let mut form = Multipart::with_constraints(body.into_data_stream(), boundary, limits);
-    let (mut about, mut received) = (Upload::default(), None);
+    let (mut about, mut entry, mut received) = (Upload::default(), LibraryEntry::default(), None);
     while let Some(field) = form.next_field().await.map_err(broken)? {
         match field.name().unwrap_or_default() {
             "assetData" if received.is_some() => {
@@ -101,16 +102,16 @@ async fn read_form(
                     .ok()
                     .map(Into::into);
             }
-            "isFavorite" => {
-                let favorite = field.text().await.map_err(broken)? == "true";
-                about.entry = favorite.then(|| LibraryEntry {
-                    favorite,
-                    ..LibraryEntry::default()
-                });
+            "isFavorite" => entry.favorite = field.text().await.map_err(broken)? == "true",
+            // `hidden` means the video of a Live Photo, which is recognised anyway.
+            "visibility" => {
+                let given = field.text().await.map_err(broken)?;
+                (entry.archived, entry.hidden) = (given == "archive", given == "locked");
             }
             _ => {}
         }
     }
+    about.entry = (entry.favorite || entry.archived || entry.hidden).then_some(entry);
     Ok((
         about,
         received.ok_or_else(|| Refusal::bad("the form has no file: send one as assetData"))?,
@@ -128,7 +129,7 @@ pub(crate) async fn upload(
     let stored = upload::record(
         library.ingest(),
         Upload {
-            origin: Origin::Sender(user.sender.id),
+            origin: user.sender.into(),
             ..about
         },
         received,
@@ -254,6 +255,31 @@ pub(crate) async fn one(
 }
 
 #[derive(Deserialize)]
+pub(crate) struct Size {
+    size: Option<String>,
+}
+
+/// A preview of a file that the token has sent, as it was sent.
+pub(crate) async fn thumbnail(
+    State(library): State<Library>,
+    User { sender, .. }: User,
+    Path(id): Path<String>,
+    Query(Size { size }): Query<Size>,
+) -> Result<impl IntoResponse, Refusal> {
+    let (photo, _) = own(&library, sender.id, id).await?;
+    let size = match size.as_deref() {
+        None | Some("thumbnail") => PreviewSize::Small,
+        Some(_) => PreviewSize::Large,
+    };
+    let bytes = pictures::preview(&library, photo.id, size, Adjustments::default()).await?;
+    let headers = [
+        (header::CONTENT_TYPE, "image/jpeg"),
+        (header::CACHE_CONTROL, "private, max-age=86400"),
+    ];
+    Ok((headers, bytes))
+}
+
+#[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Update {
     description: Option<String>,
@@ -296,8 +322,13 @@ pub(crate) async fn update(
         taken_at: taken.and_then(|text| text.parse().ok()),
         ..Change::default()
     };
-    if change != Change::default() {
-        uploads::describe(&library, &[photo.id], change).await?;
+    if change != Change::default()
+        && uploads::describe(&library, user.sender, vec![photo.id], change)
+            .await?
+            .is_empty()
+    {
+        let text = "the household had this photo before, so it was not changed: use a token with the scope edit";
+        return Err(Refusal(StatusCode::FORBIDDEN, text.to_owned()));
     }
     Ok(Json(about(sender, &own(&library, sender, id).await?)))
 }

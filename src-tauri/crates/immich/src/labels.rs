@@ -1,10 +1,10 @@
-//! Albums and tags, for command lines that sort their uploads. A phone's token sees none and creates none.
+//! Albums and tags, for clients that sort their uploads. A phone's token sees only the albums that it has asked for.
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::StatusCode;
 use kinfolio_library::access::Scope;
-use kinfolio_library::catalog::{Change, LabelKind};
+use kinfolio_library::catalog::{Change, LabelKind, Photo};
 use kinfolio_library::phones::{Sender, uploads};
 use kinfolio_library::{Library, labels};
 use serde::Deserialize;
@@ -13,26 +13,45 @@ use serde_json::{Value, json};
 use crate::request::{Answer, User};
 use crate::{Refusal, account, ids};
 
-fn about_album(owner: &Value, name: &str, count: u64) -> Value {
+/// The fields of all schemas that describe an album. Version 3 takes its owner from `albumUsers`.
+pub(crate) fn about_album(owner: &Value, name: &str, count: u64) -> Value {
     json!({
-        "id": ids::of_name(name), "albumName": name, "assetCount": count, "description": "",
-        "ownerId": owner["id"], "owner": owner, "albumUsers": [], "assets": [], "albumThumbnailAssetId": null,
+        "id": ids::of_name(name), "albumName": name, "name": name, "assetCount": count, "description": "",
+        "ownerId": owner["id"], "owner": owner, "albumUsers": [{ "user": owner, "role": "owner" }],
+        "assets": [], "albumThumbnailAssetId": null, "thumbnailAssetId": null, "order": "desc",
         "shared": false, "hasSharedLink": false, "isActivityEnabled": false,
         "createdAt": ids::time(0), "updatedAt": ids::time(0),
     })
 }
 
-/// The name of the label with an id, and the number of its photos.
-async fn named(library: &Library, list: LabelKind, id: &str) -> Result<(String, u64), Refusal> {
-    let found = labels::list(library, list, false)
-        .await?
-        .value
-        .into_iter()
-        .find(|label| ids::of_name(&label.name) == id);
+/// The labels that a sender sees, with the numbers of their photos.
+async fn listed(
+    library: &Library,
+    sender: Sender,
+    list: LabelKind,
+) -> Result<Vec<(String, u64)>, Refusal> {
+    if list == LabelKind::Albums && !sender.may(Scope::Add) {
+        return Ok(uploads::albums(library, sender.id).await?);
+    }
+    sender.expect(Scope::Add)?;
+    let all = labels::list(library, list, false).await?.value;
+    Ok(all.into_iter().map(|one| (one.name, one.count)).collect())
+}
+
+/// The one with an id. An app goes on filling its album after the household has renamed it.
+async fn named(
+    library: &Library,
+    sender: Sender,
+    list: LabelKind,
+    id: &str,
+) -> Result<(String, u64), Refusal> {
+    let find = |all: Vec<(String, u64)>| all.into_iter().find(|(name, _)| ids::of_name(name) == id);
+    let mut found = find(listed(library, sender, list).await?);
+    if found.is_none() && list == LabelKind::Albums {
+        found = find(uploads::albums(library, sender.id).await?);
+    }
     let text = "there is no album or tag with this id, or it was renamed: list them again";
-    found
-        .map(|label| (label.name, label.count))
-        .ok_or_else(|| Refusal::bad(text))
+    found.ok_or_else(|| Refusal::bad(text))
 }
 
 #[derive(Deserialize)]
@@ -46,26 +65,19 @@ pub(crate) async fn albums(
     User { sender, .. }: User,
     Query(filter): Query<Filter>,
 ) -> Answer {
-    if !sender.may(Scope::Add) {
-        return Ok(Json(json!([])));
-    }
-    let (owner, mut all) = (
-        account::about(&library, sender),
-        labels::list(&library, LabelKind::Albums, false)
-            .await?
-            .value,
-    );
+    let owner = account::about(&library, sender);
+    let mut all = listed(&library, sender, LabelKind::Albums).await?;
     if let Some(id) = filter.asset_id {
         let photo = ids::assets(&library, &[id]).await?.pop().flatten();
-        all.retain(|album| {
+        all.retain(|(name, _)| {
             photo
                 .as_ref()
-                .is_some_and(|(photo, _)| photo.albums.contains(&album.name))
+                .is_some_and(|(photo, _)| photo.albums.contains(name))
         });
     }
     Ok(Json(
         all.iter()
-            .map(|album| about_album(&owner, &album.name, album.count))
+            .map(|(name, count)| about_album(&owner, name, *count))
             .collect(),
     ))
 }
@@ -75,8 +87,8 @@ pub(crate) async fn album(
     user: User,
     Path(id): Path<String>,
 ) -> Answer {
-    let owner = account::about(&library, user.sender.expect(Scope::Add)?);
-    let (name, count) = named(&library, LabelKind::Albums, &id).await?;
+    let owner = account::about(&library, user.sender);
+    let (name, count) = named(&library, user.sender, LabelKind::Albums, &id).await?;
     Ok(Json(about_album(&owner, &name, count)))
 }
 
@@ -92,9 +104,8 @@ pub(crate) async fn create_album(
     user: User,
     Json(new): Json<NewAlbum>,
 ) -> Result<(StatusCode, Json<Value>), Refusal> {
-    let owner = account::about(&library, user.sender.expect(Scope::Add)?);
-    let id =
-        ids::of_name(&uploads::make_label(&library, LabelKind::Albums, &new.album_name).await?);
+    let owner = account::about(&library, user.sender);
+    let id = ids::of_name(&uploads::make_album(&library, user.sender, &new.album_name).await?);
     add(
         &library,
         user.sender,
@@ -103,7 +114,7 @@ pub(crate) async fn create_album(
         new.asset_ids.unwrap_or_default(),
     )
     .await?;
-    let (name, count) = named(&library, LabelKind::Albums, &id).await?;
+    let (name, count) = named(&library, user.sender, LabelKind::Albums, &id).await?;
     Ok((StatusCode::CREATED, Json(about_album(&owner, &name, count))))
 }
 
@@ -161,36 +172,39 @@ async fn add(
     label: &str,
     assets: Vec<String>,
 ) -> Result<Value, Refusal> {
-    sender.expect(Scope::Add)?;
     let ((name, _), is_album) = (
-        named(library, list, label).await?,
+        named(library, sender, list, label).await?,
         list == LabelKind::Albums,
     );
-    let (mut results, mut photos) = (Vec::new(), Vec::new());
-    for (found, id) in ids::assets(library, &assets).await?.into_iter().zip(assets) {
-        results.push(match found {
-            None => json!({ "id": id, "success": false, "error": "not_found" }),
-            Some((photo, _))
-                if (if is_album { &photo.albums } else { &photo.tags }).contains(&name) =>
-            {
-                json!({ "id": id, "success": false, "error": "duplicate" })
-            }
-            Some((photo, _)) => {
-                photos.push(photo.id);
-                json!({ "id": id, "success": true })
-            }
-        });
-    }
+    let found = ids::assets(library, &assets).await?;
+    let has_label =
+        |photo: &Photo| (if is_album { &photo.albums } else { &photo.tags }).contains(&name);
+    let lacking = found
+        .iter()
+        .flatten()
+        .filter(|(photo, _)| !has_label(photo));
+    let lacking = lacking.map(|(photo, _)| photo.id).collect();
     let change = match is_album {
         true => Change {
-            add_albums: vec![name],
+            add_albums: vec![name.clone()],
             ..Change::default()
         },
         false => Change {
-            add_tags: vec![name],
+            add_tags: vec![name.clone()],
             ..Change::default()
         },
     };
-    uploads::describe(library, &photos, change).await?;
-    Ok(results.into())
+    let changed = uploads::describe(library, sender, lacking, change).await?;
+    let results = found.iter().zip(assets).map(|(found, id)| {
+        let error = match found {
+            Some((photo, _)) if changed.contains(&photo.id) => {
+                return json!({ "id": id, "success": true });
+            }
+            Some((photo, _)) if has_label(photo) => "duplicate",
+            Some(_) => "no_permission",
+            None => "not_found",
+        };
+        json!({ "id": id, "success": false, "error": error })
+    });
+    Ok(results.collect())
 }

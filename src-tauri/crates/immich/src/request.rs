@@ -16,6 +16,13 @@ use serde_json::json;
 /// Checks a token for one request. The server that runs the router knows the client's address and encryption.
 pub type Gate = Arc<dyn Fn(String) -> BoxFuture<'static, Result<Sender, Refusal>> + Send + Sync>;
 
+/// Whether the client uses HTTPS.
+#[derive(Clone, Copy, Debug)]
+pub struct IsHttps(pub bool);
+
+/// The cookie with the token. The app sends nothing else.
+pub(crate) const COOKIE: &str = "immich_access_token";
+
 /// An error with its text.
 #[derive(Debug)]
 pub struct Refusal(pub StatusCode, pub String);
@@ -116,9 +123,10 @@ impl FromRequestParts<Library> for User {
 fn token(headers: &HeaderMap) -> Option<&str> {
     let text = |name: &str| headers.get(name)?.to_str().ok();
     let cookie = || {
-        text(header::COOKIE.as_str())?
-            .split(';')
-            .find_map(|one| one.trim().strip_prefix("immich_access_token="))
+        let lines = headers.get_all(header::COOKIE).iter();
+        lines
+            .flat_map(|line| line.to_str().unwrap_or_default().split(';'))
+            .find_map(|one| one.trim().strip_prefix(COOKIE)?.strip_prefix('='))
     };
     let named = ["x-api-key", "x-immich-user-token", "x-immich-session-token"]
         .into_iter()

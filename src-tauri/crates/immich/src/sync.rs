@@ -7,13 +7,14 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt, stream};
-use kinfolio_library::phones::uploads;
+use kinfolio_library::catalog::SenderId;
+use kinfolio_library::phones::uploads::{self, Changes};
 use kinfolio_library::{Library, LibraryError};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::request::User;
-use crate::{Refusal, account, assets, ids};
+use crate::{Refusal, account, assets, ids, labels};
 
 /// What can be asked for, with the type of its lines. For other types there is nothing to send.
 const USERS: [(&str, &str); 3] = [
@@ -22,6 +23,10 @@ const USERS: [(&str, &str); 3] = [
     ("UsersV1", "UserV1"),
 ];
 const ASSETS: [(&str, &str); 2] = [("AssetsV2", "AssetV2"), ("AssetsV1", "AssetV1")];
+const ALBUMS: [(&str, &str); 2] = [("AlbumsV2", "AlbumV2"), ("AlbumsV1", "AlbumV1")];
+/// The app shows no album without an owner.
+const OWNERS: (&str, &str) = ("AlbumUsersV1", "AlbumUserV1");
+const MEMBERS: (&str, &str) = ("AlbumToAssetsV1", "AlbumToAssetV1");
 
 #[derive(Deserialize)]
 pub(crate) struct Wanted {
@@ -47,11 +52,27 @@ pub(crate) async fn stream(
     }
     let is_wanted = |(name, _): &(&str, &str)| wanted.types.iter().any(|one| one == name);
     let user = account::about(&library, sender);
-    let first: String = USERS
+    let mut first: String = USERS
         .into_iter()
         .filter(is_wanted)
         .map(|(_, kind)| line(kind, 0, &user))
         .collect();
+    let mut albums = Vec::new();
+    if let Some((_, kind)) = ALBUMS.into_iter().find(is_wanted) {
+        // They are few, so they come every time.
+        for (name, count) in uploads::albums(&library, sender.id).await? {
+            first += &line(kind, 0, &labels::about_album(&user, &name, count));
+            albums.push(name);
+        }
+        if kind == "AlbumV2" && is_wanted(&OWNERS) {
+            for name in &albums {
+                let owner =
+                    json!({ "albumId": ids::of_name(name), "userId": user["id"], "role": "owner" });
+                first += &line(OWNERS.1, 0, &owner);
+            }
+        }
+    }
+    albums.retain(|_| is_wanted(&MEMBERS));
     let since = uploads::synced(&library, sender.id, session).await?;
     let pages = stream::try_unfold(
         ASSETS
@@ -59,34 +80,14 @@ pub(crate) async fn stream(
             .find(is_wanted)
             .map(|(_, kind)| (kind, since)),
         move |next| {
-            let library = library.clone();
+            let (library, albums) = (library.clone(), albums.clone());
             async move {
                 let Some((kind, since)) = next else {
                     return Ok::<_, LibraryError>(None);
                 };
                 let page = uploads::changes(&library, sender.id, since).await?;
-                // The app confirms the last line that it has stored. Only the last line of a page completes its height.
-                let height = |at: usize| {
-                    if at + 1 == page.photos.len() {
-                        page.height
-                    } else {
-                        since
-                    }
-                };
-                let lines =
-                    page.photos.iter().enumerate().map(|(at, photo)| {
-                        line(kind, height(at), &assets::about(sender.id, photo))
-                    });
-                // The app forgets these, and then backs them up again.
-                let lost = page.lost.iter().map(|sha1| {
-                    line(
-                        "AssetDeleteV1",
-                        since,
-                        &json!({ "assetId": ids::of_asset(sha1) }),
-                    )
-                });
                 Ok(Some((
-                    lost.chain(lines).collect::<String>(),
+                    asset_lines(kind, sender.id, since, &page) + &member_lines(&albums, &page),
                     page.more.then_some((kind, page.height)),
                 )))
             }
@@ -100,6 +101,39 @@ pub(crate) async fn stream(
         Body::from_stream(all),
     )
         .into_response())
+}
+
+fn asset_lines(kind: &str, owner: SenderId, since: u64, page: &Changes) -> String {
+    // The app forgets these, and then backs them up again.
+    let lost = page.lost.iter().map(|sha1| {
+        let asset = json!({ "assetId": ids::of_asset(sha1) });
+        line("AssetDeleteV1", since, &asset)
+    });
+    let lines = page.photos.iter().enumerate().map(|(at, photo)| {
+        let mut asset = assets::about(owner, photo);
+        if kind == "AssetV2" {
+            asset["duration"] = json!(photo.0.metadata.duration_ms);
+        }
+        if page.live_videos.contains(&photo.0.id) {
+            asset["visibility"] = json!("hidden");
+        }
+        // The app confirms the last line that it has stored. Only the last line of a page completes its height.
+        let is_last = at + 1 == page.photos.len();
+        line(kind, if is_last { page.height } else { since }, &asset)
+    });
+    lost.chain(lines).collect()
+}
+
+/// The app is not told when a photo leaves an album, because it would put it back.
+fn member_lines(albums: &[String], page: &Changes) -> String {
+    let mut lines = String::new();
+    for (photo, sha1) in &page.photos {
+        for name in photo.albums.iter().filter(|name| albums.contains(name)) {
+            let member = json!({ "albumId": ids::of_name(name), "assetId": ids::of_asset(sha1) });
+            lines += &line(MEMBERS.1, 0, &member);
+        }
+    }
+    lines
 }
 
 #[derive(Deserialize)]
