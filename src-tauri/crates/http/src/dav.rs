@@ -3,6 +3,7 @@
 
 mod file;
 mod tree;
+mod windows_time;
 mod xml_limits;
 
 use std::collections::HashMap;
@@ -91,7 +92,11 @@ async fn handle(app: App, client: &Client, request: Request) -> Result<Response,
     if !sender.may(Scope::Phone) {
         sender.expect(Scope::Read)?;
     }
-    let request = xml_limits::checked(request).await?;
+    let (request, xml) = xml_limits::checked(request).await?;
+    let patched_time = windows_time::read(&xml).filter(|_| request.method() == "PROPPATCH");
+    let path = DavPath::new(request.uri().path())
+        .and_then(|mut path| path.set_prefix(PREFIX).map(|()| path))
+        .ok();
     let seconds = request
         .headers()
         .get(MODIFIED)
@@ -113,10 +118,9 @@ async fn handle(app: App, client: &Client, request: Request) -> Result<Response,
     };
     if request.method() == Method::GET
         && !sender.may(Scope::Read)
-        && let Ok(mut path) = DavPath::new(request.uri().path())
-        && path.set_prefix(PREFIX).is_ok()
+        && let Some(path) = &path
         && matches!(
-            tree.entry(&path).await.map(|entry| entry.content),
+            tree.entry(path).await.map(|entry| entry.content),
             Ok(Content::Photo(_))
         )
     {
@@ -124,7 +128,7 @@ async fn handle(app: App, client: &Client, request: Request) -> Result<Response,
     }
     let handler = DavHandler::builder()
         .strip_prefix(PREFIX)
-        .filesystem(Box::new(tree))
+        .filesystem(Box::new(tree.clone()))
         .locksystem(locks);
     let mut response = handler
         .read_buf_size(256 << 10)
@@ -132,6 +136,15 @@ async fn handle(app: App, client: &Client, request: Request) -> Result<Response,
         .handle(request)
         .await
         .map(Body::new);
+    if response.status().is_success()
+        && let Some((path, time)) = path.zip(patched_time)
+        && let Err(error) = tree.set_time(&path, time).await
+    {
+        tracing::warn!(%error, "a request by WebDAV failed");
+        return Err(Problem::internal(
+            "the file's time was not stored: send the file again",
+        ));
+    }
     if modified.is_some() && response.status().is_success() {
         response
             .headers_mut()

@@ -67,7 +67,15 @@ fn parts(path: &DavPath) -> FsResult<Vec<&str>> {
 
 impl Tree {
     fn inbox(&self) -> Inbox {
-        Inbox::of(&self.app.library, self.sender.id)
+        Inbox::of(&self.app.library, self.sender)
+    }
+
+    /// Sets the time of a file in the inbox. Other paths stay as they are.
+    pub(super) async fn set_time(&self, path: &DavPath, time: SystemTime) -> io::Result<()> {
+        match self.writable(path) {
+            Ok(path) => self.inbox().set_modified(&path, time).await,
+            Err(_) => Ok(()),
+        }
     }
 
     /// The path in the inbox, for a change. Nothing else can be changed.

@@ -4,28 +4,29 @@
 use axum::extract::Request;
 use axum::http::{Method, StatusCode};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
+use kinfolio_common::limits::{
+    BODY_TIME_MAX, DAV_NAMESPACE_BYTES_MAX, DAV_XML_BYTES_MAX, DAV_XML_DEPTH_MAX,
+    DAV_XML_ELEMENTS_MAX,
+};
 use tokio::time::timeout;
 use xml::reader::{EventReader, XmlEvent};
 
-use crate::extract::BODY_TIME;
 use crate::problem::Problem;
 
-const BYTES_MAX: usize = 64 << 10;
-const DEPTH_MAX: usize = 32;
-
-// Each element of the tree has its own copy of all namespaces, so these two multiply.
-const ELEMENTS_MAX: usize = 512;
-const NAMESPACE_BYTES_MAX: usize = 2048;
-
-/// The same request, if its body is a file, empty, or XML within the limits.
-pub(super) async fn checked(request: Request) -> Result<Request, Problem> {
+/// The same request, if its body is a file, empty, or XML within the limits. Also returns that XML.
+pub(super) async fn checked(request: Request) -> Result<(Request, bytes::Bytes), Problem> {
     if matches!(*request.method(), Method::PUT | Method::PATCH) {
-        return Ok(request);
+        return Ok((request, bytes::Bytes::new()));
     }
     let (head, body) = request.into_parts();
     let refused =
         |status, reason| Problem::new(status, "bad_body", format!("the request's XML {reason}"));
-    let body = match timeout(BODY_TIME, Limited::new(body, BYTES_MAX).collect()).await {
+    let body = match timeout(
+        BODY_TIME_MAX,
+        Limited::new(body, DAV_XML_BYTES_MAX).collect(),
+    )
+    .await
+    {
         Ok(Ok(body)) => body.to_bytes(),
         Ok(Err(error)) if error.is::<LengthLimitError>() => {
             return Err(refused(StatusCode::PAYLOAD_TOO_LARGE, "is too large"));
@@ -33,7 +34,7 @@ pub(super) async fn checked(request: Request) -> Result<Request, Problem> {
         _ => return Err(refused(StatusCode::BAD_REQUEST, "did not arrive")),
     };
     match fault(&body) {
-        None => Ok(Request::from_parts(head, body.into())),
+        None => Ok((Request::from_parts(head, body.clone().into()), body)),
         // RFC 4918, section 9.3.
         Some(reason) if head.method == "MKCOL" => {
             Err(refused(StatusCode::UNSUPPORTED_MEDIA_TYPE, reason))
@@ -60,10 +61,10 @@ fn fault(body: &[u8]) -> Option<&'static str> {
                     .iter()
                     .flat_map(|(prefix, uri)| [prefix, uri])
                     .collect();
-                if depth > DEPTH_MAX {
+                if depth > DAV_XML_DEPTH_MAX {
                     return Some("is nested too deeply");
                 }
-                if elements > ELEMENTS_MAX || names.len() > NAMESPACE_BYTES_MAX {
+                if elements > DAV_XML_ELEMENTS_MAX || names.len() > DAV_NAMESPACE_BYTES_MAX {
                     return Some("has too many elements or namespaces");
                 }
                 // A stored property is parsed again, and its namespaces must not turn into elements then.
