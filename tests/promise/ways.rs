@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use harness::http::Answer;
+use harness::http::{Answer, Client};
 use harness::library::ran;
 use harness::pictures::{put, sidecar, small};
 use harness::prng::Prng;
@@ -70,6 +70,7 @@ impl World {
             Way::WebDav => webdav(with_phones(device)?, step.number, bytes[0])?,
             Way::Tus => tus(device, bytes[0])?,
             Way::Guest => as_guest(device, bytes[0])?,
+            Way::Program => as_program(device, step.number, bytes[0])?,
         }
         for photo in photos {
             let photo = &mut self.photos[photo];
@@ -263,6 +264,13 @@ fn tus(device: &Device, bytes: &[u8]) -> Option<()> {
         ("upload-offset", "0"),
     ];
     accepted(client.ask("PATCH", begun.header("location"), &headers, bytes)).map(drop)
+}
+
+fn as_program(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {
+    let new = json!({ "name": format!("Script {number}"), "scope": "add" });
+    let made = accepted(device.ask("POST", "/api/v1/tokens", &new))?.json();
+    let program = Client::new(device.on.as_ref()?.0.api(), made["token"].as_str());
+    accepted(program.ask("POST", "/api/v1/files?name=a.png", &[], bytes)).map(drop)
 }
 
 fn as_guest(device: &Device, bytes: &[u8]) -> Option<()> {

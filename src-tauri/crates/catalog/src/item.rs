@@ -4,6 +4,9 @@
 //! belongs to at most one other file, which comes before it in the order of [`Role`]. The result does not depend on
 //! the order in which the files arrived. This module does not know where records are stored, or what people do with
 //! an item.
+//!
+//! An uploader chooses all that a file says. So its files belong only to each other: it is part of each of their
+//! hashes.
 
 use kinfolio_metadata::{Kind, Metadata, Precision, Taken, TakenSource};
 use serde::{Deserialize, Serialize};
@@ -11,6 +14,7 @@ use sha2::{Digest, Sha256};
 
 use crate::payload::PhotoAdded;
 use crate::photo_id::PhotoId;
+use crate::upload_note::SenderId;
 
 /// The most files that share a key and are compared with each other. If there are more, what they have in common does
 /// not show which ones belong together.
@@ -62,6 +66,8 @@ impl Role {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Clues {
     pub(crate) role: Role,
+    /// [`PhotoAdded::uploader`]
+    pub(crate) uploader: Option<SenderId>,
     /// A hash of the name, without what cameras add to it for the different files of an item.
     stem: u64,
     /// A hash of the import and the folder, followed by one of them and `stem`.
@@ -95,9 +101,11 @@ impl Clues {
             .iter()
             .any(|name| last.eq_ignore_ascii_case(name));
         let path = if is_put_aside { above } else { &photo.folder };
+        let hash = |texts: &[&str]| hash(photo.uploader, texts);
         let folder = hash(&["folder", &import, path]);
         let mut clues = Clues {
             role,
+            uploader: photo.uploader,
             stem: hash(&["stem", &stem]),
             place: prefixed(folder, hash(&["place", &import, path, &stem])),
             camera: 0,
@@ -124,10 +132,21 @@ impl Clues {
         let make = metadata.camera_make.trim().to_lowercase();
         let model = metadata.camera_model.trim().to_lowercase();
         let content = metadata.content_id.trim().to_lowercase();
-        let hash_if = |is_known: bool, texts: &[&str]| if is_known { hash(texts) } else { 0 };
+        let by = self.uploader;
+        let hash_if = |is_known: bool, texts: &[&str]| if is_known { hash(by, texts) } else { 0 };
         self.camera = hash_if(!model.is_empty(), &[&make, &model]);
         self.content = hash_if(!content.is_empty(), &["content", &content]);
         self.taken = by_camera(metadata.taken);
+    }
+
+    /// The number of a camera for bursts, which also have the photos of only one uploader.
+    pub(crate) fn own_camera(&self, camera: u32) -> u32 {
+        match self.uploader {
+            Some(SenderId([a, b, c, d, ..])) if camera != 0 => {
+                camera ^ u32::from_be_bytes([a, b, c, d])
+            }
+            _ => camera,
+        }
     }
 
     /// What this file may have in common with others.
@@ -151,7 +170,10 @@ impl Clues {
 
     /// How well the evidence says that this file belongs to `head`; the lowest value is the best. `None`: it does not.
     fn belongs_to(&self, head: &Clues) -> Option<(u8, i64)> {
-        if (head.role, head.is_put_aside) >= (self.role, self.is_put_aside) {
+        // The hashes are too short to rule out a name that was made to match.
+        if head.uploader != self.uploader
+            || (head.role, head.is_put_aside) >= (self.role, self.is_put_aside)
+        {
             return None;
         }
         let apart_ms = self.apart_ms(head);
@@ -306,8 +328,11 @@ fn is_number(text: &str) -> bool {
 }
 
 /// Never 0, which stands for nothing.
-fn hash(texts: &[&str]) -> u64 {
+fn hash(uploader: Option<SenderId>, texts: &[&str]) -> u64 {
     let mut hash = Sha256::new();
+    if let Some(uploader) = uploader {
+        hash.update(uploader.0);
+    }
     for text in texts {
         hash.update((text.len() as u64).to_be_bytes());
         hash.update(text);

@@ -10,19 +10,18 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
+pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
 use kinfolio_metadata::Metadata;
 
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::photo_id::{ActionId, ImportId, PhotoId};
 use crate::settings::SettingsChange;
-use crate::upload_note::UploadNote;
+use crate::upload_note::{SenderId, UploadNote};
 
 pub use change::{Change, ChangeError, labels};
 pub use wire::DecodeError;
 
-/// Maximum length of a caption in characters.
-pub const CAPTION_CHARS_MAX: usize = 10_000;
 /// The highest rating; 0 means none.
 pub const RATING_MAX: u8 = 5;
 
@@ -242,6 +241,8 @@ pub struct PhotoAdded {
     pub id: PhotoId,
     /// The import that added it.
     pub import: ImportId,
+    /// The token or link that added it, if that may not change the household's photos.
+    pub uploader: Option<SenderId>,
     /// The file's name, escaped if it was not Unicode.
     pub name: String,
     /// Its folder, relative to the imported path; only for display.
@@ -262,6 +263,10 @@ pub struct PhotoAdded {
     pub rating: u8,
     /// Whether the file marks it as a favourite.
     pub favorite: bool,
+    /// Whether it was hidden in the program that it comes from.
+    pub hidden: bool,
+    /// Whether it was archived there.
+    pub archived: bool,
     /// Values of custom fields from the file.
     pub fields: BTreeMap<String, String>,
     /// Its whole XMP sidecar, packed, or empty. An export merges the current details into it.

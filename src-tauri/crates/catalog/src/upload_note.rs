@@ -6,7 +6,7 @@ use kinfolio_chain::Height;
 use crate::photo_id::PhotoId;
 
 kinfolio_common::hex_id!(
-    /// Identifies a phone or a program that uploads: the beginning of its token's hash.
+    /// Identifies a phone, a program or the guests of a link: the beginning of the hash of the token or link.
     SenderId, 8, "the id of a phone"
 );
 
@@ -33,4 +33,6 @@ pub enum UploadNote {
     Inbox(SenderId, String, Option<InboxFile>),
     /// A session of a sender's app has received the changes up to a height.
     Synced(SenderId, u64, Height),
+    /// A sender's app fills the album with this name. From [`crate::FeatureLevel::WHOLE_PHOTOS`] on.
+    Album(SenderId, String),
 }

@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, EditContext, ImportId, Photo, PhotoId, SenderId};
+use kinfolio_catalog::{ActionId, EditContext, ImportId, LabelKind, Photo, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::photo::is_stored;
@@ -59,6 +59,8 @@ pub(crate) struct Duplicate {
     pub(crate) is_pending: bool,
     /// Whether it has come from another source before.
     is_further_source: bool,
+    /// Whether what the file says may change it.
+    may_change: bool,
 }
 
 /// What was written so far.
@@ -80,7 +82,7 @@ pub(crate) struct Admission {
     ingest: Ingest,
     import: ImportId,
     rights: Rights,
-    sender: Option<SenderId>,
+    origin: Origin,
     /// The folder of all new photos, instead of their own.
     folder: Option<&'static str>,
     /// Tags for new photos, in normal form.
@@ -107,9 +109,9 @@ impl Admission {
     pub(crate) fn new(ingest: &Ingest, import: ImportId, origin: &Origin) -> Self {
         Self {
             ingest: ingest.clone(),
-            import,
+            import: origin.own_import(import),
             rights: origin.rights(),
-            sender: origin.sender(),
+            origin: origin.clone(),
             folder: matches!(origin, Origin::Guest(_)).then_some(Guest::FOLDER),
             tags: Vec::new(),
             albums: match origin {
@@ -193,12 +195,13 @@ impl Admission {
             return Ok(Verdict::Vanished);
         }
         let described = match self.rights.has_labels {
-            true => prepared.described,
+            true => self.allowed(prepared.described)?,
             false => Described::default(),
         };
         self.note_undefined(&described);
         let source = ImportSource {
             import: self.import,
+            uploader: self.origin.uploader(),
             name: prepared.name,
             folder: self.folder.map_or(prepared.folder, str::to_owned),
             tags: &self.tags,
@@ -223,11 +226,7 @@ impl Admission {
         described: Described,
         repaired: bool,
     ) -> Result<Verdict> {
-        if self.rights.has_labels {
-            self.note_undefined(&described);
-            self.merger
-                .note(id, path, change_of(&self.ingest, described), &self.albums);
-        }
+        let origin = self.origin.clone();
         let (here, import, rights) = (self.ingest.device(), self.import, self.rights);
         let look = self.ingest.read(move |view| {
             let copies = view.copy_locations(&[id], here)?;
@@ -239,7 +238,9 @@ impl Admission {
             let is_further_source = !photo.as_ref().is_none_or(is_own);
             Ok(Duplicate {
                 is_further_source,
+                may_change: rights.has_labels && origin.may_change(view, &id)?,
                 trashed: photo.is_some_and(|photo| photo.trashed)
+                    && origin.may_know(view, &id)?
                     && !(is_further_source && is_import_undone(view, &id)?),
                 returned: copies
                     .iter()
@@ -248,6 +249,12 @@ impl Admission {
             })
         });
         let duplicate = look.await?;
+        if duplicate.may_change {
+            let described = self.allowed(described)?;
+            self.note_undefined(&described);
+            self.merger
+                .note(id, path, change_of(&self.ingest, described), &self.albums);
+        }
         if duplicate.is_further_source {
             self.delivered.push(id);
         }
@@ -315,7 +322,7 @@ impl Admission {
         self.write_records().await?;
         crate::delivered::record(
             &self.ingest,
-            self.sender,
+            self.origin.sender().or(self.origin.uploader()),
             std::mem::take(&mut self.delivered),
         )
         .await?;
@@ -345,6 +352,14 @@ impl Admission {
             action: self.rights.is_undoable.then_some(ActionId(self.import.0)),
             ..edit_context()
         }
+    }
+
+    /// The description without the albums that are closed to the origin.
+    fn allowed(&self, mut described: Described) -> Result<Described> {
+        let albums = record::united(LabelKind::Albums, &[], &described.albums);
+        let view = self.ingest.shown().view();
+        described.albums = self.origin.allowed_albums(&view, albums)?;
+        Ok(described)
     }
 
     fn note_undefined(&mut self, described: &Described) {

@@ -4,10 +4,10 @@
 use kinfolio_catalog::{Change, FeatureLevel, HistoryEvent, LibraryEdit, PhotoId, SenderId, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
-use kinfolio_core::{Core, features};
+use kinfolio_core::{Core, features, labels};
 
 /// Records it once for each of these photos, unless the same `sender` has uploaded it. A photo that a person has moved
-/// to the trash stays there.
+/// to the trash stays there. One that a sender or a guest brings back leaves the albums that links show.
 ///
 /// # Errors
 /// The ledger cannot write.
@@ -17,7 +17,7 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
     }
     let is_supported = features::level(core)? >= FeatureLevel::WHOLE_PHOTOS;
     let look = core.read(move |view| {
-        let (mut new, mut undone) = (Vec::new(), Vec::new());
+        let (mut new, mut undone, mut albums) = (Vec::new(), Vec::new(), Vec::new());
         for photo in view.photos(&ids)?.into_iter().filter(|photo| !photo.purged) {
             let id = photo.id;
             if photo.trashed {
@@ -25,16 +25,23 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
                     continue;
                 }
                 undone.push(id);
+                albums.extend(photo.albums);
             }
             let is_own = sender.map(|sender| view.is_from(sender, &id)).transpose()? == Some(true);
             if is_supported && !is_own && !view.is_delivered_again(&id)? {
                 new.push(id);
             }
         }
-        Ok((new, undone))
+        let mut shared = Vec::new();
+        if sender.is_some() && !albums.is_empty() {
+            shared.extend(labels::shared_albums(view)?.into_keys());
+            shared.retain(|name| albums.contains(name));
+        }
+        Ok((new, undone, shared))
     });
-    let (new, undone) = look.await?;
+    let (new, undone, remove_albums) = look.await?;
     let restore = Change {
+        remove_albums,
         trash: Some(false),
         ..Change::default()
     };

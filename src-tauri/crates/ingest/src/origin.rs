@@ -1,6 +1,12 @@
 //! Where a file comes from, and what it may do because of that.
+//!
+//! An *uploader* may add photos but not edit them: a guest, or a token with the scope `phone` or `add`. It changes only
+//! the photos that it has added itself. [`Origin::may_change`] decides that for all protocols.
 
-use kinfolio_catalog::SenderId;
+use kinfolio_catalog::settings::Scope;
+use kinfolio_catalog::{ImportId, PhotoId, SenderId, View};
+use kinfolio_core::error::Result;
+use sha2::{Digest, Sha256};
 
 /// Who brings a file.
 #[derive(Clone, Debug, Default)]
@@ -11,7 +17,9 @@ pub enum Origin {
     /// It has appeared in a watched folder.
     WatchedFolder,
     /// A phone or an app sends it by tus, WebDAV or Immich's protocol.
-    Sender(SenderId),
+    Sender(SenderId, Scope),
+    /// A token with the scope `add` sends it by the routes that a person's browser uses.
+    Program(SenderId),
     /// A visitor of a shared album sends it.
     Guest(Guest),
 }
@@ -19,6 +27,8 @@ pub enum Origin {
 /// The limits for a visitor's file.
 #[derive(Clone, Debug)]
 pub struct Guest {
+    /// The id of the link. All its guests are one uploader.
+    pub link: SenderId,
     /// The album that a new photo is added to.
     pub album: String,
     /// The largest size in bytes.
@@ -47,7 +57,8 @@ impl Origin {
         match self {
             Self::Person =>        Rights { is_undoable: true,  restores_purged: true,  has_labels: true },
             Self::WatchedFolder => Rights { is_undoable: false, restores_purged: false, has_labels: true },
-            Self::Sender(_) =>     Rights { is_undoable: false, restores_purged: false, has_labels: true },
+            Self::Program(_) =>    Rights { is_undoable: true,  restores_purged: false, has_labels: true },
+            Self::Sender(..) =>    Rights { is_undoable: false, restores_purged: false, has_labels: true },
             Self::Guest(_) =>      Rights { is_undoable: false, restores_purged: false, has_labels: false },
         }
     }
@@ -55,15 +66,57 @@ impl Origin {
     /// The phone or app, if it is one.
     pub(crate) fn sender(&self) -> Option<SenderId> {
         match self {
-            Self::Sender(id) => Some(*id),
+            Self::Sender(id, _) => Some(*id),
             _ => None,
         }
     }
-}
 
-impl From<Option<SenderId>> for Origin {
-    /// An upload without a sender comes from a person.
-    fn from(sender: Option<SenderId>) -> Self {
-        sender.map_or(Self::Person, Self::Sender)
+    /// The uploader, if it is one.
+    pub(crate) fn uploader(&self) -> Option<SenderId> {
+        match self {
+            Self::Person | Self::WatchedFolder => None,
+            Self::Sender(id, scope) => (!scope.allows(Scope::Edit)).then_some(*id),
+            Self::Program(id) | Self::Guest(Guest { link: id, .. }) => Some(*id),
+        }
+    }
+
+    /// The import that its files belong to. A token names that itself, and must not join one of the household's, which
+    /// the next undo would then take out.
+    pub(crate) fn own_import(&self, named: ImportId) -> ImportId {
+        match self.uploader() {
+            Some(token) if !matches!(self, Self::Guest(_)) => {
+                let hash = Sha256::digest([token.0, named.0].concat());
+                ImportId(std::array::from_fn(|at| hash[at]))
+            }
+            _ => named,
+        }
+    }
+
+    /// Whether it may change an existing photo. Having its bytes is not enough, because whoever can see a photo can
+    /// send it again.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub fn may_change(&self, view: &View, id: &PhotoId) -> Result<bool> {
+        let uploader = self.uploader();
+        Ok(self.may_know(view, id)? && (uploader.is_none() || view.uploader(id)? == uploader))
+    }
+
+    /// Whether it may learn what is recorded about a photo whose bytes it has.
+    pub(crate) fn may_know(&self, view: &View, id: &PhotoId) -> Result<bool> {
+        Ok(matches!(self, Self::Person | Self::WatchedFolder) || !view.is_hidden(id)?)
+    }
+
+    /// Those of the albums that it may put photos into. A phone names albums by itself, and nobody can be asked there.
+    /// So it gets none that a link shows.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub fn allowed_albums(&self, view: &View, mut albums: Vec<String>) -> Result<Vec<String>> {
+        if matches!(self, Self::Sender(_, scope) if scope.is_phone()) && !albums.is_empty() {
+            let shared = kinfolio_core::labels::shared_albums(view)?;
+            albums.retain(|name| !shared.contains_key(name));
+        }
+        Ok(albums)
     }
 }

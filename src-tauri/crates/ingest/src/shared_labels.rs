@@ -21,7 +21,7 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         }
         met.extend(item.iter().copied());
         let mut photos = view.photos(&item)?;
-        // A guest's file is in a shared album, and must not take the household's files or their captions there.
+        // 088a1b0 recorded no uploader. Its guests' files must not take the household's into a shared album.
         photos.retain(|photo| photo.folder != Guest::FOLDER);
         let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
             photos.iter().flat_map(labels).cloned().collect()
@@ -49,6 +49,8 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
                 caption: caption.filter(|_| photo.caption.is_empty()).cloned(),
                 rating: rating.filter(|_| photo.rating == 0),
                 favorite: (is_favorite && !photo.favorite).then_some(true),
+                // So that a file stays hidden when it leaves its item.
+                hidden: photo.hidden.then_some(true),
                 ..Change::default()
             };
             if change != Change::default() {

@@ -107,8 +107,12 @@ impl TakeoutParts {
     fn jsons(&self) -> &EarlierJsons {
         self.jsons.get_or_init(|| {
             let mut jsons = EarlierJsons::default();
+            let view = self.ingest.shown().view();
             let listed = self.for_each("type:file", |file| {
-                jsons.add(&file.folder, &file.name, file.id);
+                // An uploader's file must not describe the household's photos.
+                if matches!(view.uploader(&file.id), Ok(None)) {
+                    jsons.add(&file.folder, &file.name, file.id);
+                }
             });
             if let Err(error) = listed {
                 tracing::warn!(%error, "JSON files of earlier imports are not used");

@@ -13,7 +13,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::file_names;
 use kinfolio_core::submit::{edit_context, payloads, write};
 
-use crate::Ingest;
+use crate::{Ingest, Origin};
 
 /// An older photo stays, because somebody may have meant to keep it.
 const AGE_MAX_MS: i64 = 7 * 24 * 60 * 60 * 1000;
@@ -30,10 +30,16 @@ pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<PhotoId>) -> Result<
     trash(ingest, new, same_name).await
 }
 
-/// Trashes `earlier` if it is an unfinished form of `new`.
-pub async fn trash_if_continued(ingest: &Ingest, earlier: PhotoId, new: PhotoId) -> Result<()> {
+/// Trashes `earlier` if it is an unfinished form of `new`, and the origin of `new` may change it.
+pub async fn trash_if_continued(
+    ingest: &Ingest,
+    origin: Origin,
+    earlier: PhotoId,
+    new: PhotoId,
+) -> Result<()> {
     trash(ingest, vec![new], move |_, view, _| {
-        Ok(view.photos(&[earlier])?)
+        let own = origin.may_change(view, &earlier)?.then_some(earlier);
+        Ok(view.photos(own.as_slice())?)
     })
     .await
 }

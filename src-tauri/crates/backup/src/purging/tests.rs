@@ -15,6 +15,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     let added = PhotoAdded {
         id,
         import: ImportId([0; 8]),
+        uploader: None,
         name: "one".to_owned(),
         folder: String::new(),
         size: 3,
@@ -25,6 +26,8 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
         caption: String::new(),
         rating: 0,
         favorite: false,
+        hidden: false,
+        archived: false,
         fields: [].into(),
         sidecar: Vec::new(),
     };

@@ -23,6 +23,8 @@ const LAST_UPLOAD: u8 = 3;
 const INBOX: u8 = 4;
 /// Sender, session → height.
 const SYNCED: u8 = 5;
+/// Sender, name.
+const ALBUM: u8 = 6;
 
 /// A key with its value; `None` removes the row.
 pub(super) type Row = (Vec<u8>, Option<Vec<u8>>);
@@ -50,6 +52,9 @@ pub(super) fn rows(note: &UploadNote) -> Vec<Row> {
             let value =
                 file.map(|file| [&file.photo.0[..], &file.modified_ms.to_be_bytes()].concat());
             vec![(key(INBOX, &sender.0, path.as_bytes()), value)]
+        }
+        UploadNote::Album(sender, name) => {
+            vec![(key(ALBUM, &sender.0, name.as_bytes()), Some(Vec::new()))]
         }
         UploadNote::Synced(sender, session, height) => {
             vec![(
@@ -120,6 +125,20 @@ impl View {
     /// Whether a sender has uploaded a photo.
     pub fn is_from(&self, sender: SenderId, photo: &PhotoId) -> Result<bool, CatalogError> {
         Ok(self.note(&key(RECEIVED, &sender.0, &photo.0))?.is_some())
+    }
+
+    /// The [`uploader`](crate::PhotoAdded::uploader) of a photo. Sending its bytes again does not change that.
+    pub fn uploader(&self, photo: &PhotoId) -> Result<Option<SenderId>, CatalogError> {
+        Ok(self.row(photo)?.and_then(|row| row.clues().uploader))
+    }
+
+    /// The names of the albums that a sender's app fills.
+    pub fn albums_of(&self, sender: SenderId) -> Result<Vec<String>, CatalogError> {
+        let prefix = key(ALBUM, &sender.0, &[]);
+        let keys = self.notes(&prefix, usize::MAX)?.into_keys();
+        Ok(keys
+            .filter_map(|mut key| String::from_utf8(key.split_off(prefix.len())).ok())
+            .collect())
     }
 
     /// The uploads of a sender, by id.

@@ -41,6 +41,7 @@ impl File {
         PhotoAdded {
             id: PhotoId([0; 32]),
             import: ImportId([7; 8]),
+            uploader: None,
             name: name.to_owned(),
             folder: folder.to_owned(),
             size: 1,
@@ -58,6 +59,8 @@ impl File {
             caption: String::new(),
             rating: 0,
             favorite: false,
+            hidden: false,
+            archived: false,
             sidecar: Vec::new(),
             fields: BTreeMap::new(),
         }

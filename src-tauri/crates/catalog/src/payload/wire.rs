@@ -317,6 +317,7 @@ fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
     proto::PhotoAdded {
         id: added.id.0.to_vec(),
         import: added.import.0.to_vec(),
+        uploader: added.uploader.map(|id| id.0.to_vec()).unwrap_or_default(),
         name: added.name.clone(),
         folder: added.folder.clone(),
         size: added.size,
@@ -354,6 +355,8 @@ fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
         caption: added.caption.clone(),
         rating: added.rating.into(),
         favorite: added.favorite,
+        hidden: added.hidden,
+        archived: added.archived,
         likeness: metadata.likeness,
         duration_ms: metadata.duration_ms,
         content_id: metadata.content_id.clone(),
@@ -407,6 +410,7 @@ fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, DecodeError> 
     Ok(PhotoAdded {
         id: photo_id(&added.id)?,
         import: ImportId(added.import.as_slice().try_into().unwrap_or_default()),
+        uploader: array(&added.uploader).map(crate::SenderId),
         name: added.name,
         folder: added.folder,
         size: added.size,
@@ -417,6 +421,8 @@ fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, DecodeError> 
         caption: added.caption.chars().take(CAPTION_CHARS_MAX).collect(),
         rating: u8::try_from(added.rating).unwrap_or(0).min(RATING_MAX),
         favorite: added.favorite,
+        hidden: added.hidden,
+        archived: added.archived,
         fields: added
             .fields
             .into_iter()

@@ -4,22 +4,25 @@ mod form;
 
 use std::time::Duration;
 
-use axum::Json;
 use axum::body::{Body, Bytes};
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
+use axum::{Extension, Json};
 use bytes::BytesMut;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use kinfolio_library::Library;
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::messages::united;
+use kinfolio_library::phones::{PhoneError, uploads};
 use kinfolio_library::upload::{self, Upload};
+use kinfolio_library::{Library, Origin};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
+use crate::access::Caller;
 use crate::dto::State as CommitState;
 use crate::dto::said::SaidBody;
 use crate::extract::Query;
@@ -28,9 +31,6 @@ use crate::problem::Problem;
 /// Limits for reading the rest of a refused upload.
 const READ_ON_BYTES_MAX: usize = 16 << 20;
 const READ_ON_TIME_MAX: Duration = Duration::from_secs(5);
-
-/// Maximum size of all sidecars of one upload.
-const BESIDE_BYTES_MAX: usize = 16 << 20;
 
 /// The file's name and other details.
 #[derive(Debug, Deserialize, IntoParams)]
@@ -147,6 +147,7 @@ impl From<upload::Uploaded> for Uploaded {
 )]
 pub(crate) async fn upload(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Query(params): Query<UploadParams>,
     headers: HeaderMap,
     body: Body,
@@ -163,7 +164,7 @@ pub(crate) async fn upload(
         zone: params.zone,
         beside: Vec::new(),
         import: params.import,
-
+        origin: origin(&caller)?,
         ..Upload::default()
     };
     let stored = match boundary {
@@ -181,6 +182,12 @@ pub(crate) async fn upload(
     })?;
     let others = results.collect();
     Ok((status, Json(Uploaded { others, ..first })))
+}
+
+/// The origin of a caller's files.
+pub(super) fn origin(caller: &Caller) -> Result<Origin, PhoneError> {
+    let origin = caller.grant().map(uploads::origin_of);
+    origin.ok_or(PhoneError::Scope)
 }
 
 /// Stores a body that has sidecars of these lengths, and then the file.
@@ -218,12 +225,12 @@ fn lengths(text: &str) -> Result<Vec<usize>, Problem> {
         let sum = lengths
             .iter()
             .try_fold(0_usize, |sum, length| sum.checked_add(*length));
-        sum.is_some_and(|sum| sum <= BESIDE_BYTES_MAX)
+        sum.is_some_and(|sum| sum <= SIDECAR_BYTES_MAX)
     };
     lengths.ok().filter(together).ok_or_else(|| {
         let detail = format!(
             "beside is {text:?}; it must be a comma-separated list of lengths in bytes, {} MiB together at most",
-            BESIDE_BYTES_MAX >> 20
+            SIDECAR_BYTES_MAX >> 20
         );
         Problem::bad_request( "bad_parameter", detail)
     })

@@ -11,6 +11,7 @@ use harness::disk::{Disk, fill};
 use harness::library::{flip, ran};
 use harness::pictures::small;
 use harness::prng::Prng;
+use kinfolio_catalog::settings::Scope;
 use kinfolio_catalog::{Change, LibraryEdit, Photo, PhotoId, SenderId};
 use kinfolio_core::Core;
 use kinfolio_core::founding::{Founding, found};
@@ -31,18 +32,22 @@ enum Way {
     Tus,
     WebDav,
     Immich,
+    FamilyPhone,
+    Program,
     Guest,
 }
 
-/// Each way, and whether it: can be undone, brings back what was deleted for good, shares labels, reads sidecars.
-const WAYS: [(Way, [bool; 4]); 8] = [
+/// Each way, and whether it: can be undone, brings back what was deleted for good, changes others' photos, reads sidecars.
+const WAYS: [(Way, [bool; 4]); 10] = [
     (Way::Import, [true, true, true, true]),
     (Way::Browser, [true, true, true, true]),
     (Way::MovingIn, [true, true, true, true]),
     (Way::WatchedFolder, [false, false, true, true]),
-    (Way::Tus, [false, false, true, false]),
-    (Way::WebDav, [false, false, true, false]),
-    (Way::Immich, [false, false, true, true]),
+    (Way::Tus, [false, false, false, false]),
+    (Way::WebDav, [false, false, false, false]),
+    (Way::Immich, [false, false, false, true]),
+    (Way::FamilyPhone, [false, false, true, false]),
+    (Way::Program, [true, false, false, true]),
     (Way::Guest, [false, false, false, false]),
 ];
 
@@ -67,7 +72,7 @@ async fn every_ingest_path_applies_every_admission_rule() {
     fs::write(sidecar(&described), SIDECAR).unwrap();
     let (still, video) = live_photo(files.path());
 
-    for (way, [is_undoable, restores_purged, shares_labels, reads_sidecars]) in WAYS {
+    for (way, [is_undoable, restores_purged, may_edit, reads_sidecars]) in WAYS {
         let folder = TempDir::new().unwrap();
         let disk = Disk::mount(&folder.path().join("disk"), "32m");
         let ingest = &open(&folder.path().join("disk/library")).await;
@@ -127,12 +132,12 @@ async fn every_ingest_path_applies_every_admission_rule() {
         let part = bring(&video).await;
         assert_eq!(
             ingest.shown().view().item(&part.id).unwrap().len(),
-            2,
+            1 + usize::from(may_edit),
             "{way:?}: Live Photo"
         );
         assert_eq!(
             part.tags == ["holiday"],
-            shares_labels,
+            may_edit,
             "{way:?}: labels of a Live Photo"
         );
         assert_eq!(
@@ -140,6 +145,15 @@ async fn every_ingest_path_applies_every_admission_rule() {
             [""; 0],
             "{way:?}: a private photo must stay out of a guest's album"
         );
+
+        bring(&still).await;
+        fs::write(sidecar(&still), SIDECAR).unwrap();
+        assert_eq!(
+            bring(&still).await.rating == 4,
+            may_edit && reads_sidecars,
+            "{way:?}: sidecar of another's photo"
+        );
+        fs::remove_file(sidecar(&still)).unwrap();
 
         assert_eq!(
             bring(&described).await.rating == 4,
@@ -175,26 +189,30 @@ async fn every_ingest_path_applies_every_admission_rule() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_file_of_a_guest_shares_nothing_with_a_photo_that_comes_later() {
+async fn a_file_of_an_uploader_belongs_only_to_its_own_photos_that_come_later() {
     let files = TempDir::new().unwrap();
     let (still, video) = live_photo(files.path());
-    for way in [Some(Way::Import), Some(Way::Tus), None] {
+    for (first, later, count) in [
+        (Way::Guest, Way::Import, 1),
+        (Way::Guest, Way::Tus, 1),
+        (Way::Guest, Way::Guest, 2),
+        (Way::Tus, Way::Immich, 2),
+    ] {
         let folder = TempDir::new().unwrap();
         let ingest = &open(folder.path()).await;
-        Way::Guest.bring(ingest, &video).await.unwrap();
-        if let Some(way) = way {
-            way.bring(ingest, &still).await.unwrap();
-        } else {
-            // A folder of the household can have the same name as that of the guests.
-            let name = format!("Guests/{}", still.file_name().unwrap().display());
-            let bytes = stream::iter([Ok(Bytes::from(fs::read(&still).unwrap()))]);
-            upload::store(ingest, Upload::named(&name), bytes)
-                .await
-                .unwrap();
-        }
-        let [own, of_guest] = [&still, &video].map(|path| photo(ingest, path).unwrap());
-        assert_eq!(ingest.shown().view().item(&own.id).unwrap().len(), 2);
-        assert_eq!((own.albums, of_guest.tags), (vec![], vec![]), "{way:?}");
+        first.bring(ingest, &video).await.unwrap();
+        later.bring(ingest, &still).await.unwrap();
+        let [still, video] = [&still, &video].map(|path| photo(ingest, path).unwrap());
+        let item = ingest.shown().view().item(&still.id).unwrap();
+        assert_eq!(
+            (
+                item.len(),
+                still.albums == video.albums,
+                still.tags == video.tags
+            ),
+            (count, count == 2, count == 2),
+            "{first:?}, {later:?}"
+        );
         ingest.close().await;
     }
 }
@@ -217,7 +235,11 @@ impl Way {
                 .collect(),
             ..named.clone()
         };
-        let origin = Origin::Sender(SenderId([1; 8]));
+        let origin = match self {
+            Self::FamilyPhone => Origin::Sender(SenderId([1; 8]), Scope::Family),
+            Self::Program => Origin::Program(SenderId([1; 8])),
+            _ => Origin::Sender(SenderId([1; 8]), Scope::Phone),
+        };
         let uploaded = match self {
             Self::Import => {
                 let id = import::start(ingest, request).await.unwrap().id;
@@ -237,7 +259,7 @@ impl Way {
                     .error_code
                     .map_or(Ok(()), Err);
             }
-            Self::Tus => {
+            Self::Tus | Self::FamilyPhone => {
                 let id = resumable::create(ingest, Upload { origin, ..named }, length, None)
                     .await
                     .map_err(|error| error.code().name())?;
@@ -248,6 +270,16 @@ impl Way {
             }
             Self::MovingIn => Download::begin(ingest).add(described, bytes).await,
             Self::Browser => upload::store(ingest, described, bytes).await.map(drop),
+            Self::Program => upload::store(
+                ingest,
+                Upload {
+                    origin,
+                    ..described
+                },
+                bytes,
+            )
+            .await
+            .map(drop),
             Self::WebDav => {
                 let inbox_path = Some(named.name.clone());
                 upload::store(
@@ -279,6 +311,7 @@ impl Way {
             }
             Self::Guest => {
                 let origin = Origin::Guest(Guest {
+                    link: SenderId([2; 8]),
                     album: "Party".to_owned(),
                     bytes_max: u64::MAX,
                 });

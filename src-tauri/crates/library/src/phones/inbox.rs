@@ -10,29 +10,26 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use kinfolio_catalog::{InboxFile, LibraryEdit, PhotoId, SenderId, UploadNote, View};
+use kinfolio_catalog::{InboxFile, LibraryEdit, PhotoId, UploadNote, View};
 use kinfolio_common::files::ignore_missing;
+use kinfolio_common::limits::{FREE_BYTES_MIN, INBOX_PATH_BYTES_MAX};
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::send;
 use kinfolio_ingest::file_list::FileList;
+use kinfolio_ingest::unfinished;
 use kinfolio_ingest::upload::{self, Upload};
-use kinfolio_ingest::{Origin, unfinished};
 use kinfolio_photos::arriving::{self, Arrival};
 use kinfolio_photos::names::escaped_path;
 use tokio_util::io::ReaderStream;
 
+use super::{Sender, uploads};
 use crate::Library;
 
 pub use tempfile::TempPath as Draft;
 
-const PATH_BYTES_MAX: usize = 1000;
-
 /// Notes in one edit.
 const NOTES_MAX: usize = 500;
-
-/// Files that are not imported cannot fill the last bytes of the disk.
-const FREE_BYTES_MIN: u64 = 1_000_000_000;
 
 /// What is at a path.
 #[derive(Clone, Debug)]
@@ -96,12 +93,12 @@ impl Entry {
 #[derive(Clone)]
 pub struct Inbox {
     library: Library,
-    sender: SenderId,
+    sender: Sender,
 }
 
 impl Inbox {
     /// The inbox of this sender.
-    pub fn of(library: &Library, sender: SenderId) -> Self {
+    pub fn of(library: &Library, sender: Sender) -> Self {
         Self {
             library: library.clone(),
             sender,
@@ -112,8 +109,9 @@ impl Inbox {
     pub async fn entry(&self, path: &str) -> io::Result<Entry> {
         self.at(path, |inbox, path, view| {
             if let Some(file) = view
-                .inbox_file(inbox.sender, path)
+                .inbox_file(inbox.sender.id, path)
                 .map_err(io::Error::other)?
+                && !view.is_hidden(&file.photo).map_err(io::Error::other)?
                 && !Places::of(&inbox.library)
                     .is_lost(view, &file.photo)
                     .map_err(io::Error::other)?
@@ -147,6 +145,7 @@ impl Inbox {
             let places = Places::of(&inbox.library);
             for (rest, file) in inbox.below(view, path, usize::MAX)? {
                 match rest.split_once('/') {
+                    _ if view.is_hidden(&file.photo).map_err(io::Error::other)? => {}
                     Some((folder, _)) => {
                         all.entry(folder.to_owned()).or_insert(Entry::FOLDER);
                     }
@@ -194,6 +193,29 @@ impl Inbox {
         })
         .await?;
         self.forget(path).await
+    }
+
+    /// Sets the time of a file that is there already, as if it had come with it.
+    pub async fn set_modified(&self, path: &str, modified: SystemTime) -> io::Result<()> {
+        match self.entry(path).await?.content {
+            Content::Folder => Ok(()),
+            Content::File(file) => {
+                self.at(path, move |_, _, _| {
+                    fs::File::options()
+                        .write(true)
+                        .open(file)?
+                        .set_modified(modified)
+                })
+                .await
+            }
+            Content::Photo(photo) => {
+                let modified_ms = upload::unix_ms(modified);
+                let file = InboxFile { photo, modified_ms };
+                self.note(vec![(path.to_owned(), Some(file))]).await?;
+                let dated = uploads::date_by_file(&self.library, self.sender, file).await;
+                dated.map_err(file_error)
+            }
+        }
     }
 
     /// Removes a file or an empty folder.
@@ -282,7 +304,7 @@ impl Inbox {
         }
         let about = Upload {
             modified: Some(modified),
-            origin: Origin::Sender(self.sender),
+            origin: self.sender.into(),
             inbox_path: Some(path.to_owned()),
             ..Upload::named(path)
         };
@@ -292,16 +314,21 @@ impl Inbox {
             .await
             .map_err(file_error)?;
         if let Ok(Content::Photo(earlier)) = earlier {
-            unfinished::trash_if_continued(self.library.ingest(), earlier, new.id)
-                .await
-                .map_err(file_error)?;
+            unfinished::trash_if_continued(
+                self.library.ingest(),
+                self.sender.into(),
+                earlier,
+                new.id,
+            )
+            .await
+            .map_err(file_error)?;
         }
         ignore_missing(tokio::fs::remove_file(self.local(path)?).await).map(|()| true)
     }
 
     async fn forget(&self, path: &str) -> io::Result<()> {
         let known = self.at(path, |inbox, path, view| {
-            view.inbox_file(inbox.sender, path)
+            view.inbox_file(inbox.sender.id, path)
                 .map_err(io::Error::other)
         });
         self.note(
@@ -318,7 +345,7 @@ impl Inbox {
         for files in files.chunks(NOTES_MAX) {
             let notes = files
                 .iter()
-                .map(|(path, file)| UploadNote::Inbox(self.sender, path.clone(), *file));
+                .map(|(path, file)| UploadNote::Inbox(self.sender.id, path.clone(), *file));
             send(
                 &self.library,
                 vec![LibraryEdit::Uploads(notes.collect()).encode()],
@@ -345,7 +372,7 @@ impl Inbox {
                 && !part.contains(|c: char| c == '\\' || c.is_control())
         };
         // On Windows, a drive at the beginning would replace the folder.
-        let is_valid = path.len() <= PATH_BYTES_MAX
+        let is_valid = path.len() <= INBOX_PATH_BYTES_MAX
             && path.split('/').all(is_plain)
             && path.get(1..2) != Some(":");
         match path.is_empty() || is_valid {
@@ -353,7 +380,7 @@ impl Inbox {
                 .library
                 .layout()
                 .inboxes()
-                .join(self.sender.to_string())
+                .join(self.sender.id.to_string())
                 .join(path)),
             false => Err(ErrorKind::InvalidFilename.into()),
         }
@@ -370,7 +397,7 @@ impl Inbox {
         } else {
             format!("{folder}/")
         };
-        view.inbox(self.sender, &prefix, limit)
+        view.inbox(self.sender.id, &prefix, limit)
             .map_err(io::Error::other)
     }
 

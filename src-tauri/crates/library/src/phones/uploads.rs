@@ -1,14 +1,40 @@
 //! What a sender may ask: whether a hash is known, and about its own uploads. All devices give the same answers.
 
+use std::collections::BTreeSet;
+
+use kinfolio_access::{Credential, Grant, Scope};
 use kinfolio_catalog::{
-    Change, LabelKind, LibraryEdit, Photo, PhotoId, SenderId, Sha1, TakenSource, UploadNote, View,
+    Change, FeatureLevel, InboxFile, LabelKind, LibraryEdit, Photo, PhotoId, Role, SenderId, Sha1,
+    TakenSource, UploadNote, View,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::{edit_context, payloads, send};
-use kinfolio_core::{changes, copy_counts, labels};
+use kinfolio_core::{changes, copy_counts, features, labels, photo, settings};
+use kinfolio_ingest::Origin;
+use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
+use super::{Sender, sender_id};
 use crate::Library;
+
+impl From<Sender> for Origin {
+    fn from(sender: Sender) -> Self {
+        Self::Sender(sender.id, sender.scope)
+    }
+}
+
+/// The origin of a file that is sent with this access to Kinfolio's own routes.
+pub fn origin_of(grant: Grant) -> Origin {
+    let id = match grant.credential {
+        Credential::Token(hash) => sender_id(&hash),
+        _ => SenderId([0; 8]),
+    };
+    match grant.scope {
+        scope if scope.is_phone() => Origin::Sender(id, scope),
+        scope if scope.allows(Scope::Edit) => Origin::Person,
+        _ => Origin::Program(id),
+    }
+}
 
 /// A photo with the SHA-1 of its original.
 pub type Hashed = (Photo, Sha1);
@@ -17,11 +43,20 @@ pub type Hashed = (Photo, Sha1);
 fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>> {
     let mut found = Vec::new();
     for id in ids {
-        if !places.is_lost(view, id)? {
+        if !view.is_hidden(id)? && !places.is_lost(view, id)? {
             found.extend(view.photo(id)?.zip(view.sha1(id)?));
         }
     }
     Ok(found)
+}
+
+/// The uploads of a sender, without hidden photos.
+fn sent_by(view: &View, sender: SenderId) -> Result<Vec<PhotoId>> {
+    let mut sent = Vec::new();
+    for id in view.uploads(sender)? {
+        sent.extend((!view.is_hidden(&id)?).then_some(id));
+    }
+    Ok(sent)
 }
 
 /// For each id, whether the household has a copy of that photo or has deleted it.
@@ -84,7 +119,7 @@ pub async fn list(
 ) -> Result<(Vec<Hashed>, usize)> {
     let places = Places::of(library);
     let read = move |view: &View| {
-        let all = view.uploads(sender)?;
+        let all = sent_by(view, sender)?;
         let page: Vec<_> = all.iter().copied().skip(from).take(limit).collect();
         Ok((hashed(view, &places, &page)?, all.len()))
     };
@@ -96,6 +131,8 @@ pub async fn list(
 pub struct Changes {
     /// The last page also has the uploads that are pending. They come again once they are in the chain.
     pub photos: Vec<Hashed>,
+    /// Those of the photos that are the video of a Live Photo.
+    pub live_videos: BTreeSet<PhotoId>,
     /// On the last page: the uploads of which no copy is left. A loss is no edit, so they come every time.
     pub lost: Vec<Sha1>,
     /// The height up to which the list is complete.
@@ -129,8 +166,21 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
                 own.push(id);
             }
         }
+        let mut live_videos = BTreeSet::new();
+        for id in &own {
+            let shown = view.item(id)?.first().copied().unwrap_or(*id);
+            for part in view.parts(&shown)? {
+                if part.role == Role::Video && view.is_from(sender, &part.id)? {
+                    live_videos.insert(part.id);
+                }
+            }
+        }
+        // A video comes again when its photo has followed it.
+        own.retain(|id| !live_videos.contains(id));
+        own.extend(&live_videos);
         let mut lost = Vec::new();
         if has_losses && !page.more {
+            // Hidden photos too, because the phone may have the last copy.
             for id in view.uploads(sender)? {
                 if places.is_lost(view, &id)? {
                     lost.extend(view.sha1(&id)?);
@@ -139,12 +189,13 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
         }
         Ok(Changes {
             lost,
+            live_videos,
             photos: hashed(view, &places, &own)?,
             height: page.height,
             more: page.more,
         })
     };
-    library.read(read).await
+    library.with_hidden().read(read).await
 }
 
 /// The height up to which a session of a sender's app has confirmed changes.
@@ -178,14 +229,95 @@ pub async fn set_synced(
     Ok(())
 }
 
-/// Changes photos for a sender. Like its uploads, that is no action of this device.
+/// Changes those of the photos that a sender may change, and returns them. Like its uploads, that is no action of this
+/// device.
 ///
 /// # Errors
 /// A value is out of range, or the ledger cannot write.
-pub async fn describe(library: &Library, ids: &[PhotoId], change: Change) -> Result<()> {
-    let change = change.checked()?;
+pub async fn describe(
+    library: &Library,
+    sender: Sender,
+    ids: Vec<PhotoId>,
+    change: Change,
+) -> Result<BTreeSet<PhotoId>> {
+    let (change, origin) = (change.checked()?, Origin::from(sender));
+    let albums = change.add_albums.clone();
+    let allowed = library.read(move |view| {
+        let mut allowed = Vec::new();
+        if origin.allowed_albums(view, albums.clone())? == albums {
+            for id in ids {
+                allowed.extend(origin.may_change(view, &id)?.then_some(id));
+            }
+        }
+        Ok(allowed)
+    });
+    let ids = allowed.await?;
     if !ids.is_empty() {
-        send(library, payloads(ids, &change, edit_context()).collect()).await?;
+        send(library, payloads(&ids, &change, edit_context()).collect()).await?;
+    }
+    Ok(ids.into_iter().collect())
+}
+
+/// The albums that a sender's app has asked for, each with the number of its own uploads in it.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn albums(library: &Library, sender: SenderId) -> Result<Vec<(String, u64)>> {
+    let read = move |view: &View| {
+        let mut albums = Vec::new();
+        for from in view.albums_of(sender)? {
+            let (list, mut count) = (LabelKind::Albums, 0);
+            let album = kinfolio_catalog::LabelRename {
+                list,
+                from,
+                to: None,
+            };
+            for id in view.labelled(&album)? {
+                count += u64::from(view.is_from(sender, &id)? && !view.is_hidden(&id)?);
+            }
+            albums.push((album.from, count));
+        }
+        Ok(albums)
+    };
+    library.read(read).await
+}
+
+/// As [`make_label`] for an album, which [`albums`] then lists.
+///
+/// # Errors
+/// Also if a sender that sees no other albums has to wait for the update of a device.
+pub async fn make_album(library: &Library, sender: Sender, name: &str) -> Result<String> {
+    let own = library
+        .read(move |view| Ok(view.albums_of(sender.id)?))
+        .await?;
+    if !sender.may(Scope::Read) {
+        features::need(library, FeatureLevel::WHOLE_PHOTOS).await?;
+    }
+    let name = make_label(library, LabelKind::Albums, name).await?;
+    if !own.contains(&name) && features::level(library)? >= FeatureLevel::WHOLE_PHOTOS {
+        let note = UploadNote::Album(sender.id, name.clone());
+        send(library, vec![LibraryEdit::Uploads(vec![note]).encode()]).await?;
+    }
+    Ok(name)
+}
+
+/// Gives a photo the time of its file, if all it has is a later one of that kind, such as the time of its arrival.
+pub(super) async fn date_by_file(library: &Library, sender: Sender, file: InboxFile) -> Result<()> {
+    let photo = photo::photo(library, file.photo).await?.value.what;
+    let time = jiff::Timestamp::from_millisecond(file.modified_ms).unwrap_or_default();
+    let offset = settings::zone(library, None).to_offset(time).seconds();
+    let mut at = photo.taken_at;
+    at.wall_ms = file.modified_ms + i64::from(offset) * 1000;
+    at.offset_minutes = at.offset_minutes.and(i16::try_from(offset / 60).ok());
+    if !photo.taken_by_hand
+        && photo.metadata.taken.source == TakenSource::FileTime
+        && (FIRST_PHONE_PHOTO_MS..photo.taken_at.wall_ms).contains(&at.wall_ms)
+    {
+        let change = Change {
+            taken_at: Some(at),
+            ..Change::default()
+        };
+        describe(library, sender, vec![photo.id], change).await?;
     }
     Ok(())
 }

@@ -132,6 +132,7 @@ pub(super) fn tagged(n: u8, taken: &str, tags: &[&str]) -> LibraryEdit {
     LibraryEdit::PhotoAdded(Box::new(PhotoAdded {
         id: PhotoId([n; 32]),
         import: ImportId([n; 8]),
+        uploader: None,
         name: format!("{n}.jpg"),
         folder: "holiday".to_owned(),
         size: 1_000,
@@ -141,6 +142,8 @@ pub(super) fn tagged(n: u8, taken: &str, tags: &[&str]) -> LibraryEdit {
         caption: String::new(),
         rating: 0,
         favorite: false,
+        hidden: false,
+        archived: false,
         fields: BTreeMap::new(),
         sidecar: Vec::new(),
         metadata: Metadata {

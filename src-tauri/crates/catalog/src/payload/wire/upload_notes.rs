@@ -24,6 +24,7 @@ pub(super) fn to_wire(notes: &[UploadNote]) -> proto::UploadNotes {
                 Note::Inbox(proto::InboxFile { path, modified_ms }),
             )
         }
+        UploadNote::Album(sender, name) => wire(Some(sender), None, Note::Album(name.clone())),
         &UploadNote::Synced(sender, session, height) => wire(
             Some(&sender),
             None,
@@ -57,6 +58,7 @@ pub(super) fn from_wire(notes: proto::UploadNotes) -> Result<Vec<UploadNote>, De
                     modified_ms,
                 }),
             ),
+            Note::Album(name) => UploadNote::Album(sender?, name),
             Note::Synced(synced) => UploadNote::Synced(sender?, synced.session, synced.height),
         })
     };
