@@ -45,7 +45,10 @@ const NEVER_SHOWN: [(&str, &[&str]); 6] = [
             "webhook_unknown",
         ],
     ),
-    ("the UI translates the message itself", &["bad_query"]),
+    (
+        "the UI translates the message itself",
+        &["bad_query", "shown_through_link"],
+    ),
     ("the desktop's own message is shown", &["desktop"]),
     ("another page is shown instead", &["no_library", "no_ui"]),
     (

@@ -1,5 +1,8 @@
 //! Links to albums: what visitors get, and what they do not.
 
+mod uploaders;
+mod warnings;
+
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -294,4 +297,42 @@ fn guests_can_add_photos_but_not_other_files_or_five_gigabyte_files() {
         fs::read(home.blob(found["photos"][0]["id"].as_str().unwrap())).unwrap(),
         gradient(200)
     );
+}
+
+#[test]
+fn visitors_get_no_file_names_and_no_inner_errors() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let (id, private) = (add_to(&client, "Lake", 10), add_to(&client, "Home", 60));
+    let visitors = [false, true].map(|originals| {
+        let (secret, _) = link(&home, &node, json!({ "originals": originals }));
+        Visitor::of(&node, &secret, None)
+    });
+    for visitor in &visitors {
+        let download = visitor.photo(&id, "download").is(200);
+        let name = download.header("content-disposition");
+        assert!(
+            !name.contains("lake") && name.contains(&format!("-{}.jpg", &id[..8])),
+            "{name}"
+        );
+    }
+    // This search fails, because the photo is not analysed.
+    let search = json!({ "search": format!("like:{private}") });
+    assert_eq!(
+        client
+            .send("PATCH", "/api/v1/albums/Lake/settings", &search)
+            .status,
+        200
+    );
+    for answer in [
+        visitors[0].ask("GET", "/photos", b""),
+        visitors[0].photo(&id, "small"),
+    ] {
+        let problem = answer.json();
+        assert!(
+            problem["code"] == "unavailable" && !problem.to_string().contains(&private),
+            "{problem}"
+        );
+    }
 }

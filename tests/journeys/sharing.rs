@@ -132,14 +132,40 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     other.picture("visit-added")?;
     until_found(&session, "", 8)?;
 
+    merge_with_private_album(&session, &all[0], || look(page, "link-consent"))?;
     click(page, "album-share")?;
     click(page, "link-revoke")?;
     until_gone(page, "link-listed")?;
     visit(&other, link, "gone")?;
     look(&other, "visit-gone")?;
-    let brief = home.json(["links", "add", "Lake", "--expires", "1s"]);
+    let brief = home.json(["links", "add", "Home", "--expires", "1s"]);
     page.until("its end", || {
         Ok((home.json(["links"])["links"][0]["expired"] == true).then_some(()))
     })?;
     visit(&other, brief["url"].as_str().unwrap_or_default(), "expired")
+}
+
+/// Merges the open album into one with this photo. The app asks, and is first told no.
+fn merge_with_private_album(
+    session: &UiSession,
+    id: &str,
+    look: impl Fn() -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let (page, home) = (&session.page, &session.household);
+    home.run(["edit", id, "--add-album", "Home"]).succeeded();
+    click(page, "label-menu")?;
+    click(page, "label-rename")?;
+    let name = page.wait(&named("label-name"))?;
+    page.clear(&name)?;
+    page.type_into(&name, &format!("Home{ENTER}"))?;
+    until_said(page, "link-consent", "Lake")?;
+    look()?;
+    click(page, "link-consent-cancel")?;
+    page.wait("[role=alert].fault")?;
+    until_found(session, "album:Home", 1)?;
+    page.type_into(&name, ENTER)?;
+    click(page, "link-consent-go")?;
+    until_gone(page, "label-name")?;
+    until_said(page, "label-page", "Home")?;
+    until_found(session, "album:Home", 8).map(drop)
 }

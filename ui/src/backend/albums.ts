@@ -1,4 +1,5 @@
 /** The calls about the settings of albums, and about the links that share them. */
+import { withConsent } from './consent.svelte';
 import { api, at, data, pageOf, state } from './http';
 import type { AlbumChange, NewLinkBody, SearchOptions } from './types';
 
@@ -12,7 +13,11 @@ export const albums = {
   },
 
   change: (name: string, body: AlbumChange) =>
-    state(api.PATCH('/api/v1/albums/{name}/settings', { ...at({ name }), body })),
+    withConsent((share) =>
+      state(
+        api.PATCH('/api/v1/albums/{name}/settings', { params: { path: { name }, query: { share } }, body }),
+      ),
+    ),
 
   /** Moves photos before another one, or to the end. */
   reorder: (name: string, ids: string[], before: string | null) =>

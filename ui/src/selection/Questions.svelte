@@ -3,6 +3,7 @@
   import Lazy from '../design/Lazy.svelte';
   import { t } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
+  import ConsentDialog from '../links/ConsentDialog.svelte';
 
   const app = getApp();
   const { actions } = app;
@@ -33,3 +34,4 @@
     {/if}
   {/key}
 {/if}
+<ConsentDialog />

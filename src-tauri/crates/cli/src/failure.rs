@@ -46,6 +46,9 @@ pub(crate) enum Failure {
     /// The user declined the confirmation.
     #[error("nothing was changed")]
     NotAgreed,
+    /// A link would show more photos, and nobody can be asked.
+    #[error("nothing was changed: revoke the link, or repeat the command with --yes")]
+    NotShared,
     /// The library returned an error.
     #[error(transparent)]
     Library(#[from] LibraryError),

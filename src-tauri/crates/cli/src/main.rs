@@ -10,6 +10,7 @@ mod file_list;
 mod job;
 mod output;
 mod progress;
+mod sharing;
 mod usage;
 
 use std::process::ExitCode;

@@ -30,6 +30,15 @@ impl Searcher {
     pub fn new(core: Core, findings: Arc<dyn Findings>) -> Self {
         Self { core, findings }
     }
+
+    /// The same search, with or without hidden photos.
+    #[must_use]
+    pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
+        Self::new(
+            self.core.showing_hidden(shows_hidden),
+            self.findings.clone(),
+        )
+    }
 }
 
 /// A search request.
@@ -78,7 +87,7 @@ pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
         .blocking(move || {
             let cursor = wanted.cursor.as_deref();
             let sort = wanted.sort.unwrap_or_else(|| query.default_sort());
-            let view = here.shown().view();
+            let view = here.view();
             let index = here.index();
             let page = index.search(&view, &query, sort, cursor, wanted.limit)?;
             let photos = view.photos(&page.ids)?;
@@ -156,7 +165,7 @@ pub async fn clusters(core: &Core, area: &str, zoom: u8, of_items: bool) -> Resu
     core.wait_for_initial_index().await?;
     let here = core.clone();
     core.blocking(move || {
-        let view = here.shown().view();
+        let view = here.view();
         let clusters = here.index().clusters(&view, &query, zoom)?.into_iter();
         let clusters = clusters.map(|one| {
             view.adjustments(&one.newest)
@@ -190,7 +199,7 @@ async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
     let all = parse(core, "")?;
     core.wait_for_initial_index().await?;
     let here = core.clone();
-    let read = move || Ok(here.index().names(&here.shown().view(), &all, of)?);
+    let read = move || Ok(here.index().names(&here.view(), &all, of)?);
     core.blocking(read).await
 }
 
@@ -200,6 +209,17 @@ async fn prepare(searcher: &Searcher, text: &str, of_items: bool) -> Result<Quer
     let query = if of_items { query.of_items() } else { query };
     let query = safety::resolve(searcher, query).await?;
     searcher.findings.add_to(query, text).await
+}
+
+/// Those of a few thousand photos that a query would find if these were their records.
+pub async fn matching(searcher: &Searcher, text: &str, photos: Vec<Photo>) -> Result<Vec<PhotoId>> {
+    let (query, index) = (
+        prepare(searcher, text, true).await?,
+        searcher.index().clone(),
+    );
+    searcher
+        .read(move |view| Ok(index.matching(view, &query, &photos)?))
+        .await
 }
 
 /// The number of photos that match a query.
@@ -222,7 +242,7 @@ pub async fn all(searcher: &Searcher, text: &str, of_items: bool) -> Result<Vec<
     let here = searcher.clone();
     searcher
         .blocking(move || {
-            let (view, index) = (here.shown().view(), here.index());
+            let (view, index) = (here.view(), here.index());
             let mut found = Vec::new();
             let mut cursor: Option<String> = None;
             loop {

@@ -29,13 +29,22 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
         Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
         None => selected(library.searcher(), selection).await?,
     };
+    let files = match change.sets_visibility() {
+        true => kinfolio_core::items::of(library, files).await?.files,
+        false => files,
+    };
     let files = library
         .read(move |view| Ok(view.in_import_order(files)?))
         .await?;
     let parts = parts::split(payloads(&files, &change, undoable_context()).collect());
     let files = files.len() as u64;
     if parts.len() == 1 {
-        return parts::write(library, parts, files, count).await;
+        let done = parts::write(library, parts, files, count).await?;
+        if change.hidden == Some(true) {
+            // The map and the facets come from the index alone. If that fails, the edit is still made.
+            let _ = library.wait_until_indexed().await;
+        }
+        return Ok(done);
     }
     // The parts go on if the caller leaves. An undo waits for the last one.
     let here = library.clone();
@@ -47,7 +56,7 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
 }
 
 /// The change with its labels in the household's spelling.
-async fn as_known(library: &Library, change: Change) -> Result<Change> {
+pub(crate) async fn as_known(library: &Library, change: Change) -> Result<Change> {
     let known = library.read(move |view| {
         let of = |list, labels| labels::as_known(view, list, labels);
         Ok(Change {

@@ -3,6 +3,7 @@
 //! The ledger has only the hashes of a link's secret and password. A [`Visit`] is the only way from a secret to photos.
 
 mod error;
+pub mod exposure;
 mod visit;
 
 use kinfolio_access::password;
@@ -17,7 +18,7 @@ use sha2::{Digest, Sha256};
 use crate::{Library, albums};
 
 pub use error::LinkError;
-pub use visit::{FILE_BYTES_MAX, Visit};
+pub use visit::Visit;
 
 /// Most links of a household, including expired ones.
 const LINKS_MAX: usize = 1_000;

@@ -3,6 +3,11 @@
 pub use kinfolio_ingest::messages as of_imports;
 pub use kinfolio_messages::{Message, MessageText, united};
 
+kinfolio_messages::messages! {
+    LINK_SHOWS_ONE_MORE = "everybody with a link to “{albums}” will see one more photo";
+    LINK_SHOWS_MORE = "everybody with a link to “{albums}” will see {count} more photos";
+}
+
 /// The messages of all crates.
 pub fn of_all_crates() -> impl Iterator<Item = MessageText> {
     let below = [
@@ -11,6 +16,7 @@ pub fn of_all_crates() -> impl Iterator<Item = MessageText> {
         kinfolio_photos::messages::ALL,
         kinfolio_core::messages::ALL,
         kinfolio_ingest::messages::ALL,
+        ALL,
     ];
     below.into_iter().flatten().copied()
 }

@@ -6,6 +6,7 @@
 //! the next process can find them.
 
 mod follow;
+mod trial;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -58,7 +59,7 @@ struct Inner {
     /// The photos that the running update has done, and has to do.
     progress: Mutex<Option<(u64, u64)>>,
     /// For files, and for items.
-    alike: Mutex<[KnownAlike; 2]>,
+    alike: Mutex<[[KnownAlike; 2]; 2]>,
 }
 
 /// Photos that look alike, with the reader's generation for which they were computed.
@@ -255,7 +256,8 @@ impl Index {
         of_items: bool,
     ) -> Result<Arc<Alike>, IndexError> {
         let generation = searcher.generation().generation_id();
-        let known = &mut self.inner.alike.lock()[usize::from(of_items)];
+        let known =
+            &mut self.inner.alike.lock()[usize::from(view.shows_hidden())][usize::from(of_items)];
         if let Some((of, alike)) = &*known
             && *of == generation
         {
@@ -286,6 +288,7 @@ impl Index {
             devices: &view.devices()?,
             of_items: query.of_items,
             alike: &alike,
+            withholds_hidden: !view.shows_hidden(),
             labels: &LabelNames::needed_for(query, view)?,
         };
         Ok(compiler.query(query))

@@ -30,6 +30,10 @@ export const share: In<typeof english> = {
   'link.lead':
     'Wer den Link hat, sieht dieses Album, auch später hinzugefügte Fotos. Alles andere bleibt privat.',
   'link.lead.smart': 'Wer den Link hat, sieht dieses Album, auch jedes Foto, das seine Suche später findet.',
+  'link.more.title': 'Weitere Fotos teilen?',
+  'link.more.how': 'Um einen Link zu beenden, öffnen Sie das Album und wählen Sie „Teilen“.',
+  'link.more.go': 'Fortfahren und teilen',
+  'link.more.declined': 'Sie wollten keine weiteren Fotos teilen.',
   'link.expires': 'Gültigkeit des Links',
   'link.password': 'Passwort (optional)',
   'link.password.hint': 'Mindestens 8 Zeichen',

@@ -26,6 +26,10 @@ export const share = {
     'Anyone with the link sees this album, including photos that you add to it later. They see nothing else.',
   'link.lead.smart':
     'Anyone with the link sees this album, including every photo that its search finds later.',
+  'link.more.title': 'Share more photos?',
+  'link.more.how': 'To end a link, open the album and choose Share.',
+  'link.more.go': 'Continue and share',
+  'link.more.declined': 'You chose not to share more photos.',
   'link.expires': 'The link works for',
   'link.password': 'Password (optional)',
   'link.password.hint': 'At least 8 characters',

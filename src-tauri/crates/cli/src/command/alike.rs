@@ -2,7 +2,6 @@
 
 use clap::Args;
 use kinfolio_http::dto::alike::{AlikeBody, KeepBody};
-use kinfolio_http::dto::change::EditsDone;
 use kinfolio_library::catalog::PhotoId;
 
 use crate::api::Api;
@@ -21,6 +20,9 @@ pub(crate) struct AlikeArgs {
     /// The other photos, which are moved to the trash
     #[arg(value_name = "ID", requires = "keep")]
     pub(crate) others: Vec<PhotoId>,
+    /// Do not ask for confirmation if a link will show the kept photo
+    #[arg(long, requires = "keep")]
+    pub(crate) yes: bool,
 }
 
 pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<()> {
@@ -31,7 +33,8 @@ pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<
             others,
             group: false,
         };
-        let done: EditsDone = api.post("/api/v1/alike/keep", &body).await?;
+        let route = (hyper::Method::POST, "/api/v1/alike/keep");
+        let done = crate::sharing::send(api, route, &body, output, args.yes).await?;
         return output.print(&done, |done| {
             let others = counted(done.photos.saturating_sub(1), "other", "others");
             let fate = match done.stayed.is_empty() {

@@ -93,6 +93,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
     };
     let api = Api::open(root).await?;
     let ended = async {
+        crate::sharing::before_import(&api, &body.albums, output).await?;
         let job = watched::<ImportJob>(&api, &body, output).await?;
         Ok::<_, Failure>((receipt(&api, job.clone()).await, job))
     };

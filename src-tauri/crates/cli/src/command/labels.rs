@@ -10,7 +10,7 @@ use kinfolio_http::dto::labels::{Counted, LabelChange, NewLabel};
 use crate::api::{Api, encoded};
 use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, grouped, push_line, safe};
-use crate::progress;
+use crate::sharing;
 
 #[derive(Debug, Default, Args)]
 pub(crate) struct LabelsArgs {
@@ -34,12 +34,18 @@ pub(crate) enum LabelsCommand {
         /// Its new name
         #[arg(value_name = "TO")]
         to: String,
+        /// Do not ask for confirmation if a link will show more photos
+        #[arg(long)]
+        yes: bool,
     },
     /// Remove one and everything nested in it from all photos; the photos stay
     Remove {
         /// Its name
         #[arg(value_name = "NAME")]
         name: String,
+        /// Do not ask for confirmation if a link will show more photos
+        #[arg(long)]
+        yes: bool,
     },
 }
 
@@ -71,12 +77,12 @@ pub(crate) async fn run(
             let body = NewLabel { name: name.clone() };
             api.post(&path, &body).await?
         }
-        Some(LabelsCommand::Rename { from, to }) => {
+        Some(LabelsCommand::Rename { from, to, yes }) => {
             let body = LabelChange { name: to.clone() };
-            progress::waiting(api, api.patch(&one(from), &body)).await?
+            sharing::send(api, (hyper::Method::PATCH, &one(from)), &body, output, *yes).await?
         }
-        Some(LabelsCommand::Remove { name }) => {
-            progress::waiting(api, api.delete(&one(name))).await?
+        Some(LabelsCommand::Remove { name, yes }) => {
+            sharing::send(api, (hyper::Method::DELETE, &one(name)), &(), output, *yes).await?
         }
     };
     output.print(&done, describe)

@@ -4,10 +4,12 @@ use std::time::Instant;
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use kinfolio_library::{Library, albums};
 
 use super::search::{LIMIT_DEFAULT, bounded};
+use super::sharing::ShareParams;
 use crate::dto::albums::{AlbumChange, Albums, PageParams, ReorderBody};
 use crate::dto::bodies;
 use crate::dto::items::GroupParams;
@@ -60,15 +62,19 @@ pub(crate) async fn album_photos(
     patch,
     path = "/api/v1/albums/{name}/settings",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = Defined))
 )]
 pub(crate) async fn change_album(
+    Query(share): Query<ShareParams>,
     State(library): State<Library>,
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<AlbumChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = albums::change(&library, &name, body.into()).await?;
+    let settings: Vec<albums::AlbumSetting> = body.into();
+    let planned = Planned::Settings(name.clone(), settings.clone());
+    share.check(&library, planned).await?;
+    let state = albums::change(&library, &name, settings).await?;
     Ok(Json(state.into()))
 }
 

@@ -4,8 +4,11 @@ use axum::Json;
 use axum::extract::State;
 use kinfolio_library::Library;
 use kinfolio_library::alike::{self, GROUPS_MAX};
+use kinfolio_library::links::exposure::Planned;
 
+use super::edits::selected;
 use super::search::bounded;
+use super::sharing::ShareParams;
 use crate::dto::alike::{AlikeBody, AlikeParams, GroupBody, KeepBody};
 use crate::dto::change::EditsDone;
 use crate::extract::{self, Query};
@@ -42,13 +45,18 @@ pub(crate) async fn groups(
 #[utoipa::path(
     post,
     path = "/api/v1/alike/keep",
+    params(ShareParams),
     tag = "organise",
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn keep_best(
     State(library): State<Library>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
+    let others = selected(Some(body.others.clone()), None, None, body.group)?;
+    let planned = Planned::Keep(body.keep, others);
+    share.check(&library, planned).await?;
     let (done, stayed) = alike::keep(&library, body.keep, body.others, body.group).await?;
     Ok(Json(EditsDone {
         stayed,

@@ -2,16 +2,18 @@
 
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::{Change, PhotoId};
 use kinfolio_library::edit::{self, CommitState, Selection};
+use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::{Library, file_names, purge};
 
+use super::sharing::ShareParams;
 use crate::dto;
 use crate::dto::bodies;
 use crate::dto::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
 use crate::dto::foreseen::PurgeForeseen;
 use crate::dto::names::{NamesBody, NamesFound};
-use crate::extract;
+use crate::extract::{self, Query};
 use crate::problem::Problem;
 
 impl From<CommitState> for dto::State {
@@ -42,15 +44,20 @@ impl From<edit::Done> for EditsDone {
 #[utoipa::path(
     post,
     path = "/api/v1/edits",
+    params(ShareParams),
     tag = "photos",
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn apply(
     State(library): State<Library>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<EditsBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
-    let done = edit::apply(&library, selection, body.change.try_into()?).await?;
+    let change = Change::try_from(body.change)?;
+    let planned = Planned::Edit(selection.clone(), Box::new(change.clone()));
+    share.check(&library, planned).await?;
+    let done = edit::apply(&library, selection, change).await?;
     let unchanged =
         done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&library).await?;
     Ok(Json(EditsDone {
@@ -66,16 +73,20 @@ pub(crate) async fn apply(
 #[utoipa::path(
     post,
     path = "/api/v1/shift",
+    params(ShareParams),
     tag = "photos",
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn shift(
     State(library): State<Library>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<ShiftBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
-    let done =
-        kinfolio_library::shift::apply(&library, selection, i64::from(body.seconds) * 1000).await?;
+    let ms = i64::from(body.seconds) * 1000;
+    let planned = Planned::Shift(selection.clone(), ms);
+    share.check(&library, planned).await?;
+    let done = kinfolio_library::shift::apply(&library, selection, ms).await?;
     Ok(Json(done.into()))
 }
 

@@ -5,7 +5,9 @@ use axum::extract::{Path, State};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::LabelKind;
 use kinfolio_library::labels;
+use kinfolio_library::links::exposure::Planned;
 
+use super::sharing::ShareParams;
 use crate::dto::change::EditsDone;
 use crate::dto::items::GroupParams;
 use crate::dto::labels::{Counted, LabelChange, NewLabel, People, Tags};
@@ -51,19 +53,16 @@ pub(crate) async fn make_tags(
     patch,
     path = "/api/v1/tags/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_tags(
     State(library): State<Library>,
     Path(name): Path<String>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    Ok(Json(
-        labels::rename(&library, LabelKind::Tags, &name, &body.name)
-            .await?
-            .into(),
-    ))
+    renamed(&library, LabelKind::Tags, &name, Some(&body.name), share).await
 }
 
 /// Removes a tag and the tags nested in it from all photos; the photos stay
@@ -71,18 +70,15 @@ pub(crate) async fn rename_tags(
     delete,
     path = "/api/v1/tags/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_tags(
     State(library): State<Library>,
     Path(name): Path<String>,
+    Query(share): Query<ShareParams>,
 ) -> Result<Json<EditsDone>, Problem> {
-    Ok(Json(
-        labels::remove(&library, LabelKind::Tags, &name)
-            .await?
-            .into(),
-    ))
+    renamed(&library, LabelKind::Tags, &name, None, share).await
 }
 
 /// Creates an album without photos
@@ -108,19 +104,16 @@ pub(crate) async fn make_albums(
     patch,
     path = "/api/v1/albums/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_albums(
     State(library): State<Library>,
     Path(name): Path<String>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    Ok(Json(
-        labels::rename(&library, LabelKind::Albums, &name, &body.name)
-            .await?
-            .into(),
-    ))
+    renamed(&library, LabelKind::Albums, &name, Some(&body.name), share).await
 }
 
 /// Removes an album from all photos; the photos stay
@@ -128,18 +121,15 @@ pub(crate) async fn rename_albums(
     delete,
     path = "/api/v1/albums/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_albums(
     State(library): State<Library>,
     Path(name): Path<String>,
+    Query(share): Query<ShareParams>,
 ) -> Result<Json<EditsDone>, Problem> {
-    Ok(Json(
-        labels::remove(&library, LabelKind::Albums, &name)
-            .await?
-            .into(),
-    ))
+    renamed(&library, LabelKind::Albums, &name, None, share).await
 }
 
 /// Lists the household's people, with counts
@@ -181,19 +171,16 @@ pub(crate) async fn make_people(
     patch,
     path = "/api/v1/people/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn rename_people(
     State(library): State<Library>,
     Path(name): Path<String>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    Ok(Json(
-        labels::rename(&library, LabelKind::People, &name, &body.name)
-            .await?
-            .into(),
-    ))
+    renamed(&library, LabelKind::People, &name, Some(&body.name), share).await
 }
 
 /// Removes a person from all photos; the photos stay
@@ -201,18 +188,32 @@ pub(crate) async fn rename_people(
     delete,
     path = "/api/v1/people/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
     responses((status = 200, body = EditsDone))
 )]
 pub(crate) async fn remove_people(
     State(library): State<Library>,
     Path(name): Path<String>,
+    Query(share): Query<ShareParams>,
 ) -> Result<Json<EditsDone>, Problem> {
-    Ok(Json(
-        labels::remove(&library, LabelKind::People, &name)
-            .await?
-            .into(),
-    ))
+    renamed(&library, LabelKind::People, &name, None, share).await
+}
+
+/// Without a new name, the label is removed.
+async fn renamed(
+    library: &Library,
+    list: LabelKind,
+    from: &str,
+    to: Option<&str>,
+    share: ShareParams,
+) -> Result<Json<EditsDone>, Problem> {
+    let planned = Planned::Rename(list, from.to_owned(), to.map(str::to_owned));
+    share.check(library, planned).await?;
+    let done = match to {
+        Some(to) => labels::rename(library, list, from, to).await?,
+        None => labels::remove(library, list, from).await?,
+    };
+    Ok(Json(done.into()))
 }
 
 async fn listed(

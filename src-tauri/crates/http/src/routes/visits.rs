@@ -57,16 +57,34 @@ pub(crate) async fn begin_visit(
             let visit = Visit::begin(&app.library, &body.secret, Some(given)).await;
             app.throttle
                 .link_password_checked(client.address, visit.is_ok());
-            visit?
+            visit
         }
-        (visit, _) => visit?,
+        (visit, _) => visit,
     };
+    let visit = visit.map_err(for_visitor)?;
     let cookie = cookie::write_ticket(&client, visit.link().id(), &visit.ticket());
     Ok((
         [(header::SET_COOKIE, cookie)],
         Json(VisitBody::from(visit.link())),
     )
         .into_response())
+}
+
+/// Visitors are told only what is about their link or their file.
+fn for_visitor(error: LinkError) -> Problem {
+    match error {
+        LinkError::Library(_) | LinkError::Access(_) => neutral(&error.into()),
+        error => error.into(),
+    }
+}
+
+/// Keeps only the status. The reasons name photos, devices and folders of the household.
+fn neutral(problem: &Problem) -> Problem {
+    tracing::debug!(problem.code, problem.detail, "a visitor's request failed");
+    let status = StatusCode::from_u16(problem.status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
+    let detail =
+        "this is not possible right now: try again later, or tell the person who shared the album";
+    Problem::new(status, "unavailable", detail)
 }
 
 fn resume(
@@ -79,7 +97,8 @@ fn resume(
     let visit = Visit::resume(
         library,
         cookie::read_ticket(headers).ok_or(LinkError::Unknown)?,
-    )?;
+    )
+    .map_err(for_visitor)?;
     Ok(Some(visit)
         .filter(|visit| visit.link().id() == link)
         .ok_or(LinkError::Unknown)?)
@@ -102,7 +121,8 @@ pub(crate) async fn shared_photos(
 ) -> Result<Json<SharedPage>, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
     let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
-    let page = visit.page(&library, params.from as usize, limit).await?;
+    let page = visit.page(&library, params.from as usize, limit).await;
+    let page = page.map_err(for_visitor)?;
     Ok(Json(SharedPage {
         photos: page.photos.into_iter().map(Into::into).collect(),
         next: page.next,
@@ -160,7 +180,7 @@ pub(crate) async fn shared_photo(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
-    let photo = visit.photo(&library, id).await?;
+    let photo = visit.photo(&library, id).await.map_err(for_visitor)?;
     let response = version_of(
         &library,
         &photo,
@@ -169,13 +189,7 @@ pub(crate) async fn shared_photo(
         &headers,
     )
     .await;
-    // The reasons name devices and folders of the household.
-    let detail = "this photo is not available right now: try again later";
-    let mut response = response.map_err(|problem| Problem {
-        detail: detail.to_owned(),
-        said: None,
-        ..problem
-    })?;
+    let mut response = response.map_err(|problem| neutral(&problem))?;
     // Browsers ask each time, so that a revoked link shows nothing.
     response
         .headers_mut()
@@ -243,7 +257,7 @@ pub(crate) struct GuestParams {
     tag = "share",
     params(("link" = String, Path, description = "The link's id"), GuestParams),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
-    responses((status = 204, description = "It is in the album"), (status = 409, response = Problem))
+    responses((status = 204, description = "The household has it"), (status = 409, response = Problem))
 )]
 pub(crate) async fn guest_upload(
     State(library): State<Library>,
@@ -256,15 +270,6 @@ pub(crate) async fn guest_upload(
     let visit = resume(&library, &client, link, &headers)?;
     let size = body.size_hint().exact();
     let bytes = body.into_data_stream().map_err(std::io::Error::other);
-    match visit.add(&library, &params.name, size, bytes).await {
-        Ok(()) => Ok(StatusCode::NO_CONTENT),
-        Err(LinkError::Library(error)) => {
-            let detail = "this file was not added: try again later".to_owned();
-            Err(Problem {
-                detail,
-                ..error.into()
-            })
-        }
-        Err(error) => Err(error.into()),
-    }
+    let added = visit.add(&library, &params.name, size, bytes).await;
+    added.map(|()| StatusCode::NO_CONTENT).map_err(for_visitor)
 }

@@ -13,7 +13,7 @@ use kinfolio_core::error::{LibraryError, Result};
 const COPIED_AFTER_MS: i64 = 24 * 3_600_000;
 
 /// The edits that mark the `files` of a photo as kept, and add what only the `others` have.
-pub(super) fn edits(
+pub(crate) fn edits(
     view: &View,
     id: PhotoId,
     files: Vec<PhotoId>,

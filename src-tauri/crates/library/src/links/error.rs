@@ -3,7 +3,7 @@
 use kinfolio_access::AccessError;
 use kinfolio_core::error::{Code, LibraryError};
 
-use super::visit::{FILE_BYTES_MAX, LINK_BYTES_MAX};
+use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, LINK_BYTES_MAX};
 
 /// Why a link cannot be created or used.
 #[derive(Debug, thiserror::Error)]
@@ -30,7 +30,7 @@ pub enum LinkError {
     #[error("this link does not allow adding photos: ask for one that does")]
     NoUploads,
     /// A guest's file is too large.
-    #[error("guests can add files of up to {} GB, so this one was not added: send it another way", FILE_BYTES_MAX / 1_000_000_000)]
+    #[error("guests can add files of up to {} GB, so this one was not added: send it another way", GUEST_FILE_BYTES_MAX / 1_000_000_000)]
     TooLarge,
     /// Guests have added too much, or the disk is nearly full.
     #[error(

@@ -1,19 +1,20 @@
 //! What a visitor with a link may see and add.
 
 use std::io;
-use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, StreamExt, stream};
 use hmac::{Hmac, Mac};
 use kinfolio_access::password;
-use kinfolio_catalog::{Change, ImportId, Kind, LabelKind, LabelRename, Photo, PhotoId, View};
-use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_catalog::{ImportId, Kind, LabelKind, LabelRename, Photo, PhotoId, SenderId, View};
+use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, GUEST_UPLOADS_MAX, LINK_BYTES_MAX};
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo;
 use kinfolio_core::query::Found;
-use kinfolio_core::submit::{edit_context, payloads, send};
+use kinfolio_ingest::upload::space::Space;
 use kinfolio_ingest::upload::{self, Upload};
 use kinfolio_ingest::{Guest, IngestError, Origin};
+use kinfolio_photos::described::{MOVIES, PICTURES};
 use kinfolio_photos::sniff::sniff;
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
@@ -22,23 +23,11 @@ use tokio::sync::Semaphore;
 use super::{LinkError, Listed, hash, list};
 use crate::{Library, albums};
 
-/// Largest file of a guest, in bytes.
-pub const FILE_BYTES_MAX: u64 = 2_000_000_000;
-
-/// Most bytes that guests can add with one link.
-pub(super) const LINK_BYTES_MAX: u64 = 20_000_000_000;
-
-/// Guests cannot fill the last bytes of the disk.
-const FREE_BYTES_MIN: u64 = 1_000_000_000;
-
 /// The first bytes of a file, which show its kind.
 const HEAD_BYTES: usize = 4 << 10;
 
-/// An upload that sends nothing for this long has failed.
-const SILENCE_MAX: Duration = Duration::from_secs(60);
-
-/// Each upload may use the room that is left, so only a few run at a time.
-static UPLOADING: Semaphore = Semaphore::const_new(4);
+/// Bounds the threads and the reserved space of all guests.
+static UPLOADING: Semaphore = Semaphore::const_new(GUEST_UPLOADS_MAX);
 
 /// The access of somebody who has a valid link, and has entered its password.
 pub struct Visit {
@@ -134,7 +123,7 @@ impl Visit {
         Ok(page)
     }
 
-    /// A photo of the album.
+    /// A photo of the album, with a name that says no more than visitors see.
     ///
     /// # Errors
     /// [`LinkError::NotShared`] for every other id, whether the library has it or not.
@@ -147,11 +136,15 @@ impl Visit {
         }
         Some(photo::photo(library, id).await?.value.what)
             .filter(is_shown)
+            .map(|photo| Photo {
+                name: neutral_name(&photo),
+                ..photo
+            })
             .ok_or(LinkError::NotShared)
     }
 
-    /// Adds a guest's file of `size` bytes, if that is known, to the album. If this fails, nothing of it is kept. The
-    /// result does not tell whether the library had the file already.
+    /// Adds a guest's file of `size` bytes, if that is known, to the album. If this fails, nothing of it is kept. A
+    /// photo that the library has already stays as it is, and does not join the album.
     ///
     /// # Errors
     /// The link allows no uploads, the file is too large or no photo, the stream fails, or the ledger cannot write.
@@ -169,24 +162,26 @@ impl Visit {
             return Err(LinkError::NoUploads);
         }
         let refusal = |size: u64| {
-            if size > FILE_BYTES_MAX {
+            if size > GUEST_FILE_BYTES_MAX {
                 LinkError::TooLarge
             } else {
                 LinkError::Full
             }
         };
-        if let Some(size) = size.filter(|size| *size > FILE_BYTES_MAX) {
+        if let Some(size) = size.filter(|size| *size > GUEST_FILE_BYTES_MAX) {
             return Err(refusal(size));
         }
         let _turn = UPLOADING.acquire().await;
-        let room = self.room(library).await?.min(FILE_BYTES_MAX);
+        let space = Space::measure(library.ingest()).await?;
+        let used = self.used(library).await? + space.reserved_for(self.import());
+        let quota = LINK_BYTES_MAX.saturating_sub(used);
+        let room = quota.min(space.for_guests()).min(GUEST_FILE_BYTES_MAX);
         if size.is_some_and(|size| size > room) {
             return Err(LinkError::Full);
         }
-        let bytes = tokio_stream::StreamExt::timeout(bytes, SILENCE_MAX);
-        let mut bytes = Box::pin(
-            bytes.map(|piece| piece.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()))),
-        );
+        let room = size.unwrap_or(room);
+        let _reserved = space.reserve(room, Some(self.import()));
+        let mut bytes = Box::pin(bytes);
         let mut head = BytesMut::new();
         while head.len() < HEAD_BYTES
             && let Some(piece) = bytes.next().await
@@ -201,12 +196,13 @@ impl Visit {
         let about = Upload {
             import: Some(self.import()),
             origin: Origin::Guest(Guest {
+                link: SenderId(self.listed.id().0),
                 album: self.listed.album.clone(),
                 bytes_max: room,
             }),
             ..Upload::named(name.rsplit(['/', '\\']).next().unwrap_or_default())
         };
-        let stored = match upload::store(
+        match upload::store(
             library.ingest(),
             about,
             stream::iter([Ok(head.freeze())]).chain(bytes),
@@ -216,22 +212,10 @@ impl Visit {
             Err(ref error)
                 if let Some(IngestError::UploadTooLarge { max }) = error.of_feature() =>
             {
-                return Err(refusal(max + 1));
+                Err(refusal(max + 1))
             }
-            stored => stored?,
-        };
-        if !stored.new && !stored.trashed {
-            let change = Change {
-                add_albums: vec![self.listed.album.clone()],
-                ..Change::default()
-            };
-            send(
-                library,
-                payloads(&[stored.id], &change, edit_context()).collect(),
-            )
-            .await?;
+            stored => Ok(stored.map(drop)?),
         }
-        Ok(())
     }
 
     /// All files of a link's guests are one import.
@@ -239,14 +223,14 @@ impl Visit {
         ImportId(self.listed.id().0)
     }
 
-    /// How many bytes guests can still add.
-    async fn room(&self, library: &Library) -> Result<u64> {
+    /// How many bytes guests have added.
+    async fn used(&self, library: &Library) -> Result<u64> {
         let album = LabelRename {
             list: LabelKind::Albums,
             from: self.listed.album.clone(),
             to: None,
         };
-        let (import, root) = (self.import(), library.layout().root().to_path_buf());
+        let import = self.import();
         let read = move |view: &View| {
             let mut used = 0;
             for id in view.labelled(&album)? {
@@ -254,16 +238,25 @@ impl Visit {
                     used += view.photo(&id)?.map_or(0, |photo| photo.size);
                 }
             }
-            let free = fs4::available_space(&root).doing("measure", &root)?;
-            Ok(LINK_BYTES_MAX
-                .saturating_sub(used)
-                .min(free.saturating_sub(FREE_BYTES_MIN)))
+            Ok(used)
         };
         library.read(read).await
     }
 }
 
 /// Documents and other files in an album are not shared.
-fn is_shown(photo: &Photo) -> bool {
-    !photo.trashed && !photo.purged && photo.metadata.kind != Kind::File
+pub(super) fn is_shown(photo: &Photo) -> bool {
+    !photo.trashed && !photo.purged && !photo.hidden && photo.metadata.kind != Kind::File
+}
+
+/// The day and the beginning of the id, such as `2019-07-14-3fa85f64.jpg`.
+fn neutral_name(photo: &Photo) -> String {
+    let day: String = photo.taken_at.known_part().chars().take(10).collect();
+    let own = photo.name.rsplit('.').next().unwrap_or_default();
+    let mut known = PICTURES.iter().chain(&MOVIES).copied();
+    let ending = known
+        .find(|ending| ending.eq_ignore_ascii_case(own))
+        .or_else(|| photo.metadata.mime.rsplit(['/', '-']).next());
+    let id = hex::encode(&photo.id.0[..4]);
+    format!("{day}-{id}.{}", ending.unwrap_or_default())
 }

@@ -1,0 +1,101 @@
+//! People are told before a link shows more photos.
+
+use harness::library::Household;
+use serde_json::json;
+
+use super::{Visitor, add_to, link};
+use crate::adjustments::change;
+
+#[test]
+fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let [shared, trashed, hidden] = [10, 60, 160].map(|blue| add_to(&client, "Lake", blue));
+    let private = add_to(&client, "Home", 110);
+    for (id, values) in [
+        (&trashed, json!({ "trash": true })),
+        (
+            &private,
+            json!({ "add_tags": ["sand"], "taken_at": "2000-12-31T23:59" }),
+        ),
+    ] {
+        assert_eq!(change(&client, id, &values).status, 200);
+    }
+    home.run(["edit", &hidden, "--hide", "on"]).succeeded();
+    let (settings, search) = (
+        "albums/Lake/settings",
+        json!({ "search": "tag:beach OR rating:5 OR taken:2001 OR -person:Annabel" }),
+    );
+    assert_eq!(
+        client
+            .send("PATCH", &format!("/api/v1/{settings}"), &search)
+            .status,
+        200
+    );
+    let visitor = Visitor::of(&node, &link(&home, &node, json!({})).0, None);
+
+    let edit = |id: &str, change| json!({ "ids": [id], "change": change });
+    let one = format!("photos/{private}");
+    #[rustfmt::skip]
+    let cases = [
+        ("PATCH", "albums/Lake", json!({ "name": "Home" }), true),
+        ("PATCH", "albums/Home", json!({ "name": "Lake" }), true),
+        ("PATCH", "albums/Lake", json!({ "name": "Sea" }), false),
+        ("PATCH", "tags/sand", json!({ "name": "beach" }), true),
+        ("PATCH", "tags/sand", json!({ "name": "dune" }), false),
+        ("POST", "alike/keep", json!({ "keep": private, "others": [shared] }), true),
+        ("POST", "alike/keep", json!({ "keep": shared, "others": [private] }), false),
+        ("POST", "edits", edit(&private, json!({ "add_albums": ["lake"] })), true),
+        ("POST", "edits", edit(&trashed, json!({ "trash": false })), true),
+        ("POST", "edits", edit(&trashed, json!({ "rating": 5 })), false),
+        ("POST", "edits", edit(&shared, json!({ "rating": 5 })), false),
+        ("PATCH", &one, json!({ "rating": 5 }), true),
+        ("PATCH", &one, json!({ "rating": 4 }), false),
+        ("DELETE", "people/Annabel", json!({}), true),
+        ("DELETE", "tags/sand", json!({}), false),
+        ("POST", "shift", json!({ "ids": [private], "seconds": 120 }), true),
+        ("PATCH", settings, json!({ "search": "tag:sand" }), true),
+    ];
+    for (method, route, body, shows_more) in cases {
+        let send = |share| client.send(method, &format!("/api/v1/{route}?share={share}"), &body);
+        let mut answer = send("ask");
+        if shows_more {
+            assert_eq!(
+                answer.json()["code"],
+                "shown_through_link",
+                "{route} {body}"
+            );
+            assert_eq!(visitor.ids(), [shared.as_str()]);
+            answer = send("yes");
+        }
+        assert_eq!(answer.status, 200, "{route} {body}");
+        assert_eq!(
+            visitor.ids() != [shared.as_str()],
+            shows_more,
+            "{route} {body}"
+        );
+        let undone = match route == settings {
+            true => client.send(method, &format!("/api/v1/{route}"), &search),
+            false => client.ask("POST", "/api/v1/undo", &[], b""),
+        };
+        assert_eq!(undone.status, 200);
+    }
+
+    // A merge needs consent even from those who do not ask.
+    let merged = client.send("PATCH", "/api/v1/albums/Lake", &json!({ "name": "Home" }));
+    merged.is_problem(409, "shown_through_link");
+    for (command, code, shown) in [
+        (vec!["albums", "rename", "Lake", "Home"], 1, 1),
+        (vec!["edit", &hidden, "--hide", "off"], 0, 2),
+        (vec!["albums", "rename", "Lake", "Home", "--yes"], 0, 3),
+    ] {
+        let ran = harness::library::ran(home.command([command[0]]).args(&command[1..]));
+        assert!(
+            ran.stderr
+                .contains("link to “Lake” will see one more photo"),
+            "{ran:?}"
+        );
+        assert_eq!((ran.code, visitor.ids().len()), (Some(code), shown));
+    }
+}
