@@ -133,14 +133,14 @@ fn an_upload_continues_after_the_disk_was_full() {
     };
     let home = Household::found_in(tempfile::tempdir().unwrap(), disk.at().join("library"));
     let node = home.serve();
-    let file = vec![7; 2_000_000];
+    let file = vec![7; 6_000_000];
     let begun = begin(&node, file.len()).is(201);
     let path = begun.header("location");
-    let _ = send(&node, path, 0, &file[..1_950_000]).is(204);
-    for left in [0, 500_000] {
+    let _ = send(&node, path, 0, &file[..5_950_000]).is(204);
+    for left in [0, 5_000_000] {
         // First there is no room for the rest, then none for the stored copy.
         fill(&disk.at().join("other"), left);
-        send(&node, path, 1_950_000, &file[1_950_000..]).is_problem(507, "disk_full");
+        send(&node, path, 5_950_000, &file[5_950_000..]).is_problem(507, "disk_full");
         fs::remove_file(disk.at().join("other")).unwrap();
     }
     assert_eq!(offset(&node, path), file.len());

@@ -1,12 +1,15 @@
 //! Creates a file in a folder only if it does not exist. `object_store` does that with a hard link.
 //! On a disk without hard links, such as one with exFAT, writers take turns by a lock instead.
 
+pub(crate) mod store;
+
 use std::fs::{self, File};
 use std::io;
 use std::path::Path as Folder;
 use std::sync::atomic::Ordering;
 
 use bytes::Bytes;
+use kinfolio_common::platform::inherit_access;
 use object_store::path::Path;
 
 use crate::bucket::Bucket;
@@ -66,6 +69,8 @@ fn lock(folder: &Folder) -> io::Result<File> {
     let mut how = fs::OpenOptions::new();
     how.create(true).truncate(false).write(true);
     let file = how.open(folder.join(LOCK))?;
+    // Most disks without hard links have no access rights either.
+    let _ = inherit_access(&folder.join(LOCK), folder);
     file.lock()?;
     Ok(file)
 }

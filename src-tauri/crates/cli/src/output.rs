@@ -173,6 +173,37 @@ pub(crate) fn safe(text: &str) -> String {
         .collect()
 }
 
+/// Writes each complete line as [`safe`] does.
+pub(crate) struct SafeLines<W> {
+    out: W,
+    line: Vec<u8>,
+}
+
+impl<W> SafeLines<W> {
+    pub(crate) fn new(out: W) -> Self {
+        let line = Vec::new();
+        Self { out, line }
+    }
+}
+
+impl<W: Write> Write for SafeLines<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
+            self.line.extend_from_slice(piece);
+            if piece.ends_with(b"\n") {
+                let line = String::from_utf8_lossy(&self.line);
+                writeln!(self.out, "{}", safe(line.trim_end_matches(['\r', '\n'])))?;
+                self.line.clear();
+            }
+        }
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

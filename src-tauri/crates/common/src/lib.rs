@@ -1,8 +1,9 @@
-//! What several crates need: ids in hexadecimal, files that survive a crash, random numbers, and what differs
-//! between operating systems.
+//! What several crates need: ids in hexadecimal, files that survive a crash, random numbers, the limits on input, and
+//! what differs between operating systems.
 
 pub mod files;
 mod id;
+pub mod limits;
 pub mod platform;
 pub mod power;
 

@@ -20,8 +20,9 @@ use unix as system;
 use windows as system;
 
 pub use system::{
-    create_private_folder, file_id, file_id_at, host_name, make_read_only, path_from_bytes,
-    private_file, read_exact_at, restrict_access, special_file, sync_folder, write_all_at,
+    create_private_folder, file_id, file_id_at, host_name, inherit_access, make_read_only,
+    path_from_bytes, private_file, read_exact_at, restrict_access, special_file, sync_folder,
+    write_all_at,
 };
 
 /// Identifies a file or folder, whatever its name is. A copy has another id.

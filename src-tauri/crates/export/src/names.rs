@@ -8,14 +8,12 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{Kind, Photo, PhotoId};
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_photos::described::{embed, is_of_other};
 use kinfolio_photos::original_check;
 
 use crate::Request;
 use crate::sidecar::beside;
-
-/// How much of an existing sidecar is read to find out whose it is.
-const SIDECAR_BYTES_MAX: u64 = 16 << 20;
 
 /// The paths that photos of one export use.
 #[derive(Debug, Default)]
@@ -112,8 +110,8 @@ fn existing(path: &Path, photo: &Photo, rendered: Option<&[u8]>, embed: bool) ->
 /// Whether an earlier export wrote this sidecar for another photo.
 fn is_taken(sidecar: &Path, photo: &PhotoId) -> bool {
     let mut text = Vec::new();
-    let read =
-        File::open(sidecar).and_then(|file| file.take(SIDECAR_BYTES_MAX).read_to_end(&mut text));
+    let read = File::open(sidecar)
+        .and_then(|file| file.take(SIDECAR_BYTES_MAX as u64).read_to_end(&mut text));
     read.is_ok() && is_of_other(&String::from_utf8_lossy(&text), photo)
 }
 

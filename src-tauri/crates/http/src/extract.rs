@@ -3,13 +3,13 @@
 use std::fmt;
 use std::marker::PhantomData;
 use std::str::FromStr;
-use std::time::Duration;
 
 use axum::body::HttpBody;
 use axum::extract::rejection::JsonRejection;
 use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
+use kinfolio_common::limits::{BODY_TIME_MAX, SIGN_IN_BYTES_MAX};
 use kinfolio_library::catalog::PhotoId;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{DeserializeOwned, MapAccess, Visitor};
@@ -20,11 +20,8 @@ use tokio::time::timeout;
 use crate::access::Caller;
 use crate::problem::Problem;
 
-/// Clients without credentials can send no larger JSON body. Larger ones of others are read a few at a time, so that
-/// many connections do not take much memory.
-const SMALL_BYTES: usize = 64 << 10;
+/// Bodies above the limit for strangers are read a few at a time, so that many connections do not take much memory.
 static LARGE_BODIES: Semaphore = Semaphore::const_new(4);
-pub(crate) const BODY_TIME: Duration = Duration::from_secs(60);
 
 /// A JSON body; needs `Content-Type: application/json`.
 pub(crate) struct Json<T>(pub(crate) T);
@@ -37,15 +34,15 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
             .body()
             .size_hint()
             .upper()
-            .is_some_and(|size| size <= SMALL_BYTES as u64);
+            .is_some_and(|size| size <= SIGN_IN_BYTES_MAX as u64);
         let mut _turn = None;
         if matches!(request.extensions().get(), Some(Caller::Stranger)) {
-            DefaultBodyLimit::max(SMALL_BYTES).apply(&mut request);
+            DefaultBodyLimit::max(SIGN_IN_BYTES_MAX).apply(&mut request);
         } else if !is_small {
             _turn = LARGE_BODIES.acquire().await.ok();
         }
         let read = timeout(
-            BODY_TIME,
+            BODY_TIME_MAX,
             axum::Json::<Object<T>>::from_request(request, state),
         )
         .await;

@@ -1,6 +1,7 @@
 //! Adds one file from a stream: stores it, reads its metadata, and records it in the ledger.
 
 pub mod resumable;
+pub mod space;
 
 use std::time::SystemTime;
 
@@ -8,6 +9,7 @@ use bytes::Bytes;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{ImportId, InboxFile, LibraryEdit, PhotoId, Sha1, UploadNote};
+use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
 use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
@@ -24,11 +26,7 @@ use crate::error::IngestError;
 use crate::origin::Origin;
 
 /// 1995-01-01, before the first camera phone.
-const FIRST_PHONE_PHOTO_MS: i64 = 788_918_400_000;
-
-/// Longest name of an uploaded file in bytes, without and with its folders.
-const NAME_BYTES_MAX: usize = 1000;
-const PATH_BYTES_MAX: usize = 8192;
+pub const FIRST_PHONE_PHOTO_MS: i64 = 788_918_400_000;
 
 /// The description of an uploaded file.
 #[derive(Clone, Debug, Default)]
@@ -262,7 +260,7 @@ fn store_and_read(
 
 fn check_name(name: &str) -> Result<()> {
     let last = name.rsplit(['/', '\\']).next().unwrap_or_default();
-    if last.len() > NAME_BYTES_MAX || name.len() > PATH_BYTES_MAX {
+    if last.len() > UPLOAD_NAME_BYTES_MAX || name.len() > UPLOAD_PATH_BYTES_MAX {
         let reason = "the limit is 1000 bytes, or 8192 including its folders";
         let given = name.chars().take(50).collect();
         return Err(LibraryError::BadName {

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
+use kinfolio_common::limits::FFMPEG_FORMATS;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::process::Command;
@@ -19,7 +20,8 @@ const OUTPUT_BYTES: usize = 256 << 10;
 const MESSAGE_BYTES_MAX: usize = 300;
 
 /// What ffmpeg says about a file that ends early or is not a video.
-const DAMAGE: [&str; 4] = [
+const DAMAGE: [&str; 5] = [
+    "Format not on whitelist",
     "moov atom not found",
     "matches no streams",
     "Invalid data found",
@@ -70,7 +72,7 @@ pub fn find() -> Result<PathBuf, FfmpegError> {
         .ok_or(FfmpegError::Missing)
 }
 
-/// An `ffmpeg` command without its files and codecs. It reads only local files.
+/// An `ffmpeg` command without its files and codecs. It reads only local videos.
 pub(crate) fn command(ffmpeg: &Path, gently: bool) -> Command {
     let mut command = if gently && cfg!(unix) {
         let mut command = Command::new("nice");
@@ -87,6 +89,7 @@ pub(crate) fn command(ffmpeg: &Path, gently: bool) -> Command {
             "-protocol_whitelist",
             "file,pipe,subfile",
         ])
+        .args(["-format_whitelist", FFMPEG_FORMATS])
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())

@@ -2,6 +2,7 @@
 //! nothing is written beside them and their programs can stay open.
 
 mod apple;
+mod database;
 mod digikam;
 
 use std::collections::{HashMap, HashSet};
@@ -10,14 +11,15 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::limits::DATABASE_TIME_MAX;
 use kinfolio_messages::Message;
 use kinfolio_metadata::Position;
-use rusqlite::Connection;
 
 use crate::described::{Account, words};
 use crate::names::escaped_path;
 use crate::pipeline::messages;
 use crate::taken::from_iso;
+use database::Database;
 
 /// What another program knows about a photo. Invalid values are ignored.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -36,6 +38,10 @@ pub struct LibraryEntry {
     pub rating: Option<f64>,
     /// Whether it is a favourite.
     pub favorite: bool,
+    /// Whether it is hidden.
+    pub hidden: bool,
+    /// Whether it is archived.
+    pub archived: bool,
     /// The capture time in ISO 8601, with or without an offset.
     pub taken: Option<String>,
     /// Latitude and longitude.
@@ -68,6 +74,7 @@ impl LibraryEntry {
             original: self.taken.as_deref().and_then(from_iso),
             ..Account::default()
         }
+        .with_visibility(self.hidden, self.archived)
     }
 }
 
@@ -164,7 +171,7 @@ impl Libraries {
         &mut self,
         file: &Path,
         scratch: &Path,
-        read: fn(&mut Self, &Connection, &Path) -> rusqlite::Result<T>,
+        read: fn(&mut Self, &Database, &Path) -> rusqlite::Result<T>,
     ) -> Option<T> {
         if !file.is_file() || !self.opened.insert(fs::canonicalize(file).ok()?) {
             return None;
@@ -172,23 +179,25 @@ impl Libraries {
         let mut from_copy = || -> Result<T, Failure> {
             fs::create_dir_all(scratch)?;
             let folder = tempfile::tempdir_in(scratch)?;
+            let mut size = 0;
             // The latest changes of a running program are in the second file.
             for ending in ["", "-wal"] {
                 let mut from = OsString::from(file);
                 from.push(ending);
                 if ending.is_empty() || Path::new(&from).is_file() {
                     let mut copy = fs::File::create(folder.path().join(format!("copy{ending}")))?;
-                    std::io::copy(&mut fs::File::open(from)?, &mut copy)?;
+                    size += std::io::copy(&mut fs::File::open(from)?, &mut copy)?;
                 }
             }
-            let connection = Connection::open(folder.path().join("copy"))?;
-            Ok(read(self, &connection, file.parent().unwrap_or(file))?)
+            let database = Database::open(&folder.path().join("copy"), size, DATABASE_TIME_MAX)?;
+            Ok(read(self, &database, file.parent().unwrap_or(file))?)
         };
-        let failed = |error| {
-            (
-                escaped_path(file),
-                messages::DATABASE_UNREADABLE.with("error", error),
-            )
+        let failed = |error: Failure| {
+            let reason = match error.downcast_ref().is_some_and(database::is_excess) {
+                true => messages::DATABASE_TOO_LARGE.into(),
+                false => messages::DATABASE_UNREADABLE.with("error", error),
+            };
+            (escaped_path(file), reason)
         };
         from_copy()
             .map_err(|error| self.faults.push(failed(error)))
@@ -228,8 +237,7 @@ fn is_in(file: &Path, folders: &[PathBuf]) -> bool {
 }
 
 /// The rows of a query for a key and a text.
-fn pairs(connection: &Connection, query: &str) -> rusqlite::Result<Vec<(i64, String)>> {
-    let mut statement = connection.prepare(query)?;
-    let rows = statement.query_map([], |row| Ok(row.get(0).ok().zip(row.get(1).ok())))?;
-    rows.filter_map(Result::transpose).collect()
+fn pairs(database: &Database, query: &str) -> rusqlite::Result<Vec<(i64, String)>> {
+    let rows: Vec<_> = database.rows(query, |row| Ok(row.get(0).ok().zip(row.get(1).ok())))?;
+    Ok(rows.into_iter().flatten().collect())
 }

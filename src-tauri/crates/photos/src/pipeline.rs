@@ -8,7 +8,7 @@
 //! Every file has an outcome. Files that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and
 //! count as left out, as do system files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
 
-mod archives;
+pub(crate) mod archives;
 pub mod inventory;
 pub mod messages;
 mod scan;

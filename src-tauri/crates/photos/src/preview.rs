@@ -25,6 +25,7 @@ pub(crate) use jpeg::{encode_rgb, is_adobe_rgb};
 pub(crate) use jxl::exif as jxl_exif;
 pub(crate) use raw::raf_jpeg;
 
+use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Adjustments, Tone};
 
@@ -50,8 +51,6 @@ const BUDGET_BYTES: u64 = 768 << 20;
 const ZOOM_PX: u32 = 6000;
 /// Maximum memory for decoding one image, in bytes. An image that takes all of it is decoded alone.
 const DECODED_MAX: u64 = BUDGET_BYTES;
-/// Maximum number of pixels of an image that cannot be decoded at a smaller scale, so that it takes seconds at most.
-const PIXELS_MAX: u64 = 300_000_000;
 
 /// How to draw a photo from its original.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

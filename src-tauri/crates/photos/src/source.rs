@@ -6,9 +6,8 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
+use kinfolio_common::limits::DECODED_FILE_BYTES_MAX;
 
-/// Larger files are only read in parts (videos) or not decoded at all.
-const LOAD_MAX: u64 = 256 << 20;
 const HEAD: u64 = 64 << 10;
 
 #[derive(Debug, Clone)]
@@ -45,7 +44,7 @@ impl Source {
 
     /// The whole file; `None` if it is too large for memory.
     pub(crate) fn load(&mut self) -> io::Result<Option<Bytes>> {
-        if self.bytes.is_none() && self.size <= LOAD_MAX {
+        if self.bytes.is_none() && self.size <= DECODED_FILE_BYTES_MAX {
             self.bytes = Some(self.read(self.size)?);
         }
         Ok(self.bytes.clone())

@@ -1,6 +1,6 @@
 //! `kinfolio search`.
 
-use std::io;
+use std::io::{self, IsTerminal};
 
 use clap::Args;
 use kinfolio_http::dto::export::ListBody;
@@ -9,7 +9,7 @@ use kinfolio_http::dto::search::SearchResults;
 
 use crate::api::{Api, with_parameters};
 use crate::failure::{Failure, Result};
-use crate::output::{Output, counted, grouped, print_error, push_line, safe};
+use crate::output::{Output, SafeLines, counted, grouped, print_error, push_line, safe};
 use crate::progress;
 use crate::usage::query;
 
@@ -62,7 +62,10 @@ async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
         decimal_comma: args.decimal_comma,
         ..ListBody::default()
     };
-    let mut out = io::stdout();
+    let mut out: Box<dyn io::Write + Send> = match io::stdout().is_terminal() {
+        true => Box::new(SafeLines::new(io::stdout())),
+        false => Box::new(io::stdout()),
+    };
     let listed = api.copy("/api/v1/photo-list", &body, &mut out).await;
     listed.map_err(|failure| with_query(failure, query))
 }

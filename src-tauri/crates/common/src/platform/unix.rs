@@ -5,7 +5,7 @@ use std::fs::{self, DirBuilder, File, FileType, Metadata, OpenOptions, Permissio
 use std::io;
 use std::os::unix::ffi::OsStringExt;
 use std::os::unix::fs::{
-    DirBuilderExt, FileExt, FileTypeExt, MetadataExt, OpenOptionsExt, PermissionsExt,
+    DirBuilderExt, FileExt, FileTypeExt, MetadataExt, OpenOptionsExt, PermissionsExt, lchown,
 };
 use std::path::{Path, PathBuf};
 
@@ -49,6 +49,30 @@ pub fn restrict_access(folder: &Path) -> io::Result<()> {
             "its file system does not support access rights",
         )),
     }
+}
+
+/// Gives a file or folder the group of `folder` with its rights, and closes it to accounts outside its group. Does
+/// nothing if everybody may write to both: that is how PCs without a common group share a folder.
+///
+/// # Errors
+/// It belongs to another account, or its file system has no access rights.
+pub fn inherit_access(path: &Path, folder: &Path) -> io::Result<()> {
+    let (own, above) = (fs::symlink_metadata(path)?, fs::metadata(folder)?);
+    if own.is_symlink() || own.mode() & above.mode() & 0o002 != 0 {
+        return Ok(());
+    }
+    // Only its members can give a file to a group.
+    let has_group = own.gid() == above.gid() || lchown(path, None, Some(above.gid())).is_ok();
+    let inherited = match (has_group, own.is_dir()) {
+        (true, true) => above.mode() & 0o2070,
+        (true, false) => above.mode() & 0o060,
+        (false, _) => 0,
+    };
+    let mode = (own.mode() & 0o7770) | inherited;
+    if mode == own.mode() & 0o7777 {
+        return Ok(());
+    }
+    fs::set_permissions(path, Permissions::from_mode(mode))
 }
 
 /// Removes the right to write a file.

@@ -33,6 +33,14 @@ pub fn restrict_access(folder: &Path) -> io::Result<()> {
     fs::metadata(folder).map(drop)
 }
 
+/// Checks that `path` exists. It has the access rights of its folder already.
+///
+/// # Errors
+/// The system's error.
+pub fn inherit_access(path: &Path, _folder: &Path) -> io::Result<()> {
+    fs::metadata(path).map(drop)
+}
+
 /// Removes the right to write a file.
 ///
 /// # Errors

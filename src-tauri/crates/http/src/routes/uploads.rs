@@ -11,8 +11,6 @@ use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use jiff::tz::TimeZone;
 use kinfolio_library::Library;
-use kinfolio_library::access::Scope;
-use kinfolio_library::phones::Sender;
 use kinfolio_library::upload::Upload;
 use kinfolio_library::upload::resumable::{self, Progress, UploadId};
 use serde::Serialize;
@@ -95,15 +93,10 @@ pub(crate) async fn create_upload(
     let note = note
         .filter(|pairs| pairs.len() <= METADATA_BYTES_MAX)
         .map(str::to_owned);
-    let of_phone = caller.grant().filter(|grant| grant.scope == Scope::Phone);
-    let sender = of_phone
-        .map(|grant| Sender::of(&library, grant))
-        .transpose()?
-        .map(|sender| sender.id);
     let id = resumable::create(
         library.ingest(),
         Upload {
-            origin: sender.into(),
+            origin: super::files::origin(&caller)?,
             ..about(&headers)?
         },
         number(&headers, LENGTH)?,

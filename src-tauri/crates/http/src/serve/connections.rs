@@ -5,13 +5,10 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
 
+use kinfolio_common::limits::CONNECTIONS_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_util::io::{InspectReader, InspectWriter};
 use tokio_util::sync::CancellationToken;
-
-/// Maximum number of open connections of a listener. A process can usually open 1,024 files, which two listeners
-/// share with everything else. A browser uses six connections.
-pub(super) const OPEN_MAX: usize = 256;
 
 /// A connection without traffic for this long can be closed even during a request. Event streams send something every
 /// 15 seconds.
@@ -104,7 +101,7 @@ impl Connections {
     /// one whose client has stopped reading or sending.
     fn has_room(&mut self) -> bool {
         self.open.retain(|one| one.strong_count() > 0);
-        if self.open.len() < OPEN_MAX {
+        if self.open.len() < CONNECTIONS_MAX {
             return true;
         }
         let open = self.open.iter().enumerate();
@@ -127,7 +124,7 @@ mod tests {
     async fn the_longest_idle_connection_is_evicted_and_busy_ones_are_kept() {
         let mut all = Connections::default();
         let mut open = Vec::new();
-        for _ in 0..OPEN_MAX {
+        for _ in 0..CONNECTIONS_MAX {
             open.push(all.admit().await);
         }
         let answered = open[0].answering();

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep};
 
 use super::*;
 
-/// A shorter limit than [`HEADERS_WITHIN`], to keep tests fast.
+/// A shorter limit than [`HEADERS_TIME_MAX`], to keep tests fast.
 const WITHIN: Duration = Duration::from_millis(300);
 
 /// A listener for connections that a test opens.

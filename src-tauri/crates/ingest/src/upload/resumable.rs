@@ -13,6 +13,7 @@ use std::time::{Duration, SystemTime};
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use jiff::tz::TimeZone;
+use kinfolio_catalog::settings::Scope;
 use kinfolio_catalog::{ImportId, SenderId};
 use kinfolio_common::{files, random};
 use kinfolio_core::background::{Errors, Next, Worker};
@@ -25,9 +26,9 @@ use tokio::io::{AsyncSeekExt, AsyncWriteExt};
 use tokio::sync::{OwnedMutexGuard, watch};
 use tokio_util::io::ReaderStream;
 
-use super::{Upload, check_name, store};
-use crate::Ingest;
+use super::{Upload, check_name, space, store};
 use crate::error::IngestError;
+use crate::{Ingest, Origin};
 
 /// How long an upload is kept after its last change.
 pub const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
@@ -95,6 +96,9 @@ pub struct Progress {
     import: Option<ImportId>,
     #[serde(default)]
     sender: Option<SenderId>,
+    /// The sender's scope. 088a1b0 knew only `phone`, and wrote none.
+    scope: Option<Scope>,
+    uploader: Option<SenderId>,
 }
 
 /// The uploads that requests work on.
@@ -136,6 +140,8 @@ pub async fn create(
         let empty = kinfolio_photos::OriginalError::Empty { path: about.name };
         return Err(ingest.original_error(empty));
     }
+    // Only a check: an upload that is never continued must not keep others out for a day.
+    drop(space::reserve(ingest, length).await?);
     let turn = Turn::take(ingest, UploadId(random())).await;
     let folder = fs::create_dir_all(ingest.layout().uploads()).await;
     folder.map_err(|error| turn.failed(error))?;
@@ -151,6 +157,11 @@ pub async fn create(
             .and_then(|zone| zone.iana_name().map(str::to_owned)),
         import: about.import,
         sender: about.origin.sender(),
+        scope: match about.origin {
+            Origin::Sender(_, scope) => Some(scope),
+            _ => None,
+        },
+        uploader: about.origin.uploader(),
     };
     turn.save(&progress).await?;
     Ok(turn.id)
@@ -191,6 +202,7 @@ where
             return Err(ResumeError::OtherOffset { stored, given });
         }
         if progress.offset < progress.length {
+            let _reserved = space::reserve(&here, progress.length - offset).await?;
             turn.receive(&mut progress, bytes).await?;
         }
         turn.finish(progress).await
@@ -344,7 +356,10 @@ impl Turn {
                 .as_deref()
                 .and_then(|name| TimeZone::get(name).ok()),
             import: progress.import,
-            origin: progress.sender.into(),
+            origin: match progress.sender {
+                Some(id) => Origin::Sender(id, progress.scope.unwrap_or(Scope::Phone)),
+                None => progress.uploader.map_or(Origin::Person, Origin::Program),
+            },
             ..Upload::default()
         };
         let bytes = ReaderStream::with_capacity(file, PIECE_BYTES);

@@ -6,9 +6,9 @@
 use std::io::{self, Read, Seek, SeekFrom};
 
 use super::isobmff::{boxes, child};
-use crate::described::INPUT_MAX;
 use crate::position::measured;
 use crate::taken::{self, Evidence};
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_metadata::Position;
 
 const MAX_BOXES: usize = 4096;
@@ -83,7 +83,7 @@ impl Header {
         file.seek(SeekFrom::Start(self.body))?;
         let length = self.end.min(limit).saturating_sub(self.body);
         let mut body = Vec::new();
-        file.take(length.min(INPUT_MAX as u64))
+        file.take(length.min(SIDECAR_BYTES_MAX as u64))
             .read_to_end(&mut body)?;
         Ok(body)
     }

@@ -10,10 +10,11 @@ use std::io::Read;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use jxl_oxide::{AuxBoxData, JxlImage, JxlThreadPool};
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_messages::Message;
 
 use super::sidecar_writer::with_faces_only;
-use super::{Account, INPUT_MAX, iptc, words, xmp};
+use super::{Account, iptc, words, xmp};
 use crate::containers::{chunks, isobmff, jpeg, tiff};
 use crate::sniff::Format;
 use crate::{exif, messages};
@@ -162,7 +163,7 @@ fn extend(extension: &mut Vec<u8>, part: &[u8]) {
     };
     let (whole, begin) = (word(32), word(36));
     let end = begin + body.len();
-    if end > whole || whole > INPUT_MAX {
+    if end > whole || whole > SIDECAR_BYTES_MAX {
         return;
     }
     // Parts can arrive in any order. Remaining gaps are white space in XML.
@@ -198,7 +199,7 @@ fn searched(mut bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     let next = move || {
         let from = memchr::memmem::find(bytes, b"<x:xmpmeta")?;
         let rest = &bytes[from..];
-        let bounded = rest.get(..INPUT_MAX).unwrap_or(rest);
+        let bounded = rest.get(..SIDECAR_BYTES_MAX).unwrap_or(rest);
         let end = memchr::memmem::find(bounded, END)? + END.len();
         bytes = &rest[end..];
         Some(&rest[..end])

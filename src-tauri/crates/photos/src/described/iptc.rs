@@ -2,7 +2,9 @@
 //!
 //! Source: IPTC-NAA Information Interchange Model 4.2. This module does not know where the data is in a file.
 
-use super::{Account, NAMES_MAX, words};
+use kinfolio_common::limits::FILE_LABELS_MAX;
+
+use super::{Account, words};
 use crate::taken;
 
 /// Record 2 describes the image; record 1 contains the character set.
@@ -29,7 +31,7 @@ pub(super) fn read(bytes: &[u8]) -> Account {
     let text = |bytes| words::decoded(bytes, is_utf8);
     let caption = |name| of(name).find_map(|bytes| words::caption(&text(bytes)));
     let keywords = of(KEYWORD)
-        .take(NAMES_MAX)
+        .take(FILE_LABELS_MAX)
         .filter_map(|bytes| words::keyword(&text(bytes)));
     let date = |[date, time]: [(u8, u8); 2]| {
         let time = of(time).next().map(text);

@@ -6,8 +6,9 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::read::ZlibDecoder;
 use flate2::write::ZlibEncoder;
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 
-use super::{INPUT_MAX, is_own_sidecar};
+use super::is_own_sidecar;
 
 /// Maximum size of a packed sidecar in bytes. Most have a few thousand; only masks and tables of raw converters are
 /// large.
@@ -30,9 +31,9 @@ pub(crate) fn pack(sidecar: &[u8]) -> Result<Bytes, usize> {
 /// Unpacks a sidecar. `None` if it is damaged or larger than any that is read.
 pub fn unpack(packed: &[u8]) -> Option<Vec<u8>> {
     let mut sidecar = Vec::new();
-    let mut inflating = ZlibDecoder::new(packed).take(INPUT_MAX as u64 + 1);
+    let mut inflating = ZlibDecoder::new(packed).take(SIDECAR_BYTES_MAX as u64 + 1);
     inflating.read_to_end(&mut sidecar).ok()?;
-    (sidecar.len() <= INPUT_MAX).then_some(sidecar)
+    (sidecar.len() <= SIDECAR_BYTES_MAX).then_some(sidecar)
 }
 
 /// Whether a packed sidecar is from Kinfolio and no other program has changed it since.
@@ -55,7 +56,7 @@ mod tests {
             assert_eq!(unpack(&packed).as_deref(), Some(sidecar));
         }
         assert_eq!(unpack(b"not packed"), None);
-        let bomb = pack(&vec![b' '; INPUT_MAX + 1]).unwrap();
+        let bomb = pack(&vec![b' '; SIDECAR_BYTES_MAX + 1]).unwrap();
         assert_eq!(unpack(&bomb), None);
         // Numbers without a pattern cannot be packed.
         let mut state = 1_u32;

@@ -6,14 +6,11 @@
 
 use std::collections::BTreeMap;
 
+use kinfolio_common::limits::{XMP_BINDINGS_MAX, XMP_DEPTH_MAX};
 use quick_xml::Reader;
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::{BytesStart, Event};
 
-/// Maximum depth of elements.
-const DEPTH_MAX: usize = 64;
-/// Maximum number of namespace prefixes in scope.
-const BINDINGS_MAX: usize = 256;
 /// Maximum number of properties.
 const PROPERTIES_MAX: usize = 10_000;
 
@@ -161,7 +158,7 @@ impl<'t> Reading<'t> {
             Event::Eof => return Err("it has no complete list of properties".to_owned()),
             _ => return Ok(false),
         };
-        if self.open.len() >= DEPTH_MAX || self.packet.properties.len() > PROPERTIES_MAX {
+        if self.open.len() >= XMP_DEPTH_MAX || self.packet.properties.len() > PROPERTIES_MAX {
             return Err("it is nested too deeply or has too many properties".to_owned());
         }
         let own = self.declare(&start)?;
@@ -224,7 +221,7 @@ impl<'t> Reading<'t> {
         let mut depth = 1;
         while depth > 0 {
             match self.event()? {
-                Event::Start(_) if depth >= DEPTH_MAX => {
+                Event::Start(_) if depth >= XMP_DEPTH_MAX => {
                     return Err("its elements are nested too deeply".to_owned());
                 }
                 Event::Start(_) => depth += 1,
@@ -242,7 +239,7 @@ impl<'t> Reading<'t> {
         let mut own = Vec::new();
         for (key, value) in attributes(start)? {
             if let Some(prefix) = namespace_prefix(&key) {
-                if self.scope.len() >= BINDINGS_MAX {
+                if self.scope.len() >= XMP_BINDINGS_MAX {
                     return Err("it binds too many namespaces".to_owned());
                 }
                 self.scope.push((prefix.to_owned(), value, depth));

@@ -16,10 +16,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use kinfolio_common::limits::{SIDECAR_BYTES_MAX, TAKEOUT_JSON_BYTES_MAX};
 use kinfolio_messages::MessageText;
 
 use super::takeout::{self, JsonKind, names};
-use super::{Account, DetailSources, INPUT_MAX, kept, picasa, xmp};
+use super::{Account, DetailSources, kept, picasa, xmp};
 use crate::messages;
 use crate::names::escaped;
 use crate::other_libraries::LibraryEntry;
@@ -64,11 +65,11 @@ impl DescribingFiles {
         let mut read = SidecarDetails::default();
         if let Some(path) = &self.xmp {
             let name = path.file_name().map(escaped).unwrap_or_default();
-            read.xmp(&name, read_bounded(path, INPUT_MAX as u64));
+            read.xmp(&name, read_bounded(path, SIDECAR_BYTES_MAX as u64));
         }
         if let Some(path) = &self.json {
             let name = path.file_name().map(escaped).unwrap_or_default();
-            read.json(&name, read_bounded(path, takeout::JSON_MAX));
+            read.json(&name, read_bounded(path, TAKEOUT_JSON_BYTES_MAX));
         }
         let album = self.album.as_deref().map(str::to_owned);
         read.details.takeout.albums.extend(album);
@@ -215,7 +216,7 @@ impl Listing {
             }
         }
         for name in picasa::FILES {
-            let notes = read_bounded(&dir.join(name), INPUT_MAX as u64);
+            let notes = read_bounded(&dir.join(name), SIDECAR_BYTES_MAX as u64);
             let notes = notes.map(|bytes| picasa::read(&bytes));
             listing.picasa.extend(notes.unwrap_or_default());
         }
@@ -295,7 +296,7 @@ impl Listing {
         if let Some(kind) = self.jsons.borrow().get(json) {
             return *kind;
         }
-        let bytes = read_bounded(json, takeout::JSON_MAX);
+        let bytes = read_bounded(json, TAKEOUT_JSON_BYTES_MAX);
         let kind = bytes.map_or(JsonKind::Other, |bytes| takeout::kind(&bytes));
         self.jsons.borrow_mut().insert(json.to_owned(), kind);
         kind
@@ -339,7 +340,7 @@ fn album_of(
     candidates.sort_unstable();
     let mut candidates = candidates.into_iter().take(ALBUMS_MAX);
     let (path, title) = candidates.find_map(|(is_other_name, path)| {
-        let bytes = read_bounded(path, takeout::JSON_MAX).ok()?;
+        let bytes = read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?;
         Some((path, takeout::album(&bytes, !is_other_name)?))
     })?;
     let folder = fs::canonicalize(dir).ok();

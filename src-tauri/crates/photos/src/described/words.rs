@@ -4,24 +4,21 @@
 use std::collections::HashSet;
 use std::hash::Hash;
 
+use kinfolio_common::limits::{CAPTION_CHARS_MAX, FILE_LABELS_MAX, LABEL_CHARS_MAX, TAG_PARTS_MAX};
 use unicode_normalization::UnicodeNormalization;
 
-use super::{CAPTION_CHARS_MAX, NAME_CHARS_MAX, NAMES_MAX};
-
-/// Maximum number of parts in a tag.
-const TAG_PARTS_MAX: usize = 16;
 /// Replaces a slash inside one part of a tag, as in `AC/DC`, because `/` separates the parts.
 const SLASH: &str = "\u{2215}";
 
 /// A name on one line; `None` if nothing is left of it.
 pub(crate) fn name(text: &str) -> Option<String> {
     // Names are short, so the rest of a long text is ignored.
-    let visible = text.chars().take(NAME_CHARS_MAX * 16);
+    let visible = text.chars().take(LABEL_CHARS_MAX * 16);
     let plain: String = visible
         .map(|c| if c.is_control() { ' ' } else { c })
         .nfc()
         .collect();
-    let cut: String = plain.trim().chars().take(NAME_CHARS_MAX).collect();
+    let cut: String = plain.trim().chars().take(LABEL_CHARS_MAX).collect();
     let cut = cut.trim();
     (!cut.is_empty()).then(|| cut.to_owned())
 }
@@ -35,7 +32,7 @@ pub(crate) fn tag<'a>(parts: impl Iterator<Item = &'a str>) -> Option<String> {
         }
         tag.push_str(&part);
     }
-    let cut: String = tag.chars().take(NAME_CHARS_MAX).collect();
+    let cut: String = tag.chars().take(LABEL_CHARS_MAX).collect();
     let cut = cut.trim_end_matches(['/', ' ']);
     (!cut.is_empty()).then(|| cut.to_owned())
 }
@@ -127,12 +124,12 @@ pub(crate) fn stars(number: f64) -> Option<u8> {
     (1.0..=5.0).contains(&stars).then_some(stars as u8)
 }
 
-/// Removes duplicates, keeps the order, and returns at most [`NAMES_MAX`].
+/// Removes duplicates, keeps the order, and returns at most [`FILE_LABELS_MAX`].
 pub(crate) fn distinct<T: Clone + Eq + Hash>(all: Vec<T>) -> Vec<T> {
     let mut met = HashSet::new();
     all.into_iter()
         .filter(|one| met.insert(one.clone()))
-        .take(NAMES_MAX)
+        .take(FILE_LABELS_MAX)
         .collect()
 }
 

@@ -6,10 +6,10 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use jiff::tz::Offset;
-use rusqlite::{Connection, Row};
+use rusqlite::Row;
 use walkdir::WalkDir;
 
-use super::{Libraries, LibraryEntry, pairs};
+use super::{Database, Libraries, LibraryEntry, pairs};
 use crate::pipeline::messages;
 
 pub(super) const FILE: &str = "database/Photos.sqlite";
@@ -28,29 +28,28 @@ const ID_LENGTH: usize = 36;
 
 pub(super) fn read(
     all: &mut Libraries,
-    database: &Connection,
+    database: &Database,
     beside: &Path,
 ) -> rusqlite::Result<()> {
     let find = |table: &str, column: &str| -> rusqlite::Result<(String, String)> {
         let query = "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c
             WHERE t.type = 'table' AND t.name GLOB ?1 AND c.name GLOB ?2 AND t.name || c.name NOT GLOB '*[^A-Z0-9_]*'
             ORDER BY length(c.name)";
-        database.query_row(query, [table, column], |row| Ok((row.get(0)?, row.get(1)?)))
+        database.first(query, [table, column])
     };
     let (assets, _) =
         find("ZASSET", "ZFILENAME").or_else(|_| find("ZGENERICASSET", "ZFILENAME"))?;
-    let mut statement = database.prepare(&format!(
+    let query = format!(
         "SELECT a.Z_PK, a.ZDIRECTORY, a.ZFILENAME, m.ZORIGINALFILENAME, a.ZFAVORITE, a.ZTRASHEDSTATE, a.ZHIDDEN,
             a.ZDATECREATED, m.ZTIMEZONEOFFSET, a.ZLATITUDE, a.ZLONGITUDE,
             coalesce(nullif(d.ZLONGDESCRIPTION, ''), m.ZTITLE)
         FROM {assets} a LEFT JOIN ZADDITIONALASSETATTRIBUTES m ON m.ZASSET = a.Z_PK
         LEFT JOIN ZASSETDESCRIPTION d ON d.Z_PK = m.ZASSETDESCRIPTION"
-    ))?;
+    );
     let text = |row: &Row<'_>, at| row.get::<_, String>(at).unwrap_or_default();
-    let rows = statement.query_map([], |row| {
+    let mut photos: HashMap<i64, _> = database.rows(&query, |row| {
         Ok((row.get(0)?, (text(row, 1), text(row, 2), entry_of(row))))
     })?;
-    let mut photos: HashMap<i64, _> = rows.collect::<Result<_, _>>()?;
     let mut add = |query: &str, add: fn(&mut LibraryEntry, String)| -> rusqlite::Result<()> {
         for (id, text) in pairs(database, query)? {
             photos.entry(id).and_modify(|(.., entry)| add(entry, text));
@@ -142,10 +141,7 @@ fn entry_of(row: &Row<'_>) -> LibraryEntry {
         name: row.get(3).ok(),
         favorite: is(4),
         is_deleted: is(5),
-        tags: is(6)
-            .then(|| vec!["Hidden".to_owned()])
-            .into_iter()
-            .collect(),
+        hidden: is(6),
         taken: taken.map(|at| {
             offset.map_or_else(
                 || at.to_string(),

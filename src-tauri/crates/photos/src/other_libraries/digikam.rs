@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use percent_encoding::percent_decode_str;
-use rusqlite::Connection;
 
+use super::database::{Database, VALUE_BYTES};
 use super::{Libraries, LibraryEntry, pairs};
 use crate::pipeline::messages;
 
@@ -36,18 +36,21 @@ type Photos = HashMap<i64, (i64, PathBuf, LibraryEntry)>;
 /// Returns the folders of the collections.
 pub(super) fn read(
     all: &mut Libraries,
-    database: &Connection,
+    database: &Database,
     beside: &Path,
 ) -> rusqlite::Result<Vec<PathBuf>> {
     let mut photos = photos(database)?;
-    // Titles first, so that captions replace them.
-    let captions =
-        "SELECT imageid, comment FROM ImageComments WHERE type IN (1, 3) AND trim(comment) != ''
-        ORDER BY type DESC, language = 'x-default'";
-    for (id, caption) in pairs(database, captions)? {
-        photos
-            .entry(id)
-            .and_modify(|(.., entry)| entry.caption = Some(caption));
+    // Later ones replace earlier ones: captions (1) replace titles (3), and the default language replaces others.
+    for (kind, is) in [(3, "IS NOT"), (3, "IS"), (1, "IS NOT"), (1, "IS")] {
+        let captions = format!(
+            "SELECT imageid, comment FROM ImageComments
+            WHERE type = {kind} AND language {is} 'x-default' AND trim(comment) != ''"
+        );
+        for (id, caption) in pairs(database, &captions)? {
+            photos
+                .entry(id)
+                .and_modify(|(.., entry)| entry.caption = Some(caption));
+        }
     }
     add_tags(database, &mut photos)?;
     let identifiers: HashMap<_, _> = pairs(database, "SELECT id, identifier FROM AlbumRoots")?
@@ -68,9 +71,9 @@ pub(super) fn read(
             path,
             beside,
         )
-        .into_iter()
         .enumerate()
         {
+            database.count(folder.as_os_str().len())?;
             let missing = samples
                 .iter()
                 .filter(|file| !folder.join(file).is_file())
@@ -95,6 +98,7 @@ pub(super) fn read(
             Some(folder) => drop(all.by_path.insert(folder.join(file), entry)),
             None => {
                 let path = Path::new(paths.get(&root).map_or("", String::as_str)).join(file);
+                database.count(path.as_os_str().len())?;
                 all.faults.push((
                     crate::names::escaped_path(&path),
                     messages::COLLECTION_MISSING.into(),
@@ -105,13 +109,12 @@ pub(super) fn read(
     Ok(roots.into_values().collect())
 }
 
-fn photos(database: &Connection) -> rusqlite::Result<Photos> {
-    let mut statement = database.prepare(
+fn photos(database: &Database) -> rusqlite::Result<Photos> {
+    let query =
         "SELECT i.id, a.albumRoot, a.relativePath, i.name, n.rating, n.creationDate, p.latitudeNumber, p.longitudeNumber
         FROM Images i JOIN Albums a ON a.id = i.album
-        LEFT JOIN ImageInformation n ON n.imageid = i.id LEFT JOIN ImagePositions p ON p.imageid = i.id",
-    )?;
-    let rows = statement.query_map([], |row| {
+        LEFT JOIN ImageInformation n ON n.imageid = i.id LEFT JOIN ImagePositions p ON p.imageid = i.id";
+    database.rows(query, |row| {
         let (folder, name): (String, String) = (row.get(2)?, row.get(3)?);
         let entry = LibraryEntry {
             rating: row.get(4).ok(),
@@ -131,16 +134,12 @@ fn photos(database: &Connection) -> rusqlite::Result<Photos> {
                 entry,
             ),
         ))
-    })?;
-    rows.collect()
+    })
 }
 
-fn add_tags(database: &Connection, photos: &mut Photos) -> rusqlite::Result<()> {
+fn add_tags(database: &Database, photos: &mut Photos) -> rusqlite::Result<()> {
     let numbers = |query: &str| -> rusqlite::Result<Vec<(i64, i64)>> {
-        database
-            .prepare(query)?
-            .query_map([], |row| Ok((row.get(0)?, row.get(1).unwrap_or(0))))?
-            .collect()
+        database.rows(query, |row| Ok((row.get(0)?, row.get(1).unwrap_or(0))))
     };
     let with_property = |names: &str| -> rusqlite::Result<HashSet<i64>> {
         let tags = numbers(&format!(
@@ -162,6 +161,7 @@ fn add_tags(database: &Connection, photos: &mut Photos) -> rusqlite::Result<()> 
             .take(TAG_LEVELS_MAX)
             .map_while(|tag| names.get(&tag).cloned())
             .collect();
+        database.count(parts.iter().map(|part| VALUE_BYTES + part.len()).sum())?;
         parts.reverse();
         match photos.get_mut(&photo) {
             _ if left_out.contains(&tag)
@@ -176,7 +176,7 @@ fn add_tags(database: &Connection, photos: &mut Photos) -> rusqlite::Result<()> 
 
 /// Where a collection may be. digiKam names a disk or a share, and a path on it. The disk may be the database's, and
 /// the collection may have been copied together with the database.
-fn candidates(identifier: &str, path: &str, beside: &Path) -> Vec<PathBuf> {
+fn candidates(identifier: &str, path: &str, beside: &Path) -> impl Iterator<Item = PathBuf> {
     let values = identifier
         .split(['?', '&'])
         .filter_map(|pair| pair.split_once('='));
@@ -185,7 +185,6 @@ fn candidates(identifier: &str, path: &str, beside: &Path) -> Vec<PathBuf> {
         named.map(|(_, folder)| PathBuf::from(&*percent_decode_str(folder).decode_utf8_lossy()));
     let disks = named.chain(beside.ancestors().map(Path::to_owned));
     disks
-        .map(|disk| disk.join(path.trim_start_matches('/')))
+        .map(move |disk| disk.join(path.trim_start_matches('/')))
         .chain([beside.to_owned()])
-        .collect()
 }

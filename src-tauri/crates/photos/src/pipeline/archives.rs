@@ -3,21 +3,23 @@
 //! The first pass writes the folders of all archives with their JSON files, and with an empty file for each photo. The
 //! usual search pairs these. The second pass fills a few photos at a time, and empties each when it is imported.
 
+pub(crate) mod reading;
+
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Seek};
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Sender, channel};
-use std::time::{Duration, SystemTime};
+use std::time::SystemTime;
 
-use flate2::read::MultiGzDecoder;
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use zip::ZipArchive;
 
 use super::messages;
 use super::walk::{self, Found, Walk, rejected};
 use crate::Cancel;
-use crate::described::INPUT_MAX;
 use crate::names::escaped_path;
+use reading::{Excess, Visit};
 
 /// Files that are unpacked at the same time.
 const UNPACKED_MAX: usize = 6;
@@ -79,57 +81,17 @@ pub(super) fn is_takeout(path: &Path) -> bool {
     })
 }
 
-/// Gets the path of a file in an archive, its time and its content, which a link lacks. An error ends the archive.
-type Visit<'a> = dyn FnMut(&Path, Option<SystemTime>, Option<&mut dyn Read>) -> io::Result<()> + 'a;
-
 /// Visits everything but folders. Their paths cannot lead out of a folder.
 fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
-    let inside = |path: &Path| -> PathBuf {
-        path.components()
-            .filter(|part| matches!(part, Component::Normal(_)))
-            .collect()
-    };
-    let file = BufReader::with_capacity(1 << 20, File::open(archive)?);
-    if is_zip(archive) {
-        let mut zip = ZipArchive::new(file)?;
-        for index in 0..zip.len() {
-            let mut file = zip.by_index(index)?;
-            // Google writes UTF-8 without always saying so.
-            let name = str::from_utf8(file.name_raw())
-                .unwrap_or(file.name())
-                .to_owned();
-            let time = file
-                .last_modified()
-                .and_then(|time| format!("{time}Z").parse::<jiff::Timestamp>().ok());
-            if !file.is_dir() {
-                let content = file.is_file().then_some(&mut file as &mut dyn Read);
-                visit(&inside(Path::new(&name)), time.map(Into::into), content)?;
-            }
-        }
-        return Ok(());
+    let file = File::open(archive)?;
+    let (size, file) = (
+        file.metadata()?.len(),
+        BufReader::with_capacity(1 << 20, file),
+    );
+    match is_zip(archive) {
+        true => reading::zip(file, size, visit),
+        false => reading::tgz(file, size, visit),
     }
-    let mut tar = tar::Archive::new(MultiGzDecoder::new(file));
-    // Another archive may follow the end marker.
-    tar.set_ignore_zeros(true);
-    for file in tar.entries()? {
-        let mut file = file?;
-        let time = file
-            .header()
-            .mtime()
-            .ok()
-            .and_then(|time| SystemTime::UNIX_EPOCH.checked_add(Duration::from_secs(time)));
-        let kind = file.header().entry_type();
-        if !kind.is_dir() && !kind.is_pax_global_extensions() {
-            let has_content = kind.is_file() || file.size() > 0;
-            visit(
-                &inside(&file.path()?),
-                time,
-                has_content.then_some(&mut file),
-            )?;
-        }
-    }
-    // The checksum comes last.
-    io::copy(&mut tar.into_inner(), &mut io::sink()).map(drop)
 }
 
 fn is_zip(archive: &Path) -> bool {
@@ -252,7 +214,7 @@ fn list<'a>(
             renamed.insert(number, path.clone());
         }
         let length = if is_description(name) {
-            INPUT_MAX as u64 + 1
+            SIDECAR_BYTES_MAX as u64 + 1
         } else {
             0
         };
@@ -268,9 +230,10 @@ fn list<'a>(
             pass_on(rejected(archive, messages::ARCHIVE_CUT), None);
         }
         Err(error) => {
-            let reason = match error.raw_os_error() {
-                Some(_) => walk::reason(&error),
-                None => messages::ARCHIVE_DAMAGED.with("error", error),
+            let reason = match error.downcast() {
+                Ok(Excess(reason)) => reason,
+                Err(error) if error.raw_os_error().is_some() => walk::reason(&error),
+                Err(error) => messages::ARCHIVE_DAMAGED.with("error", error),
             };
             pass_on(rejected(archive, reason), None);
             return None;
@@ -347,7 +310,7 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
             }
             unpacked += 1;
             let is_whole = is_description(name)
-                && fs::metadata(&path).is_ok_and(|found| found.len() <= INPUT_MAX as u64);
+                && fs::metadata(&path).is_ok_and(|found| found.len() <= SIDECAR_BYTES_MAX as u64);
             let written = if is_whole {
                 Ok(())
             } else {

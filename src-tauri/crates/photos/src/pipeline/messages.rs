@@ -14,6 +14,10 @@ kinfolio_messages::messages! {
     LINK_NOWHERE = "the link leads nowhere";
     ARCHIVE_CUT = "the end of this archive is missing, so not all of its photos were imported: download it again";
     ARCHIVE_DAMAGED = "this archive is damaged ({error}), so nothing in it was imported: download it again";
+    ARCHIVE_TOO_LARGE = "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    ARCHIVE_TOO_MANY = "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    ARCHIVE_LONG_NAME = "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    DATABASE_TOO_LARGE = "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars";
     PART_MISSING = "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then";
     DATABASE_UNREADABLE = "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars";
     COLLECTION_MISSING = "this folder of digiKam was not found: connect its disk and import the database again";

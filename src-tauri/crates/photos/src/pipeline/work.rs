@@ -290,7 +290,7 @@ impl Job<'_> {
         } else if self.met.lock().insert(staged.id) {
             let copy = staged.write_copy(originals)?.to_owned();
             let content = Source::new(&copy, staged.size, staged.bytes.take());
-            let (metadata, described) = self.pipeline.inspect(
+            let (metadata, mut described) = self.pipeline.inspect(
                 content,
                 &staged.id,
                 &name,
@@ -298,6 +298,7 @@ impl Job<'_> {
                 beside.read(),
             )?;
             let advice = super::advice(source, &name, &folder, &metadata);
+            described.hidden |= advice.is_some() && crate::described::late_json::is_hidden(source);
             (Some((name, folder, metadata, advice)), described)
         } else {
             self.duplicate(&path, copy, duplicate_details(&staged), false);

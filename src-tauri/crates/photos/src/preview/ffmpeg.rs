@@ -9,12 +9,13 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use kinfolio_common::limits::{FFMPEG_FORMATS, FFMPEG_TIME_MAX};
+
 use super::Reason;
 use super::canvas::{Canvas, SCALE_MAX};
 use super::colours::{BT2020, Coded, DISPLAY_P3, HLG, PQ};
 use crate::messages;
 
-const TIME_MAX: Duration = Duration::from_secs(20);
 /// Maximum length of a frame's header, and of a row in pixels.
 const HEADER_MAX: u64 = 64;
 const WIDTH_MAX: u32 = 1 << 17;
@@ -54,6 +55,7 @@ impl Ffmpeg {
         let mut command = Command::new(program);
         command.args(["-nostdin", "-hide_banner", "-nostats", "-loglevel", "info"]);
         command.args(["-threads", "1", "-protocol_whitelist", "file,pipe"]);
+        command.args(["-format_whitelist", FFMPEG_FORMATS]);
         let stream = match input {
             Input::File { path, at_ms } => {
                 let mut url = OsString::from("file:");
@@ -103,7 +105,7 @@ impl Ffmpeg {
             child,
             parts,
             log,
-            time_left: TIME_MAX,
+            time_left: FFMPEG_TIME_MAX,
         })
     }
 
@@ -164,7 +166,7 @@ fn receive<T>(receiver: &Receiver<T>, time_left: &mut Duration) -> Result<Option
         Ok(value) => Ok(Some(value)),
         Err(RecvTimeoutError::Disconnected) => Ok(None),
         Err(RecvTimeoutError::Timeout) => {
-            Err(messages::FFMPEG_SLOW.with("seconds", TIME_MAX.as_secs()))
+            Err(messages::FFMPEG_SLOW.with("seconds", FFMPEG_TIME_MAX.as_secs()))
         }
     }
 }

@@ -3,6 +3,7 @@
 
 use std::borrow::Cow;
 
+use kinfolio_common::limits::{BASELINE_PIXELS_MAX, PROGRESSIVE_PIXELS_MAX};
 use memchr::memmem;
 use turbojpeg::{
     Colorspace, Compressor, DecompressHeader, Decompressor, Error, Image, PixelFormat,
@@ -17,11 +18,6 @@ use crate::containers::jpeg::{segments, without_stray_bytes};
 use crate::messages;
 use crate::sniff::Format;
 
-/// Maximum number of pixels for row-by-row decoding.
-const BASELINE_PIXELS_MAX: u64 = 1_000_000_000;
-/// Maximum number of pixels in a progressive file, which needs up to 6 bytes of memory per pixel for its
-/// coefficients.
-const PROGRESSIVE_PIXELS_MAX: u64 = 80_000_000;
 const COEFFICIENT_BYTES: u64 = 6;
 /// Maximum number of scans in a progressive file. Cameras write about ten; more indicates a malicious file.
 const SCANS_MAX: u32 = 200;

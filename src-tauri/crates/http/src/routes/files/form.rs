@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use futures_util::{StreamExt, TryStreamExt, stream};
+use kinfolio_common::limits::FORM_FILES_MAX;
 use kinfolio_library::Library;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::upload::{self, Upload, Uploaded};
@@ -14,8 +15,6 @@ use multer::Multipart;
 use utoipa::ToSchema;
 
 use crate::problem::Problem;
-
-const FILES_MAX: usize = 1000;
 
 /// The parser keeps what it has read in memory until it finds a part's content, or passes that on. It may be this far
 /// ahead.
@@ -78,9 +77,9 @@ pub(super) async fn store(
         else {
             continue;
         };
-        if stored.len() >= FILES_MAX {
+        if stored.len() >= FORM_FILES_MAX {
             return Err(broken(
-                &format!("it has more than {FILES_MAX} files"),
+                &format!("it has more than {FORM_FILES_MAX} files"),
                 stored.len(),
             ));
         }

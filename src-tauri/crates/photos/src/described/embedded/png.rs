@@ -7,16 +7,18 @@ use std::borrow::Cow;
 use std::io::Read;
 
 use flate2::read::ZlibDecoder;
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 
-use super::{INPUT_MAX, IPTC_RESOURCE, Packets, XMP_PREFIX, resource};
+use super::{IPTC_RESOURCE, Packets, XMP_PREFIX, resource};
 use crate::containers::chunks;
 
 const EXIF_PREFIX: &[u8] = b"Exif\0\0";
 
 pub(super) fn packets(bytes: &[u8]) -> Packets<'static> {
     let texts = chunks::png(bytes).filter(|chunk| &chunk.0 == b"iTXt");
-    let mut xmp = texts
-        .filter_map(|(_, text)| chunks::international_text(text, b"XML:com.adobe.xmp", INPUT_MAX));
+    let mut xmp = texts.filter_map(|(_, text)| {
+        chunks::international_text(text, b"XML:com.adobe.xmp", SIDECAR_BYTES_MAX)
+    });
     let mut in_profiles =
         profiles(bytes).filter_map(|(kind, content)| match content.strip_prefix(XMP_PREFIX) {
             Some(packet) => Some(packet.to_vec()),
@@ -68,7 +70,7 @@ fn profiles(bytes: &[u8]) -> impl Iterator<Item = (Kind, Vec<u8>)> {
                 let inflating = ZlibDecoder::new(rest.get(end + 2..)?);
                 // Two digits for each byte, and some white space.
                 inflating
-                    .take(3 * INPUT_MAX as u64)
+                    .take(3 * SIDECAR_BYTES_MAX as u64)
                     .read_to_end(&mut text)
                     .ok()?;
                 text

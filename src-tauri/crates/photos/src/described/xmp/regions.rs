@@ -1,10 +1,11 @@
 //! Reads the rectangles of named faces, in the forms of the Metadata Working Group and of Microsoft.
 
+use kinfolio_common::limits::FILE_LABELS_MAX;
 use kinfolio_metadata::Area;
 
 use super::tree::{self, Namespace, Node};
 use super::{Properties, is_wanted, text};
-use crate::described::{NAMES_MAX, words};
+use crate::described::words;
 
 /// The named faces in a packet. The areas are those of the stored picture, before its orientation is applied.
 pub fn face_regions(packet: &[u8]) -> Vec<(String, Area)> {
@@ -20,7 +21,7 @@ pub fn face_regions(packet: &[u8]) -> Vec<(String, Area)> {
     let windows = regions(Namespace::MicrosoftPeople, "RegionInfo", "Regions").filter_map(windows);
     let mut faces: Vec<(String, Area)> = Vec::new();
     // digiKam writes each face in both forms.
-    for face in standard.chain(windows).take(2 * NAMES_MAX) {
+    for face in standard.chain(windows).take(2 * FILE_LABELS_MAX) {
         if faces.iter().all(|other| other.0 != face.0) {
             faces.push(face);
         }

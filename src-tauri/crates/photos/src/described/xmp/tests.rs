@@ -1,5 +1,7 @@
 //! Tests with XMP as common programs write it.
 
+use kinfolio_common::limits::{FILE_LABELS_MAX, SIDECAR_BYTES_MAX};
+
 use super::*;
 
 /// A packet with one description that has these attributes and properties.
@@ -237,7 +239,7 @@ fn broken_xmp_is_reported_and_limits_are_enforced() {
     let bindings: String = (0..300).map(|n| format!(" xmlns:p{n}='q'")).collect();
     check(&format!("<a{bindings}/>"), "too many namespaces");
     assert!(
-        read(&vec![b' '; INPUT_MAX + 1])
+        read(&vec![b' '; SIDECAR_BYTES_MAX + 1])
             .unwrap_err()
             .contains("too large")
     );
@@ -261,7 +263,7 @@ fn broken_xmp_is_reported_and_limits_are_enforced() {
     let many: Vec<String> = (0..100_000).map(|n| n.to_string()).collect();
     let many: Vec<&str> = many.iter().map(String::as_str).collect();
     let account = said_of(&bag("dc:subject", &many));
-    assert_eq!(account.keywords.len(), crate::described::NAMES_MAX);
+    assert_eq!(account.keywords.len(), FILE_LABELS_MAX);
     // Ignored properties have no cost, however long they are: Photoshop lists all ancestors of a photo.
     let ancestors = bag("photoshop:DocumentAncestors", &many);
     let account = said_of(&[ancestors, bag("dc:subject", &["kept"])].concat());

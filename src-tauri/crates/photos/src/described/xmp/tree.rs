@@ -4,15 +4,12 @@
 //! Only XML's five predefined entities are expanded; entity declarations are ignored. Depth, prefixes and nodes are
 //! limited. This module does not know the meaning of a property.
 
+use kinfolio_common::limits::{XMP_BINDINGS_MAX, XMP_DEPTH_MAX};
 use quick_xml::Reader;
 use quick_xml::XmlVersion;
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::{BytesStart, Event};
 
-/// Maximum depth of elements.
-const DEPTH_MAX: usize = 64;
-/// Maximum number of namespace prefixes in scope.
-const BINDINGS_MAX: usize = 256;
 /// Maximum number of nodes kept from one packet.
 const NODES_MAX: usize = 20_000;
 
@@ -171,7 +168,7 @@ struct Reading {
 
 impl Reading {
     fn start(&mut self, element: &BytesStart<'_>) -> Result<(), String> {
-        if self.open.len() >= DEPTH_MAX {
+        if self.open.len() >= XMP_DEPTH_MAX {
             return Err("its elements are nested too deeply".to_owned());
         }
         let mut attributes = Vec::new();
@@ -184,7 +181,7 @@ impl Reading {
             if let Some(prefix) = key.strip_prefix("xmlns") {
                 let prefix = prefix.trim_start_matches(':').to_owned();
                 let depth = self.open.len();
-                if self.bindings.len() >= BINDINGS_MAX {
+                if self.bindings.len() >= XMP_BINDINGS_MAX {
                     return Err("it binds too many namespaces".to_owned());
                 }
                 self.bindings.push((prefix, Namespace::of(&value), depth));

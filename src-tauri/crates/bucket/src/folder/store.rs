@@ -1,0 +1,230 @@
+//! The store of a folder. What it writes belongs to the folder's group, so that PCs with different user ids can share
+//! it, and is closed to other accounts. The folder itself stays as it is, because it may hold other data.
+//!
+//! Rights that cannot be set do not stop a backup: exFAT has none, and only its owner can change those of a file.
+
+use std::fs;
+use std::path::{Path as Folder, PathBuf};
+use std::sync::{Arc, Once};
+
+use async_trait::async_trait;
+use futures_util::stream::BoxStream;
+use kinfolio_common::platform::{inherit_access, sync_folder};
+use object_store::local::LocalFileSystem;
+use object_store::path::Path;
+use object_store::{
+    CopyOptions, GetOptions, GetResult, ListResult, MultipartUpload, ObjectMeta, ObjectStore,
+    PutMultipartOptions, PutOptions, PutPayload, PutResult, Result, UploadPart,
+};
+use tokio::task::spawn_blocking;
+
+/// The folders that released versions left open. The first write closes them.
+const RELEASED: [&str; 7] = [
+    "catalogues",
+    "checkpoints",
+    "epochs",
+    "ledger",
+    "originals",
+    "sealed",
+    "voter",
+];
+
+#[derive(Debug, derive_more::Display)]
+#[display("{files}")]
+pub(crate) struct FolderStore {
+    files: LocalFileSystem,
+    root: PathBuf,
+    first_write: Arc<Once>,
+}
+
+impl FolderStore {
+    pub(crate) fn open(folder: &Folder) -> Result<Self> {
+        let files = LocalFileSystem::new_with_prefix(folder)?.with_fsync(true);
+        // The folder as the store spells it, without links.
+        let mut root = files.path_to_filesystem(&Path::from("any"))?;
+        root.pop();
+        let first_write = Arc::new(Once::new());
+        Ok(Self {
+            files,
+            root,
+            first_write,
+        })
+    }
+
+    /// Creates the folders above an object, so that they have their rights before it is in them.
+    async fn prepare(&self, location: &Path) -> Result<Destination> {
+        let to = Destination {
+            file: self.files.path_to_filesystem(location)?,
+            root: self.root.clone(),
+        };
+        let first_write = Arc::clone(&self.first_write);
+        let prepared = spawn_blocking(move || {
+            first_write.call_once(|| {
+                for name in RELEASED {
+                    let _ = inherit_access(&to.root.join(name), &to.root);
+                }
+            });
+            to.create_folders();
+            to
+        });
+        Ok(prepared.await?)
+    }
+}
+
+/// A file that is being written.
+#[derive(Clone, Debug)]
+struct Destination {
+    file: PathBuf,
+    root: PathBuf,
+}
+
+impl Destination {
+    /// The file and the folders between it and the root.
+    fn upwards(&self) -> impl Iterator<Item = &Folder> {
+        self.file
+            .ancestors()
+            .take_while(|path| path.starts_with(&self.root) && *path != self.root)
+    }
+
+    /// What fails here is tried again by the write, which reports it.
+    fn create_folders(&self) {
+        let folders: Vec<_> = self.upwards().skip(1).collect();
+        for folder in folders.into_iter().rev() {
+            if fs::create_dir(folder).is_ok() {
+                let _ = inherit_access(folder, &self.root);
+                if folder
+                    .parent()
+                    .is_some_and(|above| sync_folder(above).is_err())
+                {
+                    let _ = fs::remove_dir(folder);
+                }
+            }
+        }
+    }
+
+    async fn set_rights(self) -> Result<()> {
+        let set = spawn_blocking(move || {
+            for path in self.upwards() {
+                let _ = inherit_access(path, &self.root);
+            }
+        });
+        Ok(set.await?)
+    }
+}
+
+#[async_trait]
+impl ObjectStore for FolderStore {
+    async fn put_opts(
+        &self,
+        location: &Path,
+        payload: PutPayload,
+        options: PutOptions,
+    ) -> Result<PutResult> {
+        let to = self.prepare(location).await?;
+        let put = self.files.put_opts(location, payload, options).await;
+        to.set_rights().await.and(put)
+    }
+
+    async fn put_multipart_opts(
+        &self,
+        location: &Path,
+        options: PutMultipartOptions,
+    ) -> Result<Box<dyn MultipartUpload>> {
+        let to = self.prepare(location).await?;
+        let parts = self.files.put_multipart_opts(location, options).await?;
+        Ok(Box::new(Upload { parts, to }))
+    }
+
+    async fn copy_opts(&self, from: &Path, location: &Path, options: CopyOptions) -> Result<()> {
+        let to = self.prepare(location).await?;
+        self.files.copy_opts(from, location, options).await?;
+        to.set_rights().await
+    }
+
+    async fn get_opts(&self, location: &Path, options: GetOptions) -> Result<GetResult> {
+        self.files.get_opts(location, options).await
+    }
+
+    fn delete_stream(
+        &self,
+        locations: BoxStream<'static, Result<Path>>,
+    ) -> BoxStream<'static, Result<Path>> {
+        self.files.delete_stream(locations)
+    }
+
+    fn list(&self, prefix: Option<&Path>) -> BoxStream<'static, Result<ObjectMeta>> {
+        self.files.list(prefix)
+    }
+
+    async fn list_with_delimiter(&self, prefix: Option<&Path>) -> Result<ListResult> {
+        self.files.list_with_delimiter(prefix).await
+    }
+}
+
+#[derive(Debug)]
+struct Upload {
+    parts: Box<dyn MultipartUpload>,
+    to: Destination,
+}
+
+#[async_trait]
+impl MultipartUpload for Upload {
+    fn put_part(&mut self, data: PutPayload) -> UploadPart {
+        self.parts.put_part(data)
+    }
+
+    async fn complete(&mut self) -> Result<PutResult> {
+        let put = self.parts.complete().await;
+        self.to.clone().set_rights().await.and(put)
+    }
+
+    async fn abort(&mut self) -> Result<()> {
+        self.parts.abort().await
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
+
+    use object_store::ObjectStoreExt;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn what_is_written_belongs_to_the_group_and_other_data_stays_as_it_is() {
+        let folder = tempfile::tempdir().unwrap();
+        let at = |path: &str| folder.path().join(path);
+        for (path, mode) in [("", 0o775), ("originals", 0o755), ("music", 0o755)] {
+            fs::create_dir_all(at(path)).unwrap();
+            fs::set_permissions(at(path), fs::Permissions::from_mode(mode)).unwrap();
+        }
+        // Without root, the group stays this account's own.
+        let _ = chown(at(""), None, Some(4242));
+        let store = FolderStore::open(folder.path()).unwrap();
+        store.put(&"a/b/small".into(), "1".into()).await.unwrap();
+        let mut upload = store.put_multipart(&"c/large".into()).await.unwrap();
+        upload.put_part("2".into()).await.unwrap();
+        upload.complete().await.unwrap();
+
+        let rights = |path: &str| {
+            at(path)
+                .metadata()
+                .map(|found| (found.mode() & 0o777, found.gid()))
+                .unwrap()
+        };
+        let group = rights("").1;
+        assert_eq!(
+            ["a", "a/b", "c", "originals"].map(rights),
+            [(0o770, group); 4]
+        );
+        assert_eq!(["a/b/small", "c/large"].map(rights), [(0o660, group); 2]);
+        assert_eq!((rights("").0, rights("music").0), (0o775, 0o755));
+
+        for path in ["", "c"] {
+            fs::set_permissions(at(path), fs::Permissions::from_mode(0o777)).unwrap();
+        }
+        store.put(&"c/shared".into(), "3".into()).await.unwrap();
+        assert_eq!(rights("c").0, 0o777, "everybody shares it");
+    }
+}

@@ -1,0 +1,125 @@
+//! Another program's SQLite database, within limits: a small file can describe endless rows and huge values.
+
+use std::cell::Cell;
+use std::path::Path;
+use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use kinfolio_common::limits::{DATABASE_GROWTH_MAX, DATABASE_MEMORY_BYTES_MAX, DATABASE_ROWS_MAX};
+use rusqlite::config::DbConfig;
+use rusqlite::{Connection, Error, ErrorCode, Params, Result, Row, ffi};
+
+/// What a value counts besides its text.
+pub(super) const VALUE_BYTES: usize = 16;
+
+/// An interrupt ends only the query that runs, so it is repeated.
+const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
+
+pub(super) struct Database {
+    connection: Connection,
+    rows_left: Cell<u64>,
+    bytes_left: Cell<u64>,
+    deadline: Instant,
+    /// Dropping it ends the thread that watches the time.
+    _open: Sender<()>,
+}
+
+impl Database {
+    /// Opens a database of `size` bytes for at most `time`.
+    pub(super) fn open(path: &Path, size: u64, time: Duration) -> Result<Self> {
+        let connection = Connection::open(path)?;
+        let (interrupt, (open, closed)) = (connection.get_interrupt_handle(), channel());
+        thread::spawn(move || {
+            let mut wait = time;
+            while closed.recv_timeout(wait) == Err(RecvTimeoutError::Timeout) {
+                interrupt.interrupt();
+                wait = INTERRUPT_INTERVAL;
+            }
+        });
+        connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_VIEW, false)?;
+        // This holds for the whole process, which uses SQLite for nothing else.
+        let heap_limit = format!("PRAGMA hard_heap_limit = {DATABASE_MEMORY_BYTES_MAX}");
+        connection.query_row(&heap_limit, [], |_| Ok(()))?;
+        Ok(Self {
+            connection,
+            rows_left: Cell::new(DATABASE_ROWS_MAX),
+            bytes_left: Cell::new(size.saturating_mul(DATABASE_GROWTH_MAX)),
+            deadline: Instant::now() + time,
+            _open: open,
+        })
+    }
+
+    /// All rows of a query. It must not sort large tables, because SQLite does that on disk before any row counts.
+    pub(super) fn rows<T, C: FromIterator<T>>(
+        &self,
+        query: &str,
+        read: impl Fn(&Row<'_>) -> Result<T>,
+    ) -> Result<C> {
+        let mut statement = self.connection.prepare(query)?;
+        let columns = statement.column_count();
+        let rows = statement.query_map([], |row| {
+            subtract(&self.rows_left, 1)?;
+            let values = (0..columns).filter_map(|at| row.get_ref(at).ok());
+            self.count(
+                values
+                    .map(|value| VALUE_BYTES + value.as_bytes().map_or(0, <[u8]>::len))
+                    .sum(),
+            )?;
+            read(row)
+        })?;
+        rows.collect()
+    }
+
+    /// The first row of a query for two texts.
+    pub(super) fn first(&self, query: &str, values: impl Params) -> Result<(String, String)> {
+        self.connection
+            .query_row(query, values, |row| Ok((row.get(0)?, row.get(1)?)))
+    }
+
+    /// Counts bytes that were read or copied, and checks the time.
+    pub(super) fn count(&self, bytes: usize) -> Result<()> {
+        if Instant::now() > self.deadline {
+            return Err(excess());
+        }
+        subtract(&self.bytes_left, bytes as u64)
+    }
+}
+
+fn subtract(left: &Cell<u64>, amount: u64) -> Result<()> {
+    left.set(left.get().checked_sub(amount).ok_or_else(excess)?);
+    Ok(())
+}
+
+fn excess() -> Error {
+    Error::SqliteFailure(ffi::Error::new(ffi::SQLITE_TOOBIG), None)
+}
+
+/// Whether an error comes from a limit.
+pub(super) fn is_excess(error: &Error) -> bool {
+    matches!(
+        error.sqlite_error_code(),
+        Some(ErrorCode::TooBig | ErrorCode::OutOfMemory | ErrorCode::OperationInterrupted)
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn endless_queries_end_with_and_without_rows() {
+        for (condition, time_ms) in [("i < 0", 50), ("i > 0", u32::MAX)] {
+            let query = format!(
+                "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n WHERE {condition}"
+            );
+            let time = Duration::from_millis(time_ms.into());
+            let read: Result<()> =
+                Database::open(Path::new(":memory:"), u64::MAX, time).and_then(|database| {
+                    database.rows_left.set(1000);
+                    database.rows(&query, |_| Ok(()))
+                });
+            assert!(is_excess(&read.unwrap_err()), "{condition}");
+        }
+    }
+}

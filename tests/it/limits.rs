@@ -1,0 +1,251 @@
+//! Input beyond the limits of `docs/limits.md` is refused, and the server goes on.
+
+use std::fs;
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpStream;
+use std::process::Command;
+
+use harness::disk::Disk;
+use harness::library::{Household, Node, TIMEOUT, eventually, ran};
+use harness::pictures;
+use harness::prng::Prng;
+use harness::tools::project;
+use serde_json::json;
+
+use crate::adjustments::{change, upload};
+
+/// A request whose body is not sent yet.
+struct Announced(BufReader<TcpStream>);
+
+impl Announced {
+    fn new(node: &Node, head: &str, length: u64) -> Self {
+        let mut stream = TcpStream::connect(node.api()).unwrap();
+        stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+        let host = node.api();
+        write!(
+            stream,
+            "{head}\r\nhost: {host}\r\nexpect: 100-continue\r\ncontent-length: {length}\r\n\r\n"
+        )
+        .unwrap();
+        Self(BufReader::new(stream))
+    }
+
+    /// The next status: 100 if the server asks for the body.
+    fn status(&mut self) -> u16 {
+        let mut lines = (&mut self.0).lines().map(Result::unwrap);
+        lines
+            .find_map(|line| line.strip_prefix("HTTP/1.1 ")?[..3].parse().ok())
+            .unwrap()
+    }
+}
+
+fn add_photo(node: &Node) -> String {
+    upload(&node.client(), "a.png", &pictures::small(&mut Prng::new(1)))
+}
+
+/// The head of a guest's upload.
+fn guest(node: &Node) -> String {
+    let client = node.client();
+    let _ = change(
+        &client,
+        &add_photo(node),
+        &json!({ "add_albums": ["Party"] }),
+    )
+    .is(200);
+    let address = json!({ "public_address": "https://photos.example.org" });
+    let _ = client.send("PATCH", "/api/v1/household", &address).is(200);
+    let link = json!({ "album": "Party", "expires": "1d", "uploads": true });
+    let link = client.send("POST", "/api/v1/links", &link).is(201).json();
+    let secret = link["url"].as_str().unwrap().split('#').nth(1);
+    let visit = node
+        .stranger()
+        .send("POST", "/api/v1/visits", &json!({ "secret": secret }))
+        .is(200);
+    format!(
+        "POST /api/v1/visits/{}/files?name=a.jpg HTTP/1.1\r\ncookie: {}",
+        visit.json()["link"]["id"].as_str().unwrap(),
+        visit.header("set-cookie").split(';').next().unwrap()
+    )
+}
+
+/// The head of a request that continues a new tus upload, or the status of its refusal.
+fn tus(node: &Node, length: u64) -> Result<String, u16> {
+    let length = length.to_string();
+    let headers = [
+        ("tus-resumable", "1.0.0"),
+        ("upload-metadata", "filename YQ=="),
+        ("upload-length", &length),
+    ];
+    let created = node.client().ask("POST", "/api/v1/uploads", &headers, &[]);
+    if created.status != 201 {
+        return Err(created.status);
+    }
+    Ok(format!(
+        "PATCH {} HTTP/1.1\r\nauthorization: Bearer {}\r\ntus-resumable: 1.0.0\r\nupload-offset: 0\r\n\
+        content-type: application/offset+octet-stream",
+        created.header("location"),
+        node.token()
+    ))
+}
+
+#[test]
+fn uploads_at_the_same_time_cannot_count_on_the_same_space() {
+    let folder = tempfile::tempdir().unwrap();
+    // Nothing of this size is written.
+    let Some(disk) = Disk::mount(&folder.path().join("disk"), "21g") else {
+        return;
+    };
+    let home = Household::found_in(tempfile::tempdir().unwrap(), disk.at().join("library"));
+    let node = home.serve();
+    let begin = |head: &str, megabytes: u64| {
+        let mut request = Announced::new(&node, head, megabytes * 1_000_000);
+        (request.status(), request)
+    };
+    // The disk has 22.5 GB, of which one stays free.
+    assert_eq!(tus(&node, 22_000_000_000), Err(507));
+    let (guest, [first, second]) = (
+        guest(&node),
+        [(); 2].map(|()| tus(&node, 20_000_000_000).unwrap()),
+    );
+    let running = [
+        begin(&first, 1),
+        begin(&second, 1),
+        begin(&guest, 1000),
+        begin(&guest, 1000),
+        begin(&guest, 100),
+    ];
+    assert_eq!(
+        running.each_ref().map(|one| one.0),
+        [100, 507, 100, 413, 100]
+    );
+    drop(running);
+    eventually("ended uploads give their space back", || {
+        (begin(&second, 1).0 == 100).then_some(())
+    });
+}
+
+#[test]
+fn soak_stalled_uploads_end_in_each_protocol() {
+    let home = Household::found();
+    let node = home.serve();
+    home.run(["phones", "on"]).succeeded();
+    let token = node
+        .client()
+        .send(
+            "POST",
+            "/api/v1/tokens",
+            &json!({ "name": "Phone", "scope": "phone" }),
+        )
+        .json();
+    let head =
+        |request: &str, token: &str| format!("{request} HTTP/1.1\r\nauthorization: Bearer {token}");
+    let phone = token["token"].as_str().unwrap();
+    let heads = [
+        guest(&node),
+        tus(&node, 100).unwrap(),
+        head("POST /api/v1/files?name=a.jpg", node.token()),
+        head("PUT /dav/Inbox/a.jpg", phone),
+        head("POST /api/assets", phone) + "\r\ncontent-type: multipart/form-data; boundary=b",
+    ];
+    for (mut request, head) in heads.map(|head| (Announced::new(&node, &head, 100), head)) {
+        assert_eq!(request.status(), 100, "{head}");
+        assert!(request.status() >= 400, "{head}");
+    }
+    assert_eq!(home.json(["status"])["photos"], 1);
+}
+
+#[test]
+fn archives_and_databases_that_describe_too_much_are_refused_in_little_memory() {
+    let home = Household::found();
+    let folder = home.folder("sources");
+    fs::create_dir(&folder).unwrap();
+    ran(Command::new("python3")
+        .arg(project("tests/it/oversized.py"))
+        .current_dir(&folder))
+    .succeeded();
+    let cases = [
+        ("takeout-large.tgz", "100 times its size"),
+        ("takeout-large.zip", "100 times its size"),
+        ("takeout-header.tgz", "is too long"),
+        ("takeout-name.tgz", "is too long"),
+        ("takeout-lying.zip", "larger than its archive says"),
+        ("view/digikam4.db", "cannot be read"),
+        ("join/digikam4.db", "too much time or memory"),
+        ("value/digikam4.db", "too much time or memory"),
+    ];
+    fs::write(folder.join("a.png"), pictures::small(&mut Prng::new(1))).unwrap();
+    let mut import = home.command(["import", "--json"]);
+    import
+        .args(cases.map(|case| folder.join(case.0)))
+        .arg(folder.join("a.png"));
+    let measure = "import resource as r, subprocess, sys; r.setrlimit(r.RLIMIT_CPU, (60, 60)); subprocess.run(sys.argv[1:]); \
+        assert (kb := r.getrusage(r.RUSAGE_CHILDREN).ru_maxrss) < 300_000, kb";
+    let receipt = ran(&mut in_python(measure, &import)).succeeded().json();
+    assert_eq!(receipt["added"], 1, "{receipt}");
+    for (name, reason) in cases {
+        let mut rejected = receipt["rejected"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(ToString::to_string);
+        assert!(
+            rejected.any(|one| one.contains(name) && one.contains(reason)),
+            "{name}: {receipt}"
+        );
+    }
+}
+
+/// A script that gets `command` as its arguments.
+fn in_python(script: &str, command: &Command) -> Command {
+    let mut python = Command::new("python3");
+    python
+        .args(["-c", script])
+        .arg(command.get_program())
+        .args(command.get_args());
+    python.envs(
+        command
+            .get_envs()
+            .filter_map(|(name, value)| Some((name, value?))),
+    );
+    python
+}
+
+#[test]
+fn a_change_takes_a_thousand_tags_and_no_more() {
+    let home = Household::found();
+    let node = home.serve();
+    let photo = add_photo(&node);
+    let add = |count| {
+        let tags: Vec<_> = (0..count).map(|n| format!("t{n}")).collect();
+        change(&node.client(), &photo, &json!({ "add_tags": tags }))
+    };
+    let refusal = add(1001).is(422).json().to_string();
+    assert!(refusal.contains("at most 1000"), "{refusal}");
+    let _ = add(1000).is(200);
+    home.finds("tag:t999", 1);
+}
+
+#[test]
+fn csv_has_control_characters_in_a_file_and_none_on_a_terminal() {
+    let home = Household::found();
+    let node = home.serve();
+    let caption = "lake\u{1b}[31m\u{9b}2J\rü";
+    let _ = change(
+        &node.client(),
+        &add_photo(&node),
+        &json!({ "caption": caption }),
+    )
+    .is(200);
+    home.finds("has:caption", 1);
+    let mut search = home.command(["search", "--csv", ""]);
+    assert!(ran(&mut search).succeeded().stdout.contains(caption));
+    let shown = ran(&mut in_python(
+        "import pty, sys; pty.spawn(sys.argv[1:])",
+        &search,
+    ))
+    .stdout;
+    assert!(
+        shown.contains("lake\u{fffd}[31m\u{fffd}2J\u{fffd}ü"),
+        "{shown:?}"
+    );
+}
