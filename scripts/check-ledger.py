@@ -76,9 +76,14 @@ class Chain:
             for _ in range(edit.number(4)):
                 members |= edit.member()
             self.members, self.epochs = members, [digest("household", body)]
-        elif kind == 3 and edit.take(32) == members_hash(members):  # 1 joins, 2 role, 3 leaves, 4 name
+        elif kind == 3 and edit.take(32) == members_hash(members):  # 1 joins, 2 role, 3 leaves, 4 name, 5 key
             if (change := edit.number(1)) == 1:
                 members |= edit.member()
+            elif change == 5:  # void unless exactly the devices that are members get the new recovery key
+                replaced, new, _author = (edit.take(32) for _ in range(3))
+                given = {edit.take(16): edit.blob() for _ in range(edit.number(4))}
+                if replaced == self.recovery and set(given) == {id for id, m in members.items() if m[32] != 3}:
+                    self.recovery = new
             elif (old := members.pop(device := edit.take(16), b"")) and change != 3:
                 members[device] = old[:32] + edit.take(1) + old[33:] if change == 2 else old[:33] + edit.blob()
         elif kind == 5:  # starts an epoch, on a device that has survived or one that was restored

@@ -163,7 +163,7 @@ impl World {
         let takes_vote = match change {
             Change::Remove { .. } => true,
             Change::Role { role, .. } => !role.votes(),
-            Change::Join { .. } | Change::Name { .. } => false,
+            Change::Join { .. } | Change::Name { .. } | Change::RecoveryKey(_) => false,
         };
         let engine = self.devices[index].engine.as_ref();
         let Some(engine) = engine.filter(|engine| takes_vote && engine.has_quorum()) else {

@@ -13,6 +13,7 @@ mod tasks;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
+use std::sync::Arc;
 
 use ed25519_dalek::VerifyingKey;
 
@@ -26,6 +27,7 @@ use crate::id::{
     StateRoot,
 };
 use crate::merkle;
+use crate::recovery::KeyReplacement;
 
 pub use checkpoint::CHECKPOINT_EVERY;
 pub use epoch::{EPOCHS_MAX, EpochStart};
@@ -44,7 +46,9 @@ type Authors = BTreeMap<DeviceId, BTreeMap<Incarnation, u64>>;
 pub struct ChainState {
     household: String,
     branch: Branch,
+    /// The recovery key of the founding block.
     recovery: VerifyingKey,
+    key_replacement: Option<Arc<KeyReplacement>>,
     /// All branches that led here, the current one last.
     branches: Vec<EpochStart>,
     configuration: Configuration,
@@ -78,6 +82,7 @@ impl ChainState {
             household: founding.household.clone(),
             branch,
             recovery: founding.recovery,
+            key_replacement: None,
             branches: vec![EpochStart {
                 epoch: branch.epoch,
                 fork: 0,
@@ -185,7 +190,13 @@ impl ChainState {
 
     /// The public half of the household's recovery key.
     pub fn recovery_key(&self) -> &VerifyingKey {
-        &self.recovery
+        self.key_replacement()
+            .map_or(&self.recovery, |last| &last.new)
+    }
+
+    /// The last replacement of the recovery key.
+    pub fn key_replacement(&self) -> Option<&Arc<KeyReplacement>> {
+        self.key_replacement.as_ref()
     }
 
     /// The household and epoch for which edits are signed.

@@ -40,7 +40,7 @@ pub use id::{
     Incarnation, InvitationId, Owner, StateRoot,
 };
 pub use note::Note;
-pub use recovery::{KeyError, RecoveryKey};
+pub use recovery::{KeyError, KeyReplacement, RecoveryKey};
 pub use register::{Register, RegisterError, RegisterKey};
 pub use summary::{EditRange, Summary};
 

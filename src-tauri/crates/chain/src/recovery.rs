@@ -1,6 +1,11 @@
 //! The household's recovery key: 32 random bytes, the text that the user stores in a safe place,
 //! and the keys derived from it. Its public half is in the founding edit, so every device can check
-//! whether somebody has the key. The key itself is in no block.
+//! whether somebody has the key. No block reveals the key itself.
+//!
+//! A key that replaces another one consists of that one and a further secret. So it also opens a
+//! backup disk that was never connected since. Only the newest secret signs and encrypts.
+
+mod replacement;
 
 use std::str::FromStr;
 
@@ -11,21 +16,34 @@ use ed25519_dalek::{SigningKey, VerifyingKey};
 use hkdf::Hkdf;
 use sha2::Sha256;
 
+pub use replacement::KeyReplacement;
+
 /// The text starts with this, followed by `1`.
 const BEGINS: Hrp = Hrp::parse_unchecked("kinfolio-key");
 
-/// Length of the whole text in characters: the prefix and `1`, then five bits each of the version
-/// and the key, then the checksum.
-const CHARS: usize = 12 + 1 + 53 + 6;
+/// Most secrets of a key: as many as fit into the 1,023 characters of bech32m.
+pub const SECRETS_MAX: usize = 19;
 
 /// The only version.
 const VERSION: u8 = 0;
+
+/// Length of the whole text in characters: the prefix and `1`, then five bits each of the version
+/// and the secrets, then the checksum.
+const fn chars(secrets: usize) -> usize {
+    12 + 1 + (8 + 256 * secrets).div_ceil(5) + 6
+}
+
+/// The valid length that is closest to this one.
+fn nearest_length(length: usize) -> usize {
+    let valid = (1..=SECRETS_MAX).map(chars);
+    valid.min_by_key(|one| one.abs_diff(length)).unwrap_or(0)
+}
 
 /// Brings a household back from its bucket when all its devices are lost. Only
 /// [`RecoveryKey::to_text`] ever prints it.
 #[derive(Clone, PartialEq, Eq, derive_more::Debug)]
 #[debug("RecoveryKey")]
-pub struct RecoveryKey([u8; 32]);
+pub struct RecoveryKey(Vec<[u8; 32]>);
 
 /// Why a text is not a recovery key. The text itself is not repeated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -44,7 +62,8 @@ pub enum KeyError {
     MixedCase,
     /// It is too short or too long.
     #[error(
-        "the recovery key has {0} characters instead of {CHARS}. Check for missing or repeated characters"
+        "the recovery key has {0} characters instead of {expected}. Check for missing or repeated characters",
+        expected = nearest_length(*.0)
     )]
     Length(usize),
     /// The checksum is wrong.
@@ -58,47 +77,68 @@ pub enum KeyError {
 }
 
 impl RecoveryKey {
-    /// Creates a key from these bytes: random ones, or those of [`RecoveryKey::secret`].
+    /// Creates a household's first key from random bytes.
     pub fn new(secret: [u8; 32]) -> Self {
-        Self(secret)
+        Self(vec![secret])
     }
 
-    /// The complete secret, for another device of the household.
-    pub fn secret(&self) -> [u8; 32] {
-        self.0
+    /// Reads the output of [`RecoveryKey::as_bytes`]. `None` if no key has this length.
+    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let (secrets, rest) = bytes.as_chunks();
+        let fits = rest.is_empty() && (1..=SECRETS_MAX).contains(&secrets.len());
+        fits.then(|| Self(secrets.to_vec()))
+    }
+
+    /// All its secrets, the oldest first, for another device of the household.
+    pub fn as_bytes(&self) -> &[u8] {
+        self.0.as_flattened()
+    }
+
+    /// The key with this public half, if that is this key or one that it has replaced.
+    pub fn earlier(&self, public: &VerifyingKey) -> Option<Self> {
+        let mut keys = (1..=self.0.len()).map(|count| Self(self.0[..count].to_vec()));
+        keys.find(|key| key.public_key() == *public)
+    }
+
+    /// This key, followed by the secrets that only `other` has. `None` if these are too many.
+    pub fn with(&self, other: &Self) -> Option<Self> {
+        let mut secrets = self.0.clone();
+        secrets.extend(other.0.iter().filter(|secret| !self.0.contains(secret)));
+        Self::from_bytes(secrets.as_flattened())
     }
 
     /// Signs statements that only the holder of the recovery key may make.
     pub fn signing_key(&self) -> SigningKey {
-        SigningKey::from_bytes(&self.derived("signing"))
+        SigningKey::from_bytes(&derived(&self.0[self.0.len() - 1], b"signing"))
     }
 
-    /// Verifies those signatures. It is in the founding edit.
+    /// Verifies those signatures. It is in the founding edit, or in a [`KeyReplacement`].
     pub fn public_key(&self) -> VerifyingKey {
         self.signing_key().verifying_key()
     }
 
-    /// The encryption key of the household's bucket.
-    pub fn bucket_key(&self) -> [u8; 32] {
-        self.derived("bucket")
+    /// The first encryption key of the household's bucket, and those that have followed it.
+    pub fn bucket_keys(&self) -> ([u8; 32], Vec<[u8; 32]>) {
+        let key = |secret: &[u8; 32]| derived(secret, b"bucket");
+        (key(&self.0[0]), self.0[1..].iter().map(key).collect())
     }
 
-    /// HKDF-SHA256 (RFC 5869): keys for different purposes reveal nothing about each other.
-    fn derived(&self, info: &str) -> [u8; 32] {
-        let mut key = [0; 32];
-        Hkdf::<Sha256>::new(Some(b"kinfolio recovery v1"), &self.0)
-            .expand(info.as_bytes(), &mut key)
-            .expect("HKDF gives up to 255 hashes");
-        key
-    }
-
-    /// The text form of the key: 72 characters, bech32m (BIP 350). Any typing mistake of up to four
-    /// characters is detected.
+    /// The text form of the key, in bech32m (BIP 350). A first key has 72 characters, and any typing
+    /// mistake of up to four characters is detected. In a longer one, up to three are.
     pub fn to_text(&self) -> String {
-        let bytes: Vec<u8> = [VERSION].into_iter().chain(self.0).collect();
-        // Its length is fixed and within the limit of the code.
+        let bytes = [&[VERSION], self.as_bytes()].concat();
+        // Its length is within the limit of the code.
         bech32::encode::<Bech32m>(BEGINS, &bytes).unwrap_or_default()
     }
+}
+
+/// HKDF-SHA256 (RFC 5869): keys for different purposes reveal nothing about each other.
+fn derived(secret: &[u8; 32], info: &[u8]) -> [u8; 32] {
+    let mut key = [0; 32];
+    Hkdf::<Sha256>::new(Some(b"kinfolio recovery v1"), secret)
+        .expand(info, &mut key)
+        .expect("HKDF gives up to 255 hashes");
+    key
 }
 
 impl FromStr for RecoveryKey {
@@ -118,7 +158,7 @@ impl FromStr for RecoveryKey {
         {
             return Err(KeyError::Character(odd));
         }
-        if text.len() != CHARS {
+        if text.len() != nearest_length(text.len()) {
             return Err(KeyError::Length(text.len()));
         }
         let read = CheckedHrpstring::new::<Bech32m>(&text).map_err(|error| match error {
@@ -132,7 +172,7 @@ impl FromStr for RecoveryKey {
         })?;
         let bytes: Vec<u8> = read.byte_iter().collect();
         match bytes.split_first() {
-            Some((&VERSION, key)) => key.try_into().map(Self).map_err(|_| KeyError::Checksum),
+            Some((&VERSION, key)) => Self::from_bytes(key).ok_or(KeyError::Checksum),
             _ => Err(KeyError::Version),
         }
     }
@@ -142,8 +182,24 @@ impl FromStr for RecoveryKey {
 mod tests {
     use super::*;
 
+    const CHARS: usize = 72;
+
     fn key() -> RecoveryKey {
-        RecoveryKey(std::array::from_fn(|n| n as u8 * 7))
+        RecoveryKey::new(std::array::from_fn(|n| n as u8 * 7))
+    }
+
+    #[test]
+    fn a_key_of_any_length_is_read_again_and_has_all_earlier_ones() {
+        let mut long = key();
+        for secret in 1..SECRETS_MAX as u8 {
+            let before = long.clone();
+            long = long.with(&RecoveryKey::new([secret; 32])).unwrap();
+            assert_eq!(long.to_text().parse().as_ref(), Ok(&long));
+            assert_eq!(before.earlier(&long.public_key()), None);
+            assert_eq!(long.earlier(&before.public_key()), Some(before));
+        }
+        assert_eq!(long.with(&key()).as_ref(), Some(&long));
+        assert_eq!(long.with(&RecoveryKey::new([99; 32])), None);
     }
 
     #[test]
@@ -175,9 +231,9 @@ mod tests {
     #[test]
     fn derived_keys_differ_by_purpose_and_are_stable() {
         let key = key();
-        let derived = [key.signing_key().to_bytes(), key.bucket_key(), key.secret()];
+        let derived = [key.signing_key().to_bytes(), key.bucket_keys().0, key.0[0]];
         assert_eq!(derived.map(hex::encode), DERIVED);
-        assert_eq!(RecoveryKey::new(key.secret()), key);
+        assert_eq!(RecoveryKey::from_bytes(key.as_bytes()), Some(key));
     }
 
     const DERIVED: [&str; 3] = [

@@ -82,7 +82,7 @@ pub fn recovery_key(root: &Path) -> Result<RecoveryKey, NodeError> {
     let founding = founding(root)?;
     let state =
         ChainState::found(&founding).map_err(|refusal| NodeError::Unfit { height: 0, refusal })?;
-    match key.public_key() == *state.recovery_key() {
+    match key.earlier(state.recovery_key()).is_some() {
         true => Ok(key),
         false => Err(wrong("it belongs to another household".to_owned())),
     }

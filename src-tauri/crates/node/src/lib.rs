@@ -41,8 +41,8 @@ pub use kinfolio_chain::store::verify::{Fault, Report, verify};
 pub use kinfolio_chain::{
     Batch, Block, BlockHash, Bundle, BundleError, Change, DeviceId, Edit, EditId, EditRange,
     EpochAuthor, EpochId, EpochStart, Excerpt, ExcerptError, Height, HouseholdId, Incarnation,
-    InvitationId, KeyError, Member, Owner, Payload, RecoveryKey, Role, TaskClaim, TaskLimit,
-    TaskName, TaskOutcome, TaskState, Term,
+    InvitationId, KeyError, KeyReplacement, Member, Owner, Payload, RecoveryKey, Role, TaskClaim,
+    TaskLimit, TaskName, TaskOutcome, TaskState, Term,
 };
 pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,

@@ -31,6 +31,7 @@ mod epoch;
 mod files;
 mod household;
 mod pending;
+mod recovery_key;
 mod tasks;
 
 pub use epoch::{Answer, NewEpoch, PermissionError, Recovered, RestorePermission};
@@ -300,7 +301,7 @@ impl Node {
         &self,
         edit: EditName,
         height: Option<Height>,
-    ) -> Result<Option<InclusionProof>, NodeError> {
+    ) -> Result<Option<(InclusionProof, kinfolio_chain::Edit)>, NodeError> {
         let reader = self.published.reader();
         let tip = self.tip().height;
         self.published.prover.inclusion(&reader, tip, edit, height)

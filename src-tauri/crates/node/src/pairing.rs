@@ -18,7 +18,7 @@ use futures_util::future::BoxFuture;
 use kinfolio_chain::config::{MEMBERS_MAX, device_id, is_same_name};
 use kinfolio_chain::edit::Change;
 use kinfolio_chain::{Member, Role};
-use kinfolio_transport::{JoinRefused, JoinRequest, Pairings, Welcome};
+use kinfolio_transport::{JoinRefused, JoinRequest, Pairings, Protocol, Welcome};
 
 pub(crate) use invitations::Invitations;
 pub use invitations::{InvitationState, InvitationStatus, Progress};
@@ -67,7 +67,8 @@ impl Pairings for PairingListener {
                 return Err(JoinRefused::NoInvitation);
             };
             let device = device_id(&newcomer);
-            let call = invitations.claim(device, &request, proven)?;
+            let protocol = Protocol::of_ledger(node.key_replacement().is_some());
+            let call = invitations.claim(device, &request, protocol, proven)?;
             let role = call.role;
             let id = request.invitation;
             let taken = let_in(&invitations, &node, newcomer, request).await;

@@ -2,7 +2,7 @@
 
 use kinfolio_chain::proof::{ConsistencyProof, HistoryTree, InclusionProof};
 use kinfolio_chain::store::disk::BlockReader;
-use kinfolio_chain::{Block, DeviceId, EditId, Height};
+use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 use parking_lot::Mutex;
 
 use crate::error::NodeError;
@@ -65,13 +65,13 @@ impl Prover {
         tip: Height,
         edit: EditName,
         height: Option<Height>,
-    ) -> Result<Option<InclusionProof>, NodeError> {
+    ) -> Result<Option<(InclusionProof, Edit)>, NodeError> {
         let (low, high) = height.map_or((0, tip), |height| (height, height.min(tip)));
         for height in (low..=high).rev() {
             let Some(block) = blocks.block(height)? else {
                 continue;
             };
-            let Some(id) = find(&block, edit) else {
+            let Some(found) = block.edits().find(|one| edit.names(one.id)) else {
                 continue;
             };
             let Some(top) = blocks.block(tip)? else {
@@ -79,7 +79,8 @@ impl Prover {
             };
             let mut tree = self.tree.lock();
             let read = |height| hash_at(blocks, height);
-            return InclusionProof::of(id, &block, top.header(), &mut tree, read);
+            let proof = InclusionProof::of(found.id, &block, top.header(), &mut tree, read)?;
+            return Ok(proof.map(|proof| (proof, found)));
         }
         Ok(None)
     }
@@ -98,10 +99,6 @@ impl Prover {
         let read = |height| hash_at(blocks, height);
         ConsistencyProof::of(old.header(), new.header(), &mut tree, read)
     }
-}
-
-fn find(block: &Block, edit: EditName) -> Option<EditId> {
-    block.edits().map(|one| one.id).find(|id| edit.names(*id))
 }
 
 fn hash_at(blocks: &BlockReader, height: Height) -> Result<kinfolio_chain::BlockHash, NodeError> {

@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{OnceLock, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
+use ed25519_dalek::VerifyingKey;
 use kinfolio_chain::store::Store;
 use kinfolio_chain::store::disk::BlockReader;
 use kinfolio_chain::{
-    BlockHash, ConfigHash, Configuration, DeviceId, EpochStart, Height, HouseholdId, Member, Role,
+    BlockHash, ConfigHash, Configuration, DeviceId, EpochStart, Height, HouseholdId,
+    KeyReplacement, Member, Role,
 };
 use kinfolio_common::now_ms;
 use kinfolio_transport::{Address, Condition, Contact, FileConnections, Traffic};
@@ -111,6 +113,8 @@ pub(crate) struct Published {
     reader: RwLock<BlockReader>,
     pub(crate) prover: Prover,
     household_now: RwLock<Now>,
+    /// The public half of the recovery key, and the record that brought it.
+    pub(crate) recovery: RwLock<(VerifyingKey, Option<Arc<KeyReplacement>>)>,
     household_changes: watch::Sender<u64>,
     contacts: RwLock<Contacts>,
     /// The handle writes these two, and the loop watches them.
@@ -188,6 +192,7 @@ impl Published {
             reader: RwLock::new(reader),
             prover: Prover::default(),
             household_now: RwLock::new(now),
+            recovery: RwLock::new((*state.recovery_key(), state.key_replacement().cloned())),
             household_changes: watch::Sender::new(0),
             contacts: RwLock::default(),
             traffic: Traffic::default(),
@@ -204,6 +209,12 @@ impl Published {
         self.edits.store(engine.state().edits(), Ordering::Relaxed);
         let quorum = engine.has_quorum();
         let mut changed = self.quorum.swap(quorum, Ordering::Relaxed) != quorum;
+        // Before the tip, so that the new key is known when its block is stored in the backup.
+        let key = engine.state().recovery_key();
+        if self.recovery.read().0 != *key {
+            changed = true;
+            *self.recovery.write() = (*key, engine.state().key_replacement().cloned());
+        }
         let tip = tip_of(engine);
         self.tip
             .send_if_modified(|before| std::mem::replace(before, tip) != tip);

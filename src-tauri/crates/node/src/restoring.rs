@@ -180,10 +180,11 @@ impl Restoring {
     /// not belong to the household yet.
     ///
     /// # Errors
-    /// If no block was added, the name is invalid, or the file system fails.
+    /// If no block was added, the name is invalid, the key was replaced, or the file system fails.
     pub fn finish(mut self, device: &str) -> Result<Restored, NodeError> {
         check_name("device's name", device)?;
         let (founding, state) = self.founded.ok_or(NodeError::NoChain)?;
+        expect_key(&self.recovery, &state)?;
         let root = &self.root;
         let key = match identity::exists(root) {
             true => identity::load(root)?,
@@ -231,9 +232,15 @@ fn founded_with(recovery: &RecoveryKey, block: &Block) -> Result<ChainState, Nod
     let height = block.height();
     let state = ChainState::found(block);
     let state = state.map_err(|refusal| NodeError::Unfit { height, refusal })?;
-    if *state.recovery_key() != recovery.public_key() {
+    expect_key(recovery, &state)?;
+    Ok(state)
+}
+
+/// The key may be newer than the ledger, which then comes from an older disk.
+fn expect_key(recovery: &RecoveryKey, state: &ChainState) -> Result<(), NodeError> {
+    if recovery.earlier(state.recovery_key()).is_none() {
         let household = state.household().to_owned();
         return Err(NodeError::OtherRecoveryKey { household });
     }
-    Ok(state)
+    Ok(())
 }

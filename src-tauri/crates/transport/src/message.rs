@@ -27,8 +27,19 @@ impl Protocol {
     /// The versions of this code. The first released version supports only 7, and sends no range.
     pub const OWN: Self = Self {
         oldest: 7,
-        newest: 7,
+        newest: 8,
     };
+
+    /// The versions that can follow a household's ledger. Version 8 adds that the recovery key can be replaced.
+    pub fn of_ledger(is_key_replaced: bool) -> Self {
+        match is_key_replaced {
+            true => Self {
+                oldest: 8,
+                ..Self::OWN
+            },
+            false => Self::OWN,
+        }
+    }
 
     /// The highest version that both support.
     ///

@@ -125,7 +125,7 @@ impl ChainState {
         if newcomer && known || !newcomer && self.configuration.member(device).is_none() {
             return Err(Refusal::Stranger { device });
         }
-        match epoch.is_allowed(&self.recovery, self.branch.household, self.tip) {
+        match epoch.is_allowed(self.recovery_key(), self.branch.household, self.tip) {
             true => Ok(()),
             false => Err(Refusal::NotRecovered { device }),
         }

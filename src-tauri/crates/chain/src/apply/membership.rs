@@ -77,6 +77,11 @@ pub enum Void {
         /// The member.
         device: DeviceId,
     },
+    /// The recovery key or the devices have changed since a new key was prepared.
+    #[error(
+        "it replaces another recovery key, or gives the new one to other devices than the members"
+    )]
+    OtherKey,
     /// Without this device there would be no proposer.
     #[error("device {device} is the last voter")]
     LastVoter {
@@ -155,6 +160,10 @@ impl ChainState {
                 self.keeps_a_voter_without(member)?;
                 Ok(members.without(device))
             }
+            Change::RecoveryKey(replacement) => {
+                let fits = replacement.old == *self.recovery_key() && replacement.is_for(members);
+                fits.then(|| members.clone()).ok_or(Void::OtherKey)
+            }
         }
     }
 
@@ -186,10 +195,10 @@ impl ChainState {
     }
 
     pub(super) fn adopt_membership(&mut self, block: &Block) {
-        let Some(edit) = block.membership() else {
+        // The header does not show a new recovery key, which leaves the members as they are.
+        let Some(edit) = membership_of(block.batches()) else {
             return;
         };
-        // The header of a checked block shows whether the edit takes effect.
         let Ok(members) = self.members_after(edit) else {
             return;
         };
@@ -201,6 +210,7 @@ impl ChainState {
                 self.removed.insert(*device);
                 self.tasks.forget(*device);
             }
+            Change::RecoveryKey(replacement) => self.key_replacement = Some(replacement.clone()),
             Change::Role { .. } | Change::Name { .. } => {}
         }
         self.config_hash = members.hash();

@@ -8,6 +8,7 @@ use crate::config::{Configuration, NAME_BYTES_MAX, decode_key};
 use crate::edit::{decode_owner, encode_owner};
 use crate::history::History;
 use crate::id::{BlockHash, DeviceId, EpochId, HouseholdId, InvitationId, Owner};
+use crate::recovery::KeyReplacement;
 use crate::wire::{Reader, WireError, Writer};
 
 impl ChainState {
@@ -49,9 +50,13 @@ impl ChainState {
             }
         }
         self.tasks.encode(to);
+        // Without one, the form and its hash are those of the released versions.
+        if let Some(replacement) = &self.key_replacement {
+            to.raw(&replacement.to_bytes());
+        }
     }
 
-    /// Reads the canonical form.
+    /// Reads the canonical form, which must be the last thing in `from`.
     ///
     /// # Errors
     /// If the bytes are not a snapshot.
@@ -103,11 +108,16 @@ impl ChainState {
                 .insert(incarnation, next_seq);
         }
         let tasks = Tasks::decode(from)?;
+        let key_replacement = match from.left() {
+            0 => None,
+            _ => Some(KeyReplacement::decode(from)?.into()),
+        };
         let config_hash = configuration.hash();
         let mut state = Self {
             household,
             branch,
             recovery,
+            key_replacement,
             branches,
             configuration,
             config_hash,

@@ -2,11 +2,13 @@
 //! they take effect.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bytes::Bytes;
 
 use crate::config::{Member, NAME_BYTES_MAX, Role};
 use crate::id::{ConfigHash, DeviceId, InvitationId};
+use crate::recovery::KeyReplacement;
 use crate::wire::{Reader, WireError, Writer};
 
 /// One change of the members, with the members that its author knew.
@@ -51,6 +53,9 @@ pub enum Change {
         /// The member.
         device: DeviceId,
     },
+    /// Replaces the key with which a restored device becomes a member. Needs version 8 of the protocol.
+    #[display("{} replaces the recovery key", _0.author())]
+    RecoveryKey(Arc<KeyReplacement>),
 }
 
 impl Change {
@@ -59,10 +64,11 @@ impl Change {
         matches!(self, Self::Role { role, .. } if *role == Role::Silent)
     }
 
-    /// The device that is changed.
+    /// The device that is changed, or that replaces the recovery key.
     pub fn device(&self) -> DeviceId {
         match self {
             Self::Join { member, .. } => member.id,
+            Self::RecoveryKey(replacement) => replacement.author(),
             Self::Name { device, .. } | Self::Role { device, .. } | Self::Remove { device } => {
                 *device
             }
@@ -80,7 +86,7 @@ impl Change {
     pub(crate) fn move_voters(&self, voters: &mut BTreeSet<DeviceId>) {
         let (device, votes) = match self {
             Self::Join { member, .. } => (member.id, member.role.votes()),
-            Self::Name { .. } => return,
+            Self::Name { .. } | Self::RecoveryKey(_) => return,
             Self::Role { device, role } => (*device, role.votes()),
             Self::Remove { device } => (*device, false),
         };
@@ -116,6 +122,10 @@ impl Membership {
                 to.raw(&device.0);
                 to.blob(name.as_bytes());
             }
+            Change::RecoveryKey(replacement) => {
+                to.u8(5);
+                to.raw(&replacement.to_bytes());
+            }
         }
         to.finish()
     }
@@ -139,6 +149,7 @@ impl Membership {
                 device: DeviceId(from.raw("a device id")?),
                 name: from.text("a member's name", NAME_BYTES_MAX)?,
             },
+            5 => Change::RecoveryKey(Arc::new(KeyReplacement::decode(&mut from)?)),
             value => {
                 return Err(WireError::Unknown {
                     what: "a membership edit's change",

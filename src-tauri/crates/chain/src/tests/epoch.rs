@@ -4,10 +4,13 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 
-use super::membership::{House, id, member};
+use super::membership::{House, id, key, member, remove};
 use crate::apply::{EPOCHS_MAX, Refusal};
 use crate::wire::{Reader, Writer};
-use crate::{Batch, Block, BlockHash, ChainState, Epoch, EpochAuthor, Payload, RecoveryKey, Role};
+use crate::{
+    Batch, Block, BlockHash, ChainState, Change, Epoch, EpochAuthor, KeyReplacement, Payload,
+    RecoveryKey, Role,
+};
 
 fn text(text: &'static str) -> Payload {
     Payload::Opaque(Bytes::from_static(text.as_bytes()))
@@ -109,6 +112,64 @@ fn edits_of_another_branch_are_rejected() {
     batch.branch = 7;
     let refusal = house.state.check_batch_alone(&batch);
     assert!(matches!(refusal, Err(Refusal::Branch { .. })));
+}
+
+#[test]
+fn a_new_recovery_key_reaches_only_the_members_and_the_old_one_starts_no_epoch() {
+    let (mut house, old) = (three(), RecoveryKey::new([1; 32]));
+    let prepare = |house: &House, author| {
+        KeyReplacement::prepare(
+            &key(author),
+            old.public_key(),
+            &old,
+            house.state.configuration(),
+        )
+        .unwrap()
+    };
+    let decide = |house: &mut House, change| {
+        let batch = house.sign(0, vec![Payload::Membership(house.edit(change))]);
+        let block = Block::decode(house.block_of(0, vec![batch]).encode().into()).unwrap();
+        house.state.apply(&block).unwrap();
+        *house.state.recovery_key()
+    };
+    let (known_to_all, too_early) = prepare(&house, 0);
+    decide(&mut house, remove(2));
+    assert_eq!(
+        decide(&mut house, Change::RecoveryKey(too_early.into())),
+        old.public_key()
+    );
+
+    let ((new, first), (_, second)) = (prepare(&house, 0), prepare(&house, 1));
+    assert_ne!(new, known_to_all);
+    assert_eq!(new, prepare(&house, 0).0);
+    let opened = [0, 1, 2].map(|device| first.open(&key(device)));
+    assert_eq!(opened, [Some(new.clone()), Some(new.clone()), None]);
+    // The record of one device does not pass for that of another.
+    let mut renamed = prepare(&house, 2).1.to_bytes();
+    renamed[64..96].copy_from_slice(key(0).verifying_key().as_bytes());
+    let renamed = KeyReplacement::decode(&mut Reader::new(renamed.into())).unwrap();
+    assert_eq!((renamed.author(), renamed.open(&key(1))), (id(0), None));
+    for record in [first, second] {
+        assert_eq!(
+            decide(&mut house, Change::RecoveryKey(record.into())),
+            new.public_key()
+        );
+    }
+
+    let mut snapshot = Writer::new();
+    house.state.encode(&mut snapshot);
+    house.state = ChainState::decode(&mut Reader::new(snapshot.finish().into())).unwrap();
+    let (household, tip) = (house.state.branch().household, house.state.tip());
+    for (key, expected) in [
+        (&old, Err(Refusal::NotRecovered { device: id(7) })),
+        (&new, Ok(())),
+    ] {
+        let block = house.epoch_block(
+            7,
+            Epoch::restored(key, household, tip, [3; 32], member(7, Role::Voter)),
+        );
+        assert_eq!(house.state.check(&block), expected);
+    }
 }
 
 #[test]

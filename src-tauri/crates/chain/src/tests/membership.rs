@@ -22,7 +22,7 @@ pub(super) struct House {
     seqs: BTreeMap<u8, u64>,
 }
 
-fn key(device: u8) -> SigningKey {
+pub(super) fn key(device: u8) -> SigningKey {
     SigningKey::from_bytes(&[device; 32])
 }
 

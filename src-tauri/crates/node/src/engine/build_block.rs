@@ -209,7 +209,7 @@ impl<S: Store> Engine<S> {
             // vote.
             Change::Join { member, .. } => own_here || member.role == Role::Observer,
             Change::Role { role, .. } => own_here || own && *role == Role::Observer,
-            Change::Name { .. } => own,
+            Change::Name { .. } | Change::RecoveryKey(_) => own,
         };
         let again = overtaken && again && !self.is_revised_later(batch, &edit.change);
         again.then(|| (edit.change.clone(), batch.id_at(0)))
@@ -344,6 +344,6 @@ fn gives_vote(payload: &Payload) -> bool {
     match &edit.change {
         Change::Join { member, .. } => member.role.votes(),
         Change::Role { role, .. } => role.votes(),
-        Change::Name { .. } | Change::Remove { .. } => false,
+        Change::Name { .. } | Change::Remove { .. } | Change::RecoveryKey(_) => false,
     }
 }

@@ -19,6 +19,10 @@ use crate::error::NodeError;
 const BYTES_OF_ONE: u64 = 20_000;
 
 impl<S: Store> Engine<S> {
+    fn protocol(&self) -> Protocol {
+        Protocol::of_ledger(self.state.key_replacement().is_some())
+    }
+
     /// Sends the identity of this device and how far its log is durable. An incarnation that a
     /// crash could undo is not mentioned: the next one would get the same number, which looks like
     /// a clone.
@@ -30,7 +34,7 @@ impl<S: Store> Engine<S> {
         let (height, tip) = self.durable.tip();
         for device in std::mem::take(&mut self.outgoing.without_hello) {
             let hello = Hello {
-                protocol: Protocol::OWN,
+                protocol: self.protocol(),
                 first_release: false,
                 household: branch.household,
                 branches: self.state.branches().to_vec(),
@@ -124,7 +128,7 @@ impl<S: Store> Engine<S> {
 
     fn on_hello(&mut self, clock: Clock, from: DeviceId, hello: &Hello) -> Result<(), NodeError> {
         let branch = self.state.branch();
-        if let Err(error) = Protocol::OWN.common(hello.protocol) {
+        if let Err(error) = self.protocol().common(hello.protocol) {
             self.refuse(from, RefusalCode::Version, error.for_other().to_string());
             self.peers.set_trouble(from, error.to_string());
             return Ok(());

@@ -146,6 +146,8 @@ impl Node {
     fn restored(&self) -> Result<(RecoveryKey, Member), SubmitError> {
         let key = identity::recovery_key(&self.root);
         let key = key.map_err(|error| SubmitError::Ledger(error.into()))?;
+        // The ledger of an older disk knows only an earlier key.
+        let key = key.earlier(&self.public_recovery_key()).unwrap_or(key);
         let me = self.published.device();
         let role = Role::Voter;
         Ok((key, Member { role, ..me }))

@@ -15,7 +15,6 @@ use super::Node;
 use crate::contacts::usable_by_others;
 use crate::error::{NodeError, SubmitError};
 use crate::event_loop::Request;
-use crate::identity;
 use crate::invitation::{Admission, Invitation};
 use crate::mempool::Receipt;
 use crate::pairing::{INVITATION_TIME_MAX, InvitationStatus};
@@ -140,7 +139,7 @@ impl Node {
             members: self.published.configuration(),
             contacts: self.published.contacts(),
             votes: false,
-            recovery: identity::recovery_key(&self.root)?,
+            recovery: self.recovery_key()?,
         })
     }
 

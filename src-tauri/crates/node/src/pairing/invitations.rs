@@ -209,6 +209,7 @@ impl Invitations {
         self: &Arc<Self>,
         newcomer: DeviceId,
         request: &JoinRequest,
+        protocol: Protocol,
         proven: Box<dyn FnOnce() + Send>,
     ) -> Result<PairingCall, JoinRefused> {
         let mut given = self.given.lock();
@@ -219,7 +220,7 @@ impl Invitations {
         });
         let one = one.ok_or(JoinRefused::NoInvitation)?;
         proven();
-        let common = Protocol::OWN.common(request.protocol);
+        let common = protocol.common(request.protocol);
         common.map_err(|error| JoinRefused::Version(error.for_other().to_string()))?;
         one.forget_who_left();
         one.stands_for(newcomer)?;

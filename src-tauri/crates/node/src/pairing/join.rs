@@ -129,7 +129,7 @@ impl Newcomer {
         let state = ChainState::found(&founding)
             .map_err(|refusal| NodeError::Unfit { height: 0, refusal })?;
         let household = state.household().to_owned();
-        if recovery.public_key() != *state.recovery_key() {
+        if recovery.earlier(state.recovery_key()).is_none() {
             return Err(NodeError::OtherRecoveryKey { household });
         }
         let inviter = members.member(self.invitation.inviter);

@@ -78,7 +78,7 @@ pub(crate) fn welcome_to_wire(welcome: &Welcome) -> proto::JoinReply {
         members: members.finish().into(),
         contacts: welcome.contacts.iter().map(contact_to_wire).collect(),
         votes: welcome.votes,
-        recovery_key: bytes(&welcome.recovery.secret()),
+        recovery_key: bytes(welcome.recovery.as_bytes()),
     }
 }
 
@@ -91,6 +91,10 @@ pub(crate) fn welcome(reply: proto::JoinReply) -> Result<Welcome, DecodeError> {
         members: read,
         contacts: contacts(reply.contacts)?,
         votes: reply.votes,
-        recovery: RecoveryKey::new(id("the recovery key", &reply.recovery_key)?),
+        recovery: RecoveryKey::from_bytes(&reply.recovery_key).ok_or(DecodeError::Length {
+            what: "the recovery key",
+            len: reply.recovery_key.len(),
+            wanted: 32,
+        })?,
     })
 }
