@@ -5,7 +5,10 @@
 //! So a device that knows only the bucket can find the newest branch. If two devices continued
 //! without each other, there are two branches. The one with more epochs behind it counts. If they
 //! are equal, the one that was recorded last counts, unless the device that started it has left it
-//! since.
+//! since. Once the recovery key was replaced, only branches count that a device with the new key has
+//! confirmed. Otherwise the old key could start one below the replacement.
+
+mod confirmed;
 
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_core::error::{LibraryError, Result};
@@ -46,6 +49,8 @@ pub(crate) enum What {
     },
     /// This device has left the epoch for another branch.
     Left,
+    /// A device that has a later recovery key than the first follows the epoch.
+    Confirmed { proof: String },
     /// A kind that only newer versions know.
     #[serde(untagged)]
     Newer(serde_json::Value),
@@ -196,6 +201,11 @@ pub(crate) async fn tell(
         name: status.device.name.clone(),
         what: What::Left,
     }));
+    missing.extend(
+        lines
+            .last()
+            .and_then(|own| confirmed::entry(bucket, &status, own.epoch)),
+    );
     for entry in missing {
         let is_told = |one: &Entry| {
             let same = match (&one.what, &entry.what) {
@@ -232,6 +242,7 @@ pub(crate) async fn newest(
     household: Option<HouseholdId>,
 ) -> Result<Newest> {
     let mut known: Vec<Known> = Vec::new();
+    let (confirmed, mut unconfirmed) = (confirmed::epochs(bucket, entries), Vec::new());
     for entry in entries {
         let What::EpochStart {
             before,
@@ -262,17 +273,31 @@ pub(crate) async fn newest(
         }
         let left =
             |one: &Entry| one.what == What::Left && one.epoch == entry.epoch && one.device == *by;
+        let is_left = entries.iter().any(left);
+        if confirmed
+            .as_ref()
+            .is_some_and(|all| !all.contains(&entry.epoch))
+        {
+            let name = &entry.name;
+            let told = format!(
+                "“{name}” has continued after block {fork} with a recovery key that was replaced"
+            );
+            unconfirmed.extend((!is_left).then_some(told));
+            continue;
+        }
         known.push(Known {
             line,
             fork: *fork,
             before,
             depth: before.map_or(1, |before| known[before].depth + 1),
-            is_left: entries.iter().any(left),
+            is_left,
             restored: *restored,
             name: entry.name.clone(),
         });
     }
-    Ok(choose(&known))
+    let mut newest = choose(&known);
+    newest.others.extend(unconfirmed);
+    Ok(newest)
 }
 
 /// An epoch that the bucket knows.

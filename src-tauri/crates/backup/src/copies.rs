@@ -51,7 +51,7 @@ impl BackupCopies for Backup {
         size: u64,
         offset: u64,
     ) -> Result<Option<ByteStream>> {
-        let Some(bucket) = self.link().origin.open().await else {
+        let Some(bucket) = self.link().origin.open(&self.link().keys).await else {
             return Ok(None);
         };
         let object = original_check::object(self, id).await?;

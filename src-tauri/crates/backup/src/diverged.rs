@@ -144,7 +144,7 @@ fn begun(backup: &Backup, known: &Diverged, status: &Status) -> Vec<Branch> {
         let after = |one: &Entry| match &one.what {
             What::EpochStart { before, .. } => before.as_deref() == Some(&*entry.epoch),
             What::Left => one.epoch == entry.epoch && one.device == *by,
-            What::Newer(_) => false,
+            What::Confirmed { .. } | What::Newer(_) => false,
         };
         let line = entry.epoch.parse().ok()?;
         let part = Part {

@@ -72,6 +72,7 @@ fn bucket_code(error: &BucketError) -> Code {
         BucketError::BadAddress { .. } => Code::BadInput("bucket_address"),
         BucketError::BadCredentials { .. } => Code::BadInput("bad_credentials"),
         BucketError::Encrypted { .. } | BucketError::WrongKey { .. } => Code::Conflict("wrong_key"),
+        BucketError::KeyReplaced { .. } => Code::Conflict("key_replaced"),
         BucketError::NotEncrypted { .. } => Code::Conflict("bucket_plain"),
         BucketError::NotPlain { .. } => Code::Conflict("bucket_encrypted"),
         BucketError::NoSuchBucket { .. } => Code::Unreachable("bucket_missing"),

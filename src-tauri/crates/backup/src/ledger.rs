@@ -25,6 +25,7 @@ use kinfolio_node::{Block, EpochStart, Excerpt, Height};
 use crate::Backup;
 use crate::branches::{self, Part, parts};
 use crate::error::bucket_error;
+use crate::keys::fingerprint;
 use crate::segment_position::{Place, find, last_segment, lost, note, noted, noted_line, restart};
 use crate::segments::{SegmentError, check, has, read};
 use crate::work::Work;
@@ -71,9 +72,10 @@ pub(crate) struct Kept {
 impl Kept {
     /// Switches to this bucket and the current branches of the local chain, and returns the parts
     /// of the chain. Both can change: the household may choose another bucket, and this device may
-    /// follow another device.
+    /// follow another device. With a new key, the branch has to be confirmed again.
     fn turn_to(&mut self, backup: &Backup, bucket: &Bucket) -> Vec<Part> {
-        let name = format!("{bucket}, opening {}", bucket.opening());
+        let keys = fingerprint(bucket);
+        let name = format!("{bucket}, opening {}, keys {keys}", bucket.opening());
         let lines = backup.node().branches();
         let parts = parts(&lines);
         let now = Some((name, lines));
@@ -352,6 +354,8 @@ async fn create(backup: &Backup, bucket: &Bucket, part: &Part, at: &mut Place) -
     let Some(excerpt) = backup.blocking(move || take(&here, of, from)).await? else {
         return Ok(Created::Nothing);
     };
+    // One of these blocks may have replaced the key.
+    backup.link().update_keys(bucket).await?;
     // The chain's history may be changing at this moment.
     let stands_on = excerpt.blocks().first().map(|first| first.header().prev);
     if at.below.is_some() && at.below != stands_on {

@@ -20,6 +20,7 @@ pub mod credentials;
 mod disks;
 mod diverged;
 mod error;
+mod keys;
 mod ledger;
 mod link;
 mod local;

@@ -8,20 +8,21 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_bucket::{Address, Bucket, BucketError, Contents};
+use kinfolio_bucket::{Address, Bucket, BucketError, Contents, Seal};
 use kinfolio_catalog::Settings;
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::error::{LibraryError, Result, node_error};
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_core::opening::Parts;
 use kinfolio_core::services::BackupPlace;
-use kinfolio_node::{DeviceId, recovery_key};
+use kinfolio_node::DeviceId;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::watch;
 
 use crate::branches::Part;
 use crate::credentials::connect;
-use crate::error::{BackupError, bucket_error};
+use crate::error::{BackupError, as_bucket_error, bucket_error};
+use crate::keys::{Keys, fingerprint};
 use crate::local::LocalFile;
 use crate::marker::{DiskError, KnownHousehold, Refused};
 use crate::origin::SourceBucket;
@@ -99,6 +100,7 @@ pub struct Link {
     household: KnownHousehold,
     /// The bucket that this device was restored from.
     pub(crate) origin: SourceBucket,
+    pub(crate) keys: Keys,
 }
 
 #[derive(Default)]
@@ -108,6 +110,10 @@ struct State {
     /// Whether the household wants it encrypted.
     encrypted: bool,
     opened: Option<Arc<Bucket>>,
+    /// Whether some work has failed because the bucket may have a newer key.
+    lacks_key: bool,
+    /// The fingerprint of the keys with which it was last handed out.
+    keys: String,
     /// The folder at the address, if it was missing and another one was opened instead.
     awaited: Option<PathBuf>,
     /// The household's name for the bucket that was opened last.
@@ -139,6 +145,7 @@ impl Link {
                 node: parts.node.clone(),
             },
             origin: SourceBucket::of(root)?,
+            keys: Keys::new(root, parts.node.clone()),
         })
     }
 
@@ -160,7 +167,7 @@ impl Link {
             (state.url.clone()?, state.opened.clone())
         };
         if let Some(bucket) = opened.filter(|bucket| bucket.is_in_place()) {
-            return Some(Ok(bucket));
+            return Some(self.update_keys(&bucket).await.map(|()| bucket));
         }
         let opened = self.reopen(&url).await;
         if let Err(error) = &opened {
@@ -168,6 +175,29 @@ impl Link {
             self.note(|status| status.refused = refused);
         }
         Some(opened)
+    }
+
+    /// Makes sure that an open bucket has the newest key that this device can know of.
+    pub(crate) async fn update_keys(&self, bucket: &Bucket) -> Result<()> {
+        self.seal(bucket.is_encrypted())?;
+        let keys = fingerprint(bucket);
+        if self.lock().keys != keys {
+            bucket.leave_key_notices().await.map_err(bucket_error)?;
+            self.lock().keys = keys;
+        }
+        let lacks_key = std::mem::take(&mut self.lock().lacks_key);
+        if lacks_key && self.keys.learn_from(bucket).await? {
+            self.reconnect();
+        }
+        Ok(())
+    }
+
+    /// A backup that is not encrypted goes on if this device has lost its recovery key.
+    fn seal(&self, is_encrypted: bool) -> Result<Option<Arc<Seal>>> {
+        match self.keys.seal() {
+            Err(_) if !is_encrypted => Ok(None),
+            seal => seal.map(Some),
+        }
     }
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
@@ -199,6 +229,7 @@ impl Link {
             state.troubles.insert(Work::Setting, wrong.to_string());
         }
         state.opened = Some(Arc::clone(&bucket));
+        state.keys = fingerprint(&bucket);
         state.awaited = awaited;
         drop(state);
         self.notify_disk_change();
@@ -217,20 +248,21 @@ impl Link {
         let should_encrypt = self.should_encrypt();
         let contents = bucket.contents().await.map_err(bucket_error)?;
         let wrong = bucket.unfit(contents, should_encrypt);
-        let bucket = match (contents, should_encrypt) {
+        let is_encrypted = match (contents, should_encrypt) {
             // Nothing is stored unencrypted if it should be encrypted.
             (Contents::Plain, true) => {
                 return Err(bucket_error(BucketError::NotEncrypted {
                     bucket: bucket.to_string(),
                 }));
             }
-            (Contents::Plain | Contents::Nothing, false) => bucket,
-            (Contents::Encrypted, _) | (Contents::Nothing, true) => {
-                let key = recovery_key(&self.root);
-                let key = key.map_err(|error| node_error(&self.root, error))?;
-                bucket.encrypted(&key.bucket_key())
-            }
+            (Contents::Plain | Contents::Nothing, false) => false,
+            (Contents::Encrypted, _) | (Contents::Nothing, true) => true,
         };
+        let bucket = match self.seal(is_encrypted)? {
+            Some(seal) => bucket.with_keys(seal, is_encrypted),
+            None => bucket,
+        };
+        self.keys.learn_from(&bucket).await?;
         Ok((bucket, wrong))
     }
 
@@ -261,6 +293,11 @@ impl Link {
 
     /// Notes how a round of this work has ended.
     pub(crate) fn report(&self, work: Work, error: Option<&LibraryError>) {
+        if let Some(BucketError::KeyReplaced { .. } | BucketError::WrongKey { .. }) =
+            error.and_then(as_bucket_error)
+        {
+            self.lock().lacks_key = true;
+        }
         match error {
             Some(error) => self.report_problem(work, &error.to_string()),
             None => self.clear_problem(work),
@@ -335,6 +372,8 @@ impl Link {
                 url,
                 encrypted,
                 opened: None,
+                lacks_key: false,
+                keys: String::new(),
                 awaited: None,
                 name: None,
                 status: Status {

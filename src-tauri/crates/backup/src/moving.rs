@@ -188,7 +188,9 @@ pub(crate) async fn fetch_elsewhere(
         .map(|earlier| (bucket.clone(), earlier))
         .collect();
     for address in other_addresses(stored, &bucket.to_string()) {
-        let opened = origin::open_existing(backup.layout().root(), &address).await;
+        let opened =
+            origin::open_existing(backup.layout().root(), &address, backup.link().keys.seal())
+                .await;
         places.extend(opened.ok().map(|other| (other, generation)));
     }
     for (bucket, generation) in places {

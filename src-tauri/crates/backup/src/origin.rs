@@ -4,8 +4,9 @@
 
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use kinfolio_bucket::{Bucket, BucketError, Contents};
+use kinfolio_bucket::{Bucket, BucketError, Contents, Seal};
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
@@ -14,6 +15,7 @@ use tokio::sync::OnceCell;
 
 use crate::credentials::connect;
 use crate::error::bucket_error;
+use crate::keys::{Keys, seal_of};
 use crate::marker::mark_of;
 
 /// The saved data about that bucket.
@@ -61,19 +63,21 @@ impl Noted {
 
     /// Opens that bucket for the library in `root`.
     pub(crate) async fn open(&self, root: &Path) -> Result<Bucket> {
-        open_existing(root, &self.bucket).await
+        let key = recovery_key(root).map_err(|error| node_error(root, error));
+        open_existing(root, &self.bucket, key.map(|key| seal_of(&key))).await
     }
 }
 
-/// Opens a backup of the library in `root` that is only read.
-pub(crate) async fn open_existing(root: &Path, address: &str) -> Result<Bucket> {
+/// Opens a backup of the library in `root` that is only read. Only an encrypted one needs `seal`.
+pub(crate) async fn open_existing(
+    root: &Path,
+    address: &str,
+    seal: Result<Arc<Seal>>,
+) -> Result<Bucket> {
     let bucket = connect(root, address)?;
     let contents = bucket.contents().await.map_err(bucket_error)?;
     match contents {
-        Contents::Encrypted => {
-            let key = recovery_key(root).map_err(|error| node_error(root, error))?;
-            Ok(bucket.encrypted(&key.bucket_key()))
-        }
+        Contents::Encrypted => Ok(bucket.with_keys(seal?, true)),
         Contents::Plain => Ok(bucket),
         // For example a folder with another disk mounted. Nothing would be found there.
         Contents::Nothing => Err(bucket_error(BucketError::Missing {
@@ -129,8 +133,9 @@ impl SourceBucket {
     ///
     /// # Errors
     /// It cannot be used.
-    pub(crate) async fn open(&self) -> Option<Result<&Bucket>> {
+    pub(crate) async fn open(&self, keys: &Keys) -> Option<Result<&Bucket>> {
         let noted = self.noted.as_ref()?;
-        Some(self.opened.get_or_try_init(|| noted.open(&self.root)).await)
+        let open = || open_existing(&self.root, &noted.bucket, keys.seal());
+        Some(self.opened.get_or_try_init(open).await)
     }
 }

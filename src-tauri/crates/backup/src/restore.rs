@@ -32,6 +32,7 @@ use crate::branches::{Part, entries as epochs, newest as newest_branch};
 use crate::bundles::take_for_restore;
 use crate::credentials::{self, Credentials, connect_with};
 use crate::error::bucket_error;
+use crate::keys::seal_of;
 use crate::local::{FoundFolder, LocalFile};
 use crate::origin::{self, Noted};
 use crate::segments::{has as has_segment, read as read_segment};
@@ -120,13 +121,12 @@ pub fn recovery_key(root: &Path) -> Result<RecoveryKey> {
     kinfolio_node::recovery_key(root).map_err(|error| node_error(root, error))
 }
 
-/// Writes the recovery key of the library in `root` to a file that only the current user can read.
+/// Writes a recovery key to a file that only the current user can read.
 /// Replaces an existing file.
 ///
 /// # Errors
-/// Same as [`recovery_key`], or the file cannot be written.
-pub fn save_recovery_key(root: &Path, file: &Path) -> Result<()> {
-    let key = recovery_key(root)?;
+/// The file cannot be written.
+pub fn save_recovery_key(key: &RecoveryKey, file: &Path) -> Result<()> {
     write_durably(file, format!("{}\n", key.to_text()).as_bytes())
 }
 
@@ -307,10 +307,8 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
 
 /// The bucket with its key, if it holds a ledger and the key is right.
 async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket> {
-    let bucket = match bucket.contents().await.map_err(bucket_error)? {
-        Contents::Encrypted => bucket.encrypted(&key.bucket_key()),
-        Contents::Plain | Contents::Nothing => bucket,
-    };
+    let contents = bucket.contents().await.map_err(bucket_error)?;
+    let bucket = bucket.with_keys(seal_of(key), contents == Contents::Encrypted);
     bucket.reach().await.map_err(bucket_error)?;
 
     if !has_segment(&bucket, &Part::FIRST, 0).await? {

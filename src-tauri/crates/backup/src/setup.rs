@@ -203,6 +203,8 @@ pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -
         && !folder.is_dir()
     {
         let created = fs::create_dir(folder).and_then(|()| sync_folder(parent));
+        // The disk may have no access rights.
+        let _ = kinfolio_common::platform::inherit_access(folder, parent);
         created.map_err(|error| {
             bucket_error(BucketError::Denied {
                 bucket,

@@ -9,7 +9,6 @@ use std::time::Duration;
 
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::azure::{AzureConfigKey, MicrosoftAzureBuilder};
-use object_store::local::LocalFileSystem;
 use object_store::path::Path;
 use object_store::prefix::PrefixStore;
 use object_store::{BackoffConfig, ClientConfigKey, ObjectStore, RetryConfig};
@@ -18,6 +17,7 @@ use url::Url;
 use crate::connection::Connector;
 use crate::credentials::{self, SetupError, Variables};
 use crate::error::BucketError;
+use crate::folder::store::FolderStore;
 
 /// Default timeouts, which `AZURE_*` or `AWS_*` can override. A store that does not answer is
 /// reported within half a minute, but a slow connection gets enough time.
@@ -188,8 +188,7 @@ impl Address {
                         bucket: self.to_string(),
                     });
                 }
-                let store = LocalFileSystem::new_with_prefix(folder).map_err(refused)?;
-                Ok(Arc::new(store.with_fsync(true)))
+                Ok(Arc::new(FolderStore::open(folder).map_err(refused)?))
             }
             Place::Azure(container) => {
                 bring_tls();

@@ -33,6 +33,8 @@ pub struct Bucket {
     opening: u64,
     /// Encrypts the contents, if the bucket is encrypted.
     pub(crate) seal: Option<Arc<Seal>>,
+    /// The household's keys, whether or not they encrypt this bucket.
+    pub(crate) household_seal: Option<Arc<Seal>>,
     /// What was found out about its store.
     pub(crate) abilities: Arc<Abilities>,
 }
@@ -81,6 +83,7 @@ impl Bucket {
             guard: None,
             opening: OPENED.fetch_add(1, Ordering::Relaxed),
             seal: None,
+            household_seal: None,
             abilities: Arc::default(),
         })
     }
@@ -100,6 +103,7 @@ impl Bucket {
             guard: None,
             opening: OPENED.fetch_add(1, Ordering::Relaxed),
             seal: None,
+            household_seal: None,
             abilities: Arc::default(),
         }
     }
@@ -107,8 +111,15 @@ impl Bucket {
     /// The same bucket, encrypted on this device with keys derived from the secret 32-byte `key`.
     /// The store only receives data that it cannot read. Call this before anything is stored, see
     /// [`Bucket::reach`].
-    pub fn encrypted(mut self, key: &[u8; 32]) -> Self {
-        self.seal = Some(Arc::new(Seal::new(key)));
+    pub fn encrypted(self, key: &[u8; 32]) -> Self {
+        self.with_keys(Arc::new(Seal::new(key)), true)
+    }
+
+    /// The same bucket with the household's keys. One that is not encrypted needs them only to tell
+    /// who has the newest.
+    pub fn with_keys(mut self, seal: Arc<Seal>, is_encrypted: bool) -> Self {
+        self.seal = is_encrypted.then(|| Arc::clone(&seal));
+        self.household_seal = Some(seal);
         self.abilities = Arc::default();
         self
     }
@@ -119,19 +130,24 @@ impl Bucket {
     }
 
     /// Checks that the bucket exists, that the credentials allow listing it, and that it is
-    /// encrypted with the given key, if there is one. Sends two small requests. An encrypted bucket
+    /// encrypted with the given key, if there is one. Sends a few small requests. An encrypted bucket
     /// is marked as such the first time.
     ///
     /// # Errors
     /// The problem with the bucket, as precisely as the store reports it;
-    /// [`BucketError::Encrypted`] and [`BucketError::WrongKey`].
+    /// [`BucketError::Encrypted`], [`BucketError::KeyReplaced`] and [`BucketError::WrongKey`].
     pub async fn reach(&self) -> Result<(), BucketError> {
         self.is_mounted()?;
         // No object has this prefix. Only the status of the answer matters.
         let nowhere = Path::from("originals/reach");
         let found = self.store.list(Some(&nowhere)).try_next().await;
         found.map_err(|error| self.error_all(&error))?;
-        self.unlock().await
+        if self.key_notice().await?.is_some() {
+            let bucket = self.name.to_string();
+            return Err(BucketError::KeyReplaced { bucket });
+        }
+        self.unlock().await?;
+        self.leave_key_notices().await
     }
 
     /// Checks that the bucket's lock matches the key. Marks the bucket as encrypted if it has no
@@ -289,7 +305,12 @@ impl Bucket {
         self.create_raw(path, &self.at(path), bytes).await
     }
 
-    async fn create_raw(&self, real: &Path, at: &Path, bytes: Bytes) -> Result<bool, BucketError> {
+    pub(crate) async fn create_raw(
+        &self,
+        real: &Path,
+        at: &Path,
+        bytes: Bytes,
+    ) -> Result<bool, BucketError> {
         self.is_mounted()?;
         if let Some(folder) = &self.folder {
             return self.create_in_folder(folder, real, at, bytes).await;

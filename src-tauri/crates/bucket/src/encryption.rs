@@ -13,6 +13,9 @@
 //! content. The header is `kinfolio`, 8 bytes that identify the key, and 19 bytes of nonce. The
 //! bucket can still see how many objects there are, how long they are, and when they are written
 //! and deleted.
+//!
+//! When the key is replaced, names stay those of the first key. The newest key encrypts, and each
+//! object is decrypted with the key that its header identifies.
 
 use aead_stream::{NewStream, StreamBE32, StreamPrimitive, aead::Payload};
 use bytes::{Bytes, BytesMut};
@@ -22,6 +25,7 @@ use hmac::digest::KeyInit;
 use hmac::{Hmac, Mac};
 use kinfolio_common::random;
 use object_store::path::Path;
+use parking_lot::RwLock;
 use sha2::Sha256;
 
 use crate::sums::CHUNK_BYTES;
@@ -36,13 +40,30 @@ pub(crate) const HEAD_BYTES: u64 = 8 + TELL_BYTES as u64 + NONCE_BYTES as u64;
 /// Number of additional bytes in an encrypted chunk.
 pub(crate) const TAG_BYTES: u64 = 16;
 
-/// The keys of an encrypted bucket.
-pub(crate) struct Seal {
+/// A household's keys for its buckets. Buckets that share them all use a new key at once.
+pub struct Seal {
     names: [u8; 64],
     nonces: [u8; 64],
+    pub(crate) keys: RwLock<Keys>,
+}
+
+/// The keys for contents.
+#[derive(Clone)]
+pub(crate) struct Keys {
+    /// The oldest first.
+    pub(crate) replaced: Vec<ContentKey>,
+    pub(crate) newest: ContentKey,
+    /// What a bucket keeps for devices that have only a replaced key.
+    pub(crate) notice: Option<Bytes>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct ContentKey {
     contents: [u8; 32],
+    /// Proves that somebody has the key.
+    pub(crate) proofs: [u8; 64],
     /// Identifies the key without revealing it.
-    tell: [u8; TELL_BYTES],
+    pub(crate) tell: [u8; TELL_BYTES],
 }
 
 /// Why an object cannot be encrypted or decrypted.
@@ -62,33 +83,76 @@ pub(crate) struct Cipher {
     name: String,
 }
 
-impl Seal {
-    pub(crate) fn new(key: &[u8; 32]) -> Self {
-        let derive = Hkdf::<Sha256>::new(Some(b"kinfolio bucket v1"), key);
-        let mut seal = Self {
-            names: [0; 64],
-            nonces: [0; 64],
-            contents: [0; 32],
-            tell: [0; TELL_BYTES],
-        };
-        for (info, out) in [
-            ("names", &mut seal.names[..]),
-            ("nonces", &mut seal.nonces[..]),
-            ("contents", &mut seal.contents[..]),
-            ("tell", &mut seal.tell[..]),
-        ] {
-            derive
-                .expand(info.as_bytes(), out)
-                .expect("HKDF gives up to 255 hashes");
+fn derived<const N: usize>(key: &[u8; 32], info: &str) -> [u8; N] {
+    let mut out = [0; N];
+    Hkdf::<Sha256>::new(Some(b"kinfolio bucket v1"), key)
+        .expand(info.as_bytes(), &mut out)
+        .expect("HKDF gives up to 255 hashes");
+    out
+}
+
+pub(crate) fn mac(key: &[u8; 64], text: &str) -> [u8; 32] {
+    let hmac = <Hmac<Sha256> as KeyInit>::new(&(*key).into());
+    hmac.chain_update(text).finalize().into_bytes().into()
+}
+
+impl ContentKey {
+    fn new(key: &[u8; 32]) -> Self {
+        Self {
+            contents: derived(key, "contents"),
+            proofs: derived(key, "proofs"),
+            tell: derived(key, "tell"),
         }
-        seal
+    }
+
+    fn cipher(&self, real: &Path, nonce: &[u8; NONCE_BYTES]) -> Cipher {
+        Cipher {
+            stream: StreamBE32::new(&self.contents.into(), &(*nonce).into()),
+            name: real.to_string(),
+        }
+    }
+}
+
+impl Keys {
+    /// The oldest first.
+    pub(crate) fn all(&self) -> impl Iterator<Item = ContentKey> {
+        self.replaced.iter().copied().chain([self.newest])
+    }
+}
+
+impl Seal {
+    /// The keys that are derived from the household's first secret key.
+    pub fn new(key: &[u8; 32]) -> Self {
+        Self {
+            names: derived(key, "names"),
+            nonces: derived(key, "nonces"),
+            keys: RwLock::new(Keys {
+                replaced: Vec::new(),
+                newest: ContentKey::new(key),
+                notice: None,
+            }),
+        }
+    }
+
+    /// Sets the keys that have followed the first one, the oldest first. [`Bucket::reach`](crate::Bucket::reach)
+    /// leaves `notice` in the bucket, unencrypted, for devices that lack the last of them.
+    pub fn set_later_keys(&self, later: &[[u8; 32]], notice: Option<Bytes>) {
+        let mut keys = self.keys.write();
+        let mut all: Vec<_> = keys
+            .all()
+            .take(1)
+            .chain(later.iter().map(ContentKey::new))
+            .collect();
+        *keys = Keys {
+            newest: all.pop().unwrap_or(keys.newest),
+            replaced: all,
+            notice,
+        };
     }
 
     /// The object's name in the bucket.
     pub(crate) fn name(&self, real: &Path) -> Path {
-        let hmac = <Hmac<Sha256> as KeyInit>::new(&self.names.into());
-        let name = hmac.chain_update(real.as_ref()).finalize().into_bytes();
-        let hex = hex::encode(name);
+        let hex = hex::encode(mac(&self.names, real.as_ref()));
         Path::from(format!("sealed/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
     }
 
@@ -97,8 +161,7 @@ impl Seal {
     /// as Azure does with uploads to the same name. It also makes it safe to derive the nonce from
     /// the name.
     pub(crate) fn begin_fixed(&self, real: &Path) -> (Bytes, Cipher) {
-        let hmac = <Hmac<Sha256> as KeyInit>::new(&self.nonces.into());
-        let derived = hmac.chain_update(real.as_ref()).finalize().into_bytes();
+        let derived = mac(&self.nonces, real.as_ref());
         let mut nonce = [0; NONCE_BYTES];
         nonce.copy_from_slice(&derived[..NONCE_BYTES]);
         self.begin(real, &nonce)
@@ -106,10 +169,11 @@ impl Seal {
 
     fn begin(&self, real: &Path, nonce: &[u8; NONCE_BYTES]) -> (Bytes, Cipher) {
         let mut head = BytesMut::with_capacity(HEAD_BYTES as usize);
+        let key = self.keys.read().newest;
         head.extend_from_slice(MARK);
-        head.extend_from_slice(&self.tell);
+        head.extend_from_slice(&key.tell);
         head.extend_from_slice(nonce);
-        (head.freeze(), self.cipher(real, nonce))
+        (head.freeze(), key.cipher(real, nonce))
     }
 
     /// The cipher of an object with this header.
@@ -118,18 +182,10 @@ impl Seal {
         let (tell, nonce) = rest
             .split_at_checked(TELL_BYTES)
             .ok_or(SealError::Altered)?;
-        if tell != self.tell {
-            return Err(SealError::WrongKey);
-        }
+        let key = self.keys.read().all().find(|key| key.tell == tell);
+        let key = key.ok_or(SealError::WrongKey)?;
         let nonce = nonce.try_into().map_err(|_| SealError::Altered)?;
-        Ok(self.cipher(real, nonce))
-    }
-
-    fn cipher(&self, real: &Path, nonce: &[u8; NONCE_BYTES]) -> Cipher {
-        Cipher {
-            stream: StreamBE32::new(&self.contents.into(), &(*nonce).into()),
-            name: real.to_string(),
-        }
+        Ok(key.cipher(real, nonce))
     }
 
     /// Encrypts a whole object.

@@ -3,9 +3,10 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use futures_util::TryStreamExt;
-use kinfolio_bucket::{Bucket, BucketError, OriginalId, Put};
+use kinfolio_bucket::{Bucket, BucketError, OriginalId, Put, Seal};
 
 use crate::conformance::{folder, original, pieces, suite, whole};
 
@@ -42,6 +43,37 @@ async fn put(bucket: &Bucket, length: usize, seed: u64) -> (OriginalId, Vec<u8>)
     let put = bucket.put_original(id, length as u64, pieces(&bytes)).await;
     assert_eq!(put.unwrap(), Put::New);
     (id, bytes)
+}
+
+#[tokio::test]
+async fn a_replaced_key_opens_only_what_was_written_before() {
+    let (store, first) = (Bucket::in_memory(), key());
+    let seal = Arc::new(Seal::new(&first));
+    let (ours, old) = (
+        store.clone().with_keys(seal.clone(), true),
+        store.encrypted(&first),
+    );
+    ours.reach().await.unwrap();
+    let (before, _) = put(&ours, 100, 1).await;
+    seal.set_later_keys(&[key(), key()], Some("a notice".into()));
+    ours.reach().await.unwrap();
+    // The large one is uploaded in parts.
+    for length in [100, 9 * MIB] {
+        let (after, _) = put(&ours, length, 2).await;
+        let read = old.verify_original(after, length as u64).await;
+        assert!(
+            matches!(read, Err(BucketError::WrongKey { .. })),
+            "{read:?}"
+        );
+    }
+    for bucket in [&ours, &old] {
+        bucket.verify_original(before, 100).await.unwrap();
+    }
+    assert!(matches!(
+        old.reach().await,
+        Err(BucketError::KeyReplaced { .. })
+    ));
+    assert_eq!(old.key_notice().await.unwrap().unwrap(), "a notice");
 }
 
 #[tokio::test]

@@ -1,0 +1,67 @@
+//! Notices about replaced keys. They keep a device that was away from writing with an old key, and
+//! bring it the new one. Each is created once, and nothing that was stored before is changed.
+
+use bytes::Bytes;
+use object_store::path::Path;
+
+use crate::bucket::Bucket;
+use crate::encryption::{ContentKey, Keys, mac};
+use crate::error::BucketError;
+
+fn notice_about(key: &ContentKey) -> Path {
+    Path::from(format!("replaced-keys/{}", hex::encode(key.tell)))
+}
+
+impl Bucket {
+    fn keys(&self) -> Option<Keys> {
+        Some(self.household_seal.as_ref()?.keys.read().clone())
+    }
+
+    /// The notice that the newest key here was replaced. Anybody who can write to the bucket may have left it.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn key_notice(&self) -> Result<Option<Bytes>, BucketError> {
+        let Some(path) = self.keys().map(|keys| notice_about(&keys.newest)) else {
+            return Ok(None);
+        };
+        match self.read_raw(&path, &self.at(&path)).await {
+            Err(BucketError::Missing { .. }) => Ok(None),
+            read => read.map(Some),
+        }
+    }
+
+    /// Creates the notices that are missing.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn leave_key_notices(&self) -> Result<(), BucketError> {
+        let Some(Keys {
+            replaced,
+            notice: Some(notice),
+            ..
+        }) = self.keys()
+        else {
+            return Ok(());
+        };
+        for key in replaced {
+            let path = notice_about(&key);
+            if !self.has(&path).await? {
+                self.create_raw(&path, &self.at(&path), notice.clone())
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// For each key after the first, the oldest first: a value for `text` that only its holders can compute.
+    pub fn key_proofs(&self, text: &str) -> Vec<String> {
+        let proof = |key: ContentKey| hex::encode(mac(&key.proofs, text));
+        self.keys()
+            .iter()
+            .flat_map(Keys::all)
+            .skip(1)
+            .map(proof)
+            .collect()
+    }
+}
