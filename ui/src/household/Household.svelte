@@ -29,6 +29,7 @@
   import RiskActions from './RiskActions.svelte';
   import type { Risk } from './safety';
   import SettingConflicts from './SettingConflicts.svelte';
+  import Theft from './Theft.svelte';
   import TokenDialog from './TokenDialog.svelte';
   import Transfers from './Transfers.svelte';
 
@@ -135,7 +136,9 @@
 
     {#if ledger.standing === 'removed' && app.backend.desktop}<StartOver />{/if}
 
-    <!-- Risks of losing photos come first. -->
+    {#if mayChange(ledger.standing)}<Theft {ledger} oncredentials={() => (asking = 'credentials')} />{/if}
+
+    <!-- Risks of losing photos come before the devices. -->
     {#if settings.bucket && standing(settings.bucket) === 'trouble' && !leadsToBackup}
       <Attention testid="household-backup" text={t('bucket.attention')}>
         <button class="button" data-testid="household-backup-go" onclick={showBackup}

@@ -1,14 +1,19 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
 
   const app = getApp();
 </script>
 
-<div class="banner" role="status" data-testid="offline-banner">
+<div class="banner" class:phone={app.phone.about} role="status" data-testid="offline-banner">
   <Icon name="warning" size={16} />
-  <p>{t('app.offline')}</p>
+  <p>{t(app.phone.about ? 'phones.offline' : 'app.offline')}</p>
+  {#each app.phone.others as { url, device } (device)}
+    <button class="button" data-testid="phone-other" onclick={() => location.assign(app.phone.addressAt(url))}
+      >{t('phones.other', { device: texts.isolated(device ?? url) })}</button
+    >
+  {/each}
   <button class="again" onclick={() => void app.check()}>{t('app.retry')}</button>
 </div>
 
@@ -28,6 +33,15 @@
     background: var(--danger-soft);
     color: var(--ink);
     font-size: 13px;
+  }
+
+  .phone {
+    flex-wrap: wrap;
+    padding-block: var(--space-3);
+  }
+
+  .phone p {
+    flex: 0 0 calc(100% - 16px - var(--space-2));
   }
 
   .banner > :global(svg) {

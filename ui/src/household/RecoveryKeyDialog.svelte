@@ -11,12 +11,14 @@
 
   interface Props {
     household: string;
+    /** Shows the next key, which replaces the current one once it is saved. */
+    replaces?: boolean;
     /** Called when the key is in a file. */
     onsaved?: () => void;
     onclose: () => void;
   }
 
-  const { household, onsaved, onclose }: Props = $props();
+  const { household, replaces = false, onsaved, onclose }: Props = $props();
 
   const app = getApp();
   const { backend } = app;
@@ -26,12 +28,30 @@
   let busy = $state(false);
   let fault = $state<string | null>(null);
   let saved = $state<string | null>(null);
+  let isKept = $state(false);
+
+  async function replace() {
+    if (!desktop || !key) return;
+    busy = true;
+    fault = null;
+    try {
+      const { state } = await desktop.replaceRecoveryKey(key.recovery_key);
+      if (state === 'pending') app.notify(t('theft.key.pending'));
+      onclose();
+    } catch (error) {
+      // The next attempt may offer another key, which has to be saved again.
+      [key, saved, isKept] = [null, null, false];
+      fault = texts.capitalised(messageOf(error));
+    } finally {
+      busy = false;
+    }
+  }
 
   async function show() {
     busy = true;
     fault = null;
     try {
-      key = await backend.recoveryKey();
+      key = await (replaces && desktop ? desktop.nextRecoveryKey() : backend.recoveryKey());
     } catch (error) {
       fault = t('key.failed', { reason: messageOf(error) });
     } finally {
@@ -46,7 +66,7 @@
     try {
       const path = await desktop.chooseSave(t('key.save.title'), fileName(t('key.file'), household));
       if (path === null) return;
-      await desktop.saveRecoveryKey(path);
+      await desktop.saveRecoveryKey(path, replaces);
       saved = path;
       onsaved?.();
     } catch (error) {
@@ -57,7 +77,12 @@
   }
 </script>
 
-<Dialog testid="key-dialog" title={t('key.title')} {onclose} wide={key !== null}>
+<Dialog
+  testid="key-dialog"
+  title={t(replaces ? 'theft.key.title' : 'key.title')}
+  {onclose}
+  wide={key !== null}
+>
   {#if key}
     <div class="sheet-of-paper">
       <p class="only-paper household" dir="auto">{household}</p>
@@ -75,6 +100,12 @@
         {t('key.saved', { file: texts.isolated(saved) })}
       </p>
     {/if}
+    {#if replaces}
+      <label class="choice">
+        <input type="checkbox" data-testid="key-kept" bind:checked={isKept} />
+        <span>{t('theft.key.kept')}<small>{t('theft.key.kept.hint')}</small></span>
+      </label>
+    {/if}
     {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
     <div class="end">
       <button class="button" data-testid="key-print" onclick={() => window.print()}>
@@ -85,7 +116,13 @@
         <Icon name="import" size={18} />
         {t('key.save')}
       </button>
-      <button class="button primary" onclick={onclose}>{t('app.close')}</button>
+      {#if replaces}
+        <button class="button primary" data-testid="key-replace" disabled={busy || !isKept} onclick={replace}>
+          {t('theft.key.use')}
+        </button>
+      {:else}
+        <button class="button primary" onclick={onclose}>{t('app.close')}</button>
+      {/if}
     </div>
   {:else}
     <ul>
@@ -96,7 +133,11 @@
     {#if !desktop}
       <div class="elsewhere">
         <p>{t('key.elsewhere')}</p>
-        <CopyField name="key-command" label={t('command.to.run')} text="kinfolio recovery-key" />
+        <CopyField
+          name="key-command"
+          label={t('command.to.run')}
+          text="kinfolio recovery-key{replaces ? ' --replace' : ''}"
+        />
       </div>
     {/if}
     {#if fault}<p class="fault" role="alert" data-testid="key-fault">{fault}</p>{/if}
@@ -172,6 +213,7 @@
     color: var(--good);
   }
 
+  .choice,
   .fault {
     margin-top: var(--space-3);
   }

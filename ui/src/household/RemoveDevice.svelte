@@ -33,8 +33,12 @@
     return t('remove.behind', { when: ago(member.last_seen, app.household.now) });
   });
 
+  let isStolen = $state(false);
+
   async function remove() {
-    const state = await app.household.remove(member.id, isGone);
+    const { state, revoked } = await app.household.remove(member.id, isGone, isStolen);
+    if (!isStolen && revoked.tokens.length > 0)
+      app.notify(t('theft.revoked.tokens', { names: texts.list(revoked.tokens, 'conjunction') }));
     if (state === 'pending') app.notify(t('device.waits'));
   }
 </script>
@@ -60,6 +64,15 @@
     <li>{t('remove.key')}</li>
     <li>{t(sole > 0 ? 'remove.lost.edits' : 'remove.lost')}</li>
     <li>{t('remove.kept')}</li>
+    <li>{t('remove.tokens')}</li>
+    {#if member.id !== ledger.device.id}
+      <li>
+        <label class="choice">
+          <input type="checkbox" data-testid="remove-stolen" bind:checked={isStolen} />
+          <span>{t('remove.stolen')}<small>{t('remove.stolen.hint')}</small></span>
+        </label>
+      </li>
+    {/if}
   </ul>
 </Confirm>
 
@@ -67,6 +80,10 @@
   ul {
     display: grid;
     gap: var(--space-3);
+  }
+
+  .choice {
+    color: var(--ink);
   }
 
   .warning {

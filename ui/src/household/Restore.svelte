@@ -24,7 +24,7 @@
   const LOOK_MS = 500;
 
   type At = 'bucket' | 'key' | 'device';
-  const ABOUT_KEY = ['bad_key', 'wrong_key'];
+  const ABOUT_KEY = ['bad_key', 'wrong_key', 'key_replaced'];
   const ABOUT_NAME = ['bad_name', 'name_taken'];
 
   let form = $state(new LocationForm());
@@ -129,6 +129,7 @@
     switch (code) {
       case 'bad_key':
       case 'wrong_key':
+      case 'key_replaced':
       case 'no_ledger':
       case 'restoring_stopped':
       case 'disk_full':

@@ -2,6 +2,7 @@
 import { codeOf, messageOf, type Backend } from '../backend/backend';
 import type {
   DeviceChange,
+  DeviceRemoved,
   EditState,
   InvitationEntry,
   Invitation,
@@ -111,8 +112,8 @@ export class HouseholdState {
     return this.settle(this.backend.changeDevice(id, change));
   }
 
-  async remove(id: string, isGone: boolean): Promise<EditState> {
-    return this.settle(this.backend.removeDevice(id, isGone));
+  async remove(id: string, isGone: boolean, isStolen: boolean): Promise<DeviceRemoved> {
+    return this.settle(this.backend.removeDevice(id, isGone, isStolen));
   }
 
   async settleLateChanges(device: string, accept: boolean): Promise<void> {
@@ -222,7 +223,7 @@ export class HouseholdState {
       if (!this.told.has(one.id)) this.told.set(one.id, this.asks(one));
   }
 
-  private async settle(changing: Promise<EditState>): Promise<EditState> {
+  private async settle<T>(changing: Promise<T>): Promise<T> {
     const state = await this.reportErrors(changing);
     await this.look();
     return state;

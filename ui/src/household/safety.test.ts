@@ -107,7 +107,20 @@ describe('a removed device', () => {
     await app.status.refresh();
     expect(text('remove-device').includes('gone for good?')).toBe(isOff);
     await click('remove-device-go');
-    expect(remove).toHaveBeenCalledWith(deviceId(1), isOff);
+    expect(remove).toHaveBeenCalledWith(deviceId(1), isOff, false);
+  });
+
+  it('that was stolen leaves a list, in which the new key waits for updates', async () => {
+    const backend = await open();
+    const steps = { ...(await backend.theftSteps()), device: 'Laptop', needs_key: true, outdated: ['NAS'] };
+    backend.theftSteps.mockResolvedValue(steps);
+    await app.status.refresh();
+    expect((await screen.findByTestId('theft')).textContent).toContain('NAS');
+    expect([screen.queryByTestId('theft-key'), screen.queryByTestId('theft-close')]).toEqual([null, null]);
+    backend.theftSteps.mockResolvedValue({ ...steps, needs_key: false });
+    await app.status.refresh();
+    await click('theft-close');
+    expect(backend.closeTheft).toHaveBeenCalledOnce();
   });
 
   it.each(['accept', 'dismiss'])(

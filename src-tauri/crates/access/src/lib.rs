@@ -8,6 +8,7 @@ pub mod password;
 pub mod secrets;
 pub mod sessions;
 pub mod tokens;
+pub mod webhooks;
 
 use std::sync::Arc;
 

@@ -26,6 +26,13 @@ use tokio::sync::watch;
 
 use crate::Access;
 
+/// The names of the root certificates begin with this.
+pub const CERTIFICATES: &str = "root-certificate/";
+
+/// Part of what signs the sessions on every device, so a new value ends all of them. It is written after a theft,
+/// and divides the other secrets into earlier and later ones, whatever the clocks say.
+pub const SESSIONS: &str = "sessions";
+
 /// Maximum size of another device's secrets.
 const BYTES_MAX: usize = 4 << 20;
 
@@ -136,6 +143,11 @@ pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
     entries.iter().filter_map(secret).collect()
 }
 
+/// Whether a stolen device may know a secret that was written at this time.
+pub fn is_before_theft(access: &Access, written_ms: i64) -> bool {
+    get(access, SESSIONS).is_some_and(|theft| written_ms < theft.written_ms)
+}
+
 /// Writes or removes a secret, and tells the other devices to fetch it.
 ///
 /// # Errors
@@ -143,15 +155,30 @@ pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
 pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<()> {
     let (here, name) = (access.clone(), name.to_owned());
     let write = move |entries: &mut Entries| {
-        let after = entries
-            .get(&name)
-            .map_or(0, |one| one.written_ms.saturating_add(1));
+        let earlier = entries
+            .iter()
+            .filter(|(other, _)| **other == name || *other == SESSIONS || name == SESSIONS);
+        let after = earlier
+            .map(|(_, one)| one.written_ms.saturating_add(1))
+            .max()
+            .unwrap_or(0);
         let written_ms = now_ms().max(after);
         entries.insert(name, Entry { written_ms, value });
     };
     access.blocking(move || here.secrets.change(write)).await?;
     if let Err(error) = announce(access).await {
         tracing::info!(%error, "the other devices get a changed secret later");
+    }
+    Ok(())
+}
+
+/// Removes the secrets whose names begin with `prefix`.
+///
+/// # Errors
+/// As [`set`].
+pub async fn remove_all(access: &Access, prefix: &str) -> Result<()> {
+    for name in all(access, prefix).keys() {
+        set(access, &format!("{prefix}{name}"), None).await?;
     }
     Ok(())
 }

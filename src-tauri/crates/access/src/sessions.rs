@@ -13,7 +13,7 @@ use parking_lot::Mutex;
 use sha2::Sha256;
 
 use crate::error::AccessError;
-use crate::{Access, Credential, Grant, Scope, TokenHash, admin_token, password, tokens};
+use crate::{Access, Credential, Grant, Scope, TokenHash, admin_token, password, secrets, tokens};
 
 /// How long a session lasts.
 pub const LIFETIME: Duration = Duration::from_secs(30 * 24 * 60 * 60);
@@ -28,13 +28,14 @@ const CODES_MAX: usize = 32;
 const SIGNED_OUT_MAX: usize = 10_000;
 
 /// A session has the position of its scope here, so new scopes go to the end.
-const SCOPES: [Scope; 6] = [
+const SCOPES: [Scope; 7] = [
     Scope::Metrics,
     Scope::Read,
     Scope::Add,
     Scope::Edit,
     Scope::Admin,
     Scope::Phone,
+    Scope::Family,
 ];
 
 /// Unused sign-in codes by their hash, the oldest first.
@@ -175,10 +176,13 @@ fn parse(text: &str) -> Option<Session> {
 
 fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>> {
     let key = admin_token::get(access)?;
+    // A theft replaces this, which ends the sessions of all devices.
+    let of_household = secrets::get(access, secrets::SESSIONS).map(|secret| secret.value);
     Ok(Hmac::<Sha256>::new_from_slice(key.secret().as_bytes())
         .expect("HMAC takes keys of any length")
         .chain_update("kinfolio session v3\0")
         .chain_update(&access.state.record.content().generation)
+        .chain_update(of_household.unwrap_or_default())
         .chain_update("\0")
         .chain_update(text))
 }

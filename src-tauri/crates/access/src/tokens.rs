@@ -136,7 +136,11 @@ pub async fn create(
         let (what, max) = ("tokens", TOKENS_MAX);
         return Err(LibraryError::TooMany { what, max }.into());
     }
-    features::need(access, FeatureLevel::TOKENS).await?;
+    let level = match scope {
+        Scope::Family => FeatureLevel::FAMILY_PHONES,
+        _ => FeatureLevel::TOKENS,
+    };
+    features::need(access, level).await?;
     let (secret, created_ms) = (format!("{PREFIX}{}", hex::encode(random::<32>())), now_ms());
     let token = NamedToken {
         name,
@@ -166,11 +170,20 @@ pub async fn create(
 pub async fn revoke(access: &Access, name: &str) -> Result<CommitState, AccessError> {
     let known = all(access)?;
     let named = known.iter().filter(|(_, (token, _))| token.name == name);
-    let changes: TokenChanges = named.map(|(hash, _)| (*hash, None)).collect();
-    if changes.is_empty() {
+    let hashes: Vec<_> = named.map(|(hash, _)| *hash).collect();
+    if hashes.is_empty() {
         let name = name.to_owned();
         return Err(AccessError::TokenUnknown { name });
     }
+    Ok(revoke_all(access, &hashes).await?)
+}
+
+/// Revokes these tokens, as [`revoke`] does.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn revoke_all(access: &Access, hashes: &[TokenHash]) -> Result<CommitState> {
+    let changes: TokenChanges = hashes.iter().map(|hash| (*hash, None)).collect();
     for hash in changes.keys() {
         let mut record = access.state.record.content();
         record.used_ms.remove(&hex::encode(hash));

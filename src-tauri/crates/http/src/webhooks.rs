@@ -13,9 +13,9 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use hmac::{Hmac, Mac};
 use jiff::Timestamp;
 use kinfolio_common::random;
+use kinfolio_library::access::webhooks::{self, Webhook};
 use kinfolio_library::{Library, LibraryError, StateFile, changes, secrets};
 use parking_lot::Mutex;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sha2::Sha256;
 use url::{Host, Url};
@@ -25,7 +25,6 @@ use crate::event::ChangesBody;
 use crate::outgoing;
 use crate::problem::Problem;
 
-const SECRETS: &str = "webhook/";
 const WEBHOOKS_MAX: usize = 20;
 const NAME_CHARS_MAX: usize = 60;
 const URL_BYTES_MAX: usize = 2000;
@@ -38,18 +37,6 @@ const PAUSE_MAX: Duration = Duration::from_secs(600);
 /// The state of the webhooks that this process calls, by their ids.
 static STATES: LazyLock<Mutex<BTreeMap<String, State>>> = LazyLock::new(Mutex::default);
 
-#[derive(Serialize, Deserialize)]
-struct Webhook {
-    id: String,
-    url: String,
-    /// In base64.
-    key: String,
-    /// The device that calls it.
-    device: String,
-    /// The height at which it was created.
-    height: u64,
-}
-
 #[derive(Clone, Default)]
 struct State {
     height: u64,
@@ -59,13 +46,7 @@ struct State {
 }
 
 fn all(library: &Library) -> BTreeMap<String, Webhook> {
-    let read = |(name, secret): (String, secrets::Secret)| {
-        Some((name, serde_json::from_str(&secret.value).ok()?))
-    };
-    secrets::all(library.access(), SECRETS)
-        .into_iter()
-        .filter_map(read)
-        .collect()
+    webhooks::all(library.access())
 }
 
 fn describe(name: String, webhook: &Webhook) -> WebhookBody {
@@ -125,19 +106,13 @@ pub(crate) async fn create(library: &Library, new: NewWebhook) -> Result<Webhook
     let webhook = Webhook {
         id: hex::encode(random::<8>()),
         url: new.url,
-        key: BASE64_STANDARD.encode(random::<32>()),
+        key: Webhook::new_key(),
         device: library.device().to_string(),
         height: library.height(),
     };
-    let name = format!("{SECRETS}{}", new.name);
-    secrets::set(
-        library.access(),
-        &name,
-        serde_json::to_string(&webhook).ok(),
-    )
-    .await?;
+    webhooks::set(library.access(), &new.name, Some(&webhook)).await?;
     Ok(WebhookCreated {
-        secret: format!("whsec_{}", webhook.key),
+        secret: webhook.secret(),
         details: describe(new.name, &webhook),
     })
 }
@@ -148,7 +123,7 @@ pub(crate) async fn remove(library: &Library, name: &str) -> Result<(), Problem>
             format!("there is no webhook with the name {name:?}: `kinfolio webhooks` lists them");
         return Err(Problem::not_found("webhook_unknown", detail));
     }
-    Ok(secrets::set(library.access(), &format!("{SECRETS}{name}"), None).await?)
+    Ok(webhooks::set(library.access(), name, None).await?)
 }
 
 /// Clouds answer with their credentials at link-local addresses.
@@ -239,7 +214,7 @@ async fn advance(library: &Library, name: &str, webhook: &Webhook, height: u64) 
 
 /// Returns the height up to which changes are delivered now.
 async fn call(library: &Library, webhook: &Webhook, since: u64) -> Result<u64, String> {
-    let page = changes::since(library, since, PAGE)
+    let page = changes::since(&library.without_hidden(), since, PAGE)
         .await
         .map_err(|error| error.to_string())?;
     if page.ids.is_empty() {

@@ -2,7 +2,9 @@
 
 pub mod network;
 mod recovery;
+pub mod removal;
 mod settings;
+pub mod theft;
 mod voter;
 
 use std::net::{Ipv4Addr, TcpListener};
@@ -27,7 +29,7 @@ use crate::error::HouseholdError;
 pub use kinfolio_catalog::{Placement, Settings, SettingsChange, Span};
 pub use kinfolio_core::peers::is_removed;
 pub use kinfolio_core::settings::settings;
-pub use recovery::{follow, recover, remove_gone};
+pub use recovery::{follow, recover};
 pub use settings::{change_settings, choose, conflicts};
 pub use voter::set_bucket_voter;
 
@@ -76,6 +78,8 @@ pub struct Device {
     pub paired: Option<u64>,
     /// Whether it runs an older version of Kinfolio than this device.
     pub outdated: bool,
+    /// Whether its version is not known to hide photos.
+    pub shows_hidden: bool,
     /// Whether this is the local device and its clock is impossible.
     pub clock_wrong: bool,
     /// Why it does not have everything.
@@ -117,6 +121,9 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
             behind: network::behind(&member, &members, own.as_deref()).filter(|_| belongs),
             address: network::entered_address(library, member.id),
             clock_wrong: clock_wrong && member.id == here,
+            shows_hidden: member.id != here
+                && member.role != Role::Bucket
+                && kinfolio_core::purge_conflict::is_older(&levels, &member),
             outdated: member.id != here
                 && features::is_outdated(levels.announced_by(member.id), &member),
             member,
@@ -254,7 +261,7 @@ pub async fn set_role(library: &Library, device: DeviceId, role: Role) -> Result
 ///
 /// # Errors
 /// There is no such device, it is the last voter, or the ledger cannot write.
-pub async fn remove(library: &Library, device: DeviceId) -> Result<CommitState> {
+pub(crate) async fn remove(library: &Library, device: DeviceId) -> Result<CommitState> {
     if !member(&library.node().status(), device)?.reachable {
         kinfolio_backup::take_before_removal(library.backup(), device).await;
     }

@@ -1,6 +1,8 @@
 //! `kinfolio devices`: lists the household's devices. `remove` removes one permanently, `recover` continues without a
 //! lost majority, and `follow` follows a device that was recovered.
 
+mod remove;
+
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -11,11 +13,10 @@ use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_http::dto::safety::LateChangesAnswer;
 use serde::Serialize;
 
-use super::copies::{before_removal, counted_devices};
 use super::status::remarks;
 use crate::api::Api;
 use crate::failure::{Failure, Result};
-use crate::output::{Output, grouped, print_error, push_line, safe};
+use crate::output::{Output, grouped, push_line, safe};
 use clap::{Args, Subcommand};
 
 #[derive(Debug, Args)]
@@ -47,6 +48,9 @@ pub(crate) struct RemoveArgs {
     /// The device is gone for good: continue without it, even if no majority is left
     #[arg(long)]
     pub(crate) gone: bool,
+    /// The device is in other hands: as --gone, and replace the recovery key and the other secrets that it knows
+    #[arg(long)]
+    pub(crate) stolen: bool,
     /// Do not ask for confirmation
     #[arg(long)]
     pub(crate) yes: bool,
@@ -78,6 +82,14 @@ struct Listed {
 }
 
 pub(crate) async fn run(root: &Path, args: &DevicesArgs, output: &Output) -> Result<ExitCode> {
+    if let Some(DevicesCommand::Remove(args)) = &args.command
+        && remove::is_stolen(args, output).await
+    {
+        let api = Api::open_and_meet(root).await?;
+        let done = remove::stolen(&api, args, output).await;
+        api.close().await;
+        return done;
+    }
     let api = match &args.command {
         // Recovery has to ask every device that can be reached.
         Some(DevicesCommand::Recover | DevicesCommand::Remove(RemoveArgs { gone: true, .. })) => {
@@ -88,7 +100,7 @@ pub(crate) async fn run(root: &Path, args: &DevicesArgs, output: &Output) -> Res
     let done = match &args.command {
         None => list(&api, output).await,
         Some(DevicesCommand::Address(args)) => set_address(&api, args, output).await,
-        Some(DevicesCommand::Remove(args)) => remove(&api, args, output).await,
+        Some(DevicesCommand::Remove(args)) => remove::plain(&api, args, output).await,
         Some(DevicesCommand::Recover) => recover(&api, output).await,
         Some(DevicesCommand::Follow(args)) => follow(&api, args, output).await,
         Some(DevicesCommand::Accept(args)) => settle(&api, args, true, output).await,
@@ -124,31 +136,6 @@ async fn set_address(api: &Api, args: &AddressArgs, output: &Output) -> Result<(
     let changed: HouseholdChanged = api.patch(&path, &change).await?;
     output.print(&changed, |_| {
         "Saved. `kinfolio devices` shows whether it can be reached.\n".to_owned()
-    })
-}
-
-async fn remove(api: &Api, args: &RemoveArgs, output: &Output) -> Result<()> {
-    let devices = counted_devices(api).await?;
-    let device = named(&devices, &args.device.id)?;
-    before_removal(device, output, args.yes).await?;
-    let path = format!("/api/v1/devices/{}?gone={}", device.id, args.gone);
-    let changed: HouseholdChanged = api.delete(&path).await?;
-    if args.gone && super::copies::why_no_backup(api).await.is_some() {
-        print_error(
-            "kinfolio: the backup may hold more photos from that device. Start Kinfolio with the backup connected; `kinfolio status` then asks about any that it finds.",
-        );
-    }
-    output.print(&changed, |changed| {
-        let name = safe(&device.name);
-        match changed.state {
-            kinfolio_http::dto::State::Committed => format!(
-                "{name:?} is removed: its key is refused from now on. To join again it needs an invitation.\n"
-            ),
-            kinfolio_http::dto::State::Pending => format!(
-                "{name:?} will be removed as soon as a majority of the household's devices can be reached. If it is \
-                 gone for good and no majority is left, run this command again with --gone.\n"
-            ),
-        }
     })
 }
 

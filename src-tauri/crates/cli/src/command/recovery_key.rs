@@ -1,20 +1,72 @@
-//! `kinfolio recovery-key`: prints the household's recovery key. It needs no node.
+//! `kinfolio recovery-key`: prints the household's recovery key, which needs no node, or replaces it.
 
+use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
+use clap::Args;
+use hyper::Method;
+use kinfolio_http::dto::State;
+use kinfolio_http::dto::household::{HouseholdChanged, RecoveryKeyBody};
+use kinfolio_http::dto::theft::SavedKey;
 use kinfolio_library::restore::recovery_key;
 use serde::Serialize;
 
-use crate::failure::Result;
+use crate::api::Api;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, print_error};
+
+const KEY: &str = "/api/v1/household/recovery-key";
+
+#[derive(Debug, Args)]
+pub(crate) struct RecoveryKeyArgs {
+    /// Print a new key, and use it once you have saved it. The old one then opens only what was stored before
+    #[arg(long)]
+    replace: bool,
+    /// Use the new key without asking whether it is saved
+    #[arg(long, requires = "replace")]
+    yes: bool,
+}
 
 #[derive(Serialize)]
 struct KeyBody {
     recovery_key: String,
 }
 
-pub(crate) fn run(root: &Path, output: &Output) -> Result<ExitCode> {
+/// A new recovery key.
+#[derive(Serialize)]
+pub(super) struct NewKey {
+    recovery_key: String,
+    /// `None` if nobody has said that it is saved.
+    state: Option<State>,
+}
+
+impl NewKey {
+    pub(super) fn describe(&self) -> &'static str {
+        match self.state {
+            Some(State::Committed) => {
+                "The recovery key is replaced. The new one alone restores every backup."
+            }
+            Some(State::Pending) => {
+                "The new recovery key is used as soon as a majority of the devices can be reached."
+            }
+            None => {
+                "The recovery key is NOT replaced. Save the new one, then run: kinfolio recovery-key --replace --yes"
+            }
+        }
+    }
+}
+
+pub(crate) async fn run(root: &Path, args: &RecoveryKeyArgs, output: &Output) -> Result<ExitCode> {
+    if args.replace {
+        let api = Api::open_and_meet(root).await?;
+        let new = replace(&api, args.yes, output).await;
+        api.close().await;
+        let new = new?;
+        output.print(&new, |_| String::new())?;
+        print_error(new.describe());
+        return Ok(new.state.map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS));
+    }
     let key = recovery_key(root)?;
     let body = KeyBody {
         recovery_key: key.to_text(),
@@ -28,4 +80,26 @@ pub(crate) fn run(root: &Path, output: &Output) -> Result<ExitCode> {
         );
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Prints the next key, and makes it the household's once it is saved. A key that cannot be printed is not used.
+pub(super) async fn replace(api: &Api, yes: bool, output: &Output) -> Result<NewKey> {
+    let RecoveryKeyBody { recovery_key, .. } = api.get(&format!("{KEY}/next")).await?;
+    print_error(
+        "This is the new recovery key. Write it down, and keep it outside your home and away from the backup:",
+    );
+    let printed = match output.is_json() {
+        true => writeln!(io::stderr(), "{recovery_key}"),
+        false => writeln!(io::stdout(), "{recovery_key}").and_then(|()| io::stdout().flush()),
+    };
+    printed.map_err(Failure::Print)?;
+    let (saved, mut state) = (SavedKey { recovery_key }, None);
+    if yes || output.asks(yes) && output.agreed("Have you saved it?").await.is_ok() {
+        let changed: HouseholdChanged = api.send(Method::PUT, KEY, &saved).await?;
+        state = Some(changed.state);
+    }
+    Ok(NewKey {
+        recovery_key: saved.recovery_key,
+        state,
+    })
 }

@@ -163,6 +163,8 @@ pub struct RecoveryKeyBody {
 pub struct RecoveryKeyFile {
     /// The file's path on this machine; an existing file is replaced.
     pub path: String,
+    /// Writes the next key instead of the current one.
+    pub next: Option<bool>,
 }
 
 /// The household that a device joined.

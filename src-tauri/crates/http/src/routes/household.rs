@@ -7,6 +7,7 @@ use axum::http::StatusCode;
 use axum::{Extension, Json};
 use kinfolio_library::catalog::{Setting, SettingConflict};
 use kinfolio_library::edit::CommitState;
+use kinfolio_library::household::removal::{self, Reason};
 use kinfolio_library::household::{self, SettingsChange, network};
 use kinfolio_library::node::{Admission, DeviceId, InvitationId, Role};
 use kinfolio_library::{HouseholdError, Library, LibraryError, backup};
@@ -22,6 +23,7 @@ use crate::dto::household::{
 };
 use crate::dto::ledger::MemberBody;
 use crate::dto::safety::{LateChangesAnswer, RemoveQuery};
+use crate::dto::theft::DeviceRemoved;
 use crate::dto::transfers::{TransfersBody, TransfersChange};
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
@@ -190,24 +192,32 @@ pub(crate) async fn change_transfers(
 /// Removes a device permanently
 ///
 /// Its key is refused from that block on. It can join again only as a new device. Its pending changes to photos are
-/// kept, if they are on this device or in the bucket.
+/// kept, if they are on this device or in the bucket. The tokens that were made on it are revoked.
 #[utoipa::path(
     delete,
     path = "/api/v1/devices/{id}",
     tag = "household",
     params(("id" = String, Path, description = "The device's id, hex"), RemoveQuery),
-    responses((status = 200, body = HouseholdChanged))
+    responses((status = 200, body = DeviceRemoved))
 )]
 pub(crate) async fn remove_device(
     State(library): State<Library>,
     Segment(device): Segment<DeviceId>,
     extract::Query(query): extract::Query<RemoveQuery>,
-) -> Result<Json<HouseholdChanged>, Problem> {
-    let settled = match query.gone {
-        true => household::remove_gone(&library, device).await?,
-        false => household::remove(&library, device).await?,
+) -> Result<Json<DeviceRemoved>, Problem> {
+    let reason = match (query.stolen, query.gone) {
+        (true, _) => Reason::Stolen,
+        (false, true) => Reason::Gone,
+        (false, false) => Reason::Unused,
     };
-    Ok(Json(settled.into()))
+    // A task of its own, so that it goes on if the caller hangs up.
+    let removing =
+        tokio::spawn(async move { removal::remove_device(&library, device, reason).await });
+    let (state, revoked) = removing.await.map_err(LibraryError::from)??;
+    Ok(Json(DeviceRemoved {
+        state: state.into(),
+        revoked: revoked.into(),
+    }))
 }
 
 /// Accepts or dismisses the late changes of a removed device

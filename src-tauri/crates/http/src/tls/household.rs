@@ -1,7 +1,8 @@
 //! Certificates that the household issues itself.
 //!
 //! It has one root certificate, whose key is among its secrets. People install that in their browsers, so it is valid
-//! only for names and addresses of home networks: with its key, nobody can pose as a site on the internet.
+//! only for names and addresses of home networks. Some Android apps ignore that limit, so the page that offers the
+//! certificate says what its key can do.
 //!
 //! No clock ever replaces the root: its dates are fixed. A root of 088a1b0 has dates from the clock. While those do not
 //! fit, it is handed out with fixed dates and the same key, so that both forms stay trusted.
@@ -28,9 +29,6 @@ use rustls::pki_types::PrivatePkcs8KeyDer;
 use serde::{Deserialize, Serialize};
 
 use super::TlsError;
-
-/// The names of the secrets begin with this. Devices that have not met can each make a root; the oldest counts.
-const SECRETS: &str = "root-certificate/";
 
 const DOMAINS: [&str; 7] = [
     "localhost",
@@ -110,8 +108,9 @@ struct Root {
 }
 
 impl Root {
+    /// Devices that have not met can each make a root; the oldest counts.
     fn oldest(library: &Library) -> Option<Self> {
-        let all = secrets::all(library.access(), SECRETS).into_values();
+        let all = secrets::all(library.access(), secrets::CERTIFICATES).into_values();
         let roots = all.filter_map(|secret| {
             Some(Self {
                 written_ms: secret.written_ms,
@@ -152,7 +151,7 @@ impl Root {
         };
         secrets::set(
             library.access(),
-            &format!("{SECRETS}{id}"),
+            &format!("{}{id}", secrets::CERTIFICATES),
             serde_json::to_string(&root).ok(),
         )
         .await?;
@@ -247,10 +246,7 @@ pub(crate) async fn root_certificate(library: &Library) -> Result<String, TlsErr
 /// Deletes the household's root certificate. The next client gets a new one.
 pub(crate) async fn forget_root(library: &Library) -> Result<(), LibraryError> {
     let _making = MAKING.lock().await;
-    for id in secrets::all(library.access(), SECRETS).keys() {
-        secrets::set(library.access(), &format!("{SECRETS}{id}"), None).await?;
-    }
-    Ok(())
+    secrets::remove_all(library.access(), secrets::CERTIFICATES).await
 }
 
 /// The name of a root, and the names in a certificate that it has issued.

@@ -55,7 +55,7 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
 ///
 /// # Errors
 /// As [`remove`].
-pub async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState> {
+pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState> {
     let before = status(library);
     if !member(&before, device)?.reachable && !before.quorum {
         // A slow backup gets more time here than the recovery gives it.

@@ -1,0 +1,97 @@
+//! Removed and stolen devices.
+
+use kinfolio_library::household::removal::Revoked;
+use kinfolio_library::household::theft::Steps;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::State;
+
+/// Result of removing a device.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct DeviceRemoved {
+    /// Whether it is in the chain.
+    pub state: State,
+    /// What has ended with it.
+    #[serde(default)]
+    #[schema(required)]
+    pub revoked: RevokedBody,
+}
+
+/// What was made on a removed device, and has ended with it.
+#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct RevokedBody {
+    /// The names of tokens and phones.
+    pub tokens: Vec<String>,
+    /// The albums of links. Only if it was stolen.
+    pub links: Vec<String>,
+    /// The names of webhooks. Only if it was stolen.
+    pub webhooks: Vec<String>,
+}
+
+impl From<Revoked> for RevokedBody {
+    fn from(revoked: Revoked) -> Self {
+        Self {
+            tokens: Vec::from_iter(revoked.tokens),
+            links: Vec::from_iter(revoked.links),
+            webhooks: Vec::from_iter(revoked.webhooks),
+        }
+    }
+}
+
+/// What is left to do after a device was stolen.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct TheftSteps {
+    /// The stolen device's name. Null if there was no theft, or the list was closed.
+    pub device: Option<String>,
+    /// Its id, hex.
+    pub id: Option<String>,
+    /// Whether its removal is not finished. All other steps wait for that.
+    pub removing: bool,
+    /// What has ended with it.
+    pub revoked: RevokedBody,
+    /// Whether the recovery key has to be replaced.
+    pub needs_key: bool,
+    /// The names of the devices that need an update before that.
+    pub outdated: Vec<String>,
+    /// Whether the password is still the one that the device knows.
+    pub needs_password: bool,
+    /// The webhooks whose receivers need the new secret.
+    pub webhooks: Vec<RenewedWebhook>,
+}
+
+/// A webhook that has a new secret.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RenewedWebhook {
+    /// Its name.
+    pub name: String,
+    /// The key of its signatures. Only in the app's window and on `api.sock`.
+    pub secret: Option<String>,
+}
+
+impl TheftSteps {
+    pub(crate) fn new(steps: Steps, with_secrets: bool) -> Self {
+        let webhook = |(name, secret)| RenewedWebhook {
+            name,
+            secret: with_secrets.then_some(secret),
+        };
+        Self {
+            device: steps.device,
+            id: steps.id,
+            removing: steps.is_removing,
+            revoked: steps.revoked.into(),
+            needs_key: steps.needs_key,
+            outdated: steps.outdated,
+            needs_password: steps.needs_password,
+            webhooks: steps.webhooks.into_iter().map(webhook).collect(),
+        }
+    }
+}
+
+/// The next recovery key, after a person has saved it.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SavedKey {
+    /// As `GET /api/v1/household/recovery-key/next` returned it.
+    pub recovery_key: String,
+}

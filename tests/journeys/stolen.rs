@@ -1,0 +1,54 @@
+//! A laptop is stolen. A parent removes it and saves a new recovery key.
+
+use harness::desktop::Failure;
+use harness::library::Household;
+use harness::session::{Kind, Preferences, UiSession};
+use serde_json::json;
+
+use crate::steps::{click, named, until_gone, until_said};
+
+#[test]
+fn a_stolen_laptop_is_removed_and_the_new_key_is_saved_first() -> Result<(), Failure> {
+    let [(home, node), (laptop, stolen)] = Household::two();
+    harness::library::eventually("the laptop can make a token", || {
+        (laptop
+            .run(["tokens", "add", "Frame", "--scope", "read"])
+            .code
+            == Some(0))
+        .then_some(())
+    });
+    let password = json!({ "password": "the old password" });
+    let _ = home
+        .at_socket()
+        .send("PUT", "/api/v1/household/password", &password)
+        .is(204);
+    assert!(node.terminate().success());
+    stolen.kill();
+    let session = UiSession::at(Kind::Window, home, Preferences::default())?;
+    let (page, key) = (&session.page, || {
+        session.household.json(["recovery-key"])["recovery_key"].clone()
+    });
+    let old = key();
+    click(page, "ledger-line")?;
+    page.click(&page.wait("li:nth-child(2) [data-testid=device-menu]")?)?;
+    click(page, "device-remove")?;
+    click(page, "remove-stolen")?;
+    session.picture("stolen-question")?;
+    click(page, "remove-device-go")?;
+    until_gone(page, "remove-device")?;
+    until_said(page, "theft", "Frame")?;
+    page.wait(&named("theft-password"))?;
+    session.picture("stolen-steps")?;
+    click(page, "theft-key")?;
+    click(page, "key-show")?;
+    let new = page.attribute(&page.wait(&named("recovery-key"))?, "data-key")?;
+    page.wait("[data-testid=key-replace]:disabled")?;
+    assert_eq!(key(), old);
+    click(page, "key-kept")?;
+    session.picture("stolen-new-key")?;
+    click(page, "key-replace")?;
+    until_gone(page, "key-dialog")?;
+    assert!(key() == new && old != new);
+    click(page, "theft-close")?;
+    until_gone(page, "theft")
+}
