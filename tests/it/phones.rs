@@ -13,6 +13,7 @@ use harness::tools::project;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
+use crate::access::add_token;
 use crate::adjustments::{gradient, upload};
 
 /// Allows phones, and returns the token of a new one.
@@ -83,7 +84,7 @@ fn the_switch_opens_a_port_on_which_a_phone_can_only_upload() {
     assert_eq!(phone.get("/api/albums").json(), json!([]));
     assert_eq!(
         phone
-            .send("POST", "/api/albums", &json!({ "albumName": "Mine" }))
+            .send("PUT", "/api/tags", &json!({ "tags": ["Mine"] }))
             .status,
         403
     );
@@ -113,6 +114,179 @@ fn the_switch_opens_a_port_on_which_a_phone_can_only_upload() {
     elsewhere
         .ask("POST", "/api/v1/uploads", &tus, b"")
         .is_problem(403, "phones_off");
+}
+
+#[test]
+fn the_cookie_of_a_family_phone_opens_the_app_at_every_device_and_nothing_else_does() {
+    let [(home, node), (laptop, _other)] = Household::two();
+    let photo = format!(
+        "/api/v1/photos/{}",
+        upload(&node.client(), "a.jpg", &gradient(1))
+    );
+    let (sender, program) = (
+        connect(&home, "Sender"),
+        add_token(&home, "Program", "edit"),
+    );
+    let connected = home.json(["phones", "add", "Kitchen", "--family"]);
+    let token = connected["token"].as_str().unwrap();
+    let [here, there] = [&home, &laptop].map(|home| {
+        eventually("both listen", || {
+            home.json(["phones"])["addresses"].get(1).map(drop)
+        });
+        port(home)
+    });
+    let listed = home.json(["phones"])["phones"].clone();
+    assert_eq!(
+        json!([listed[0]["family"], listed[1]["family"]]),
+        json!([true, false])
+    );
+
+    let about = |token| Client::new(&here, Some(token)).get("/api/v1/phone").is(200);
+    assert!(about(&sender).json()["family_token"].is_null());
+    let answer = about(token);
+    let (cookie, rules) = answer.header("set-cookie").split_once(';').unwrap();
+    assert!(
+        ["HttpOnly", "Secure", "SameSite=Strict"]
+            .iter()
+            .all(|rule| rules.contains(rule))
+    );
+    let browser = Client::new(&there, None);
+    let ask = |cookie: &str, method: &str, path: &str| {
+        let headers = [("cookie", cookie), ("content-type", "application/json")];
+        let body = if method == "GET" {
+            ""
+        } else {
+            r#"{"rating":3}"#
+        };
+        browser.ask(method, path, &headers, body.as_bytes())
+    };
+    eventually("the other device accepts it", || {
+        (ask(cookie, "GET", &photo).status == 200).then_some(())
+    });
+    assert_eq!(ask(cookie, "PATCH", &photo).status, 200);
+    ask(cookie, "GET", "/api/v1/tokens").is_problem(403, "insufficient_scope");
+    ask(cookie, "POST", "/api/v1/purge").is_problem(403, "insufficient_scope");
+    ask(cookie, "POST", "/api/v1/session").is_problem(404, "not_found");
+    assert_eq!(ask(cookie, "GET", "/dav/Years/").status, 401);
+    let from_elsewhere = [("cookie", cookie), ("origin", "https://example.org")];
+    browser
+        .ask("POST", "/api/v1/undo", &from_elsewhere, b"")
+        .is_problem(403, "foreign_origin");
+    browser.get(&photo).is_problem(404, "not_found");
+    let manifest = browser.get("/manifest.json").is(200).json();
+    for icon in manifest["icons"].as_array().unwrap() {
+        assert_eq!(browser.get(icon["src"].as_str().unwrap()).status, 200);
+    }
+
+    // A device has only the hash, and its own admin token.
+    let hash = hex::encode(Sha256::digest(token));
+    for other in [hash.as_str(), node.token(), &sender, &program, ""] {
+        let cookie = cookie.replace(token, other);
+        let answer = Client::new(&here, None).ask("GET", &photo, &[("cookie", &cookie)], b"");
+        answer.is_problem(401, "unauthorized");
+    }
+    let mut grep = Command::new("grep");
+    grep.args(["-rlaFs", token])
+        .args([home.root(), laptop.root()]);
+    assert_eq!(ran(&mut grep).stdout, "");
+
+    laptop.run(["phones", "revoke", "Kitchen"]).succeeded();
+    ask(cookie, "GET", &photo).is_problem(401, "unauthorized");
+}
+
+#[test]
+fn sessions_that_come_from_a_family_phone_count_as_that_phone() {
+    let home = Household::found();
+    let node = home.serve();
+    home.run(["phones", "on"]).succeeded();
+    let connected = home.json(["phones", "add", "Kitchen", "--family"]);
+    let phone = Client::new(node.api(), connected["token"].as_str());
+    let code = phone
+        .send("POST", "/api/v1/session/codes", &json!({}))
+        .json();
+    let signed_in =
+        node.stranger()
+            .send("POST", "/api/v1/session", &json!({ "code": code["code"] }));
+    let cookie = signed_in.header("set-cookie").split(';').next().unwrap();
+    let session = || {
+        node.stranger()
+            .ask("GET", "/api/v1/session", &[("cookie", cookie)], b"")
+    };
+    assert_eq!(session().json()["scope"], "family");
+    home.run(["phones", "off"]).succeeded();
+    session().is_problem(403, "phones_off");
+    phone.get("/api/v1/timeline").is_problem(403, "phones_off");
+}
+
+#[test]
+fn revoking_a_family_phone_names_the_links_that_it_may_have_made() {
+    let home = Household::found();
+    let node = home.serve();
+    let address = json!({ "public_address": "https://photos.example" });
+    assert_eq!(
+        node.client()
+            .send("PATCH", "/api/v1/household", &address)
+            .status,
+        200
+    );
+    let share = |client: Client, album: &str| {
+        assert!(
+            client
+                .send("POST", "/api/v1/albums", &json!({ "name": album }))
+                .status
+                < 300
+        );
+        assert_eq!(
+            client
+                .send(
+                    "POST",
+                    "/api/v1/links",
+                    &json!({ "album": album, "expires": "1d" }),
+                )
+                .status,
+            201
+        );
+    };
+    share(node.client(), "Earlier");
+    connect(&home, "Sender");
+    let connected = home.json(["phones", "add", "Lost", "--family"]);
+    share(
+        Client::new(node.api(), connected["token"].as_str()),
+        "Later",
+    );
+    let warning = |name| home.run(["phones", "revoke", name]).succeeded().stderr;
+    assert_eq!(warning("Sender"), "");
+    let said = warning("Lost");
+    assert!(
+        said.contains("Later") && !said.contains("Earlier"),
+        "{said}"
+    );
+}
+
+#[test]
+fn no_qr_code_is_shown_for_an_address_that_a_phone_cannot_open() {
+    let home = Household::found();
+    let _node = home.serve();
+    for (host, has_qr) in [
+        ("127.0.0.1", false),
+        ("0.0.0.0", false),
+        ("[::1]", false),
+        ("localhost", false),
+        ("192.168.1.5", true),
+        ("nas.lan", true),
+    ] {
+        let address = format!("https://{host}:8787");
+        let printed = home.run(["sign-in-code", &address]).succeeded().stdout;
+        assert!(
+            printed.contains(&format!("{address}/#sign-in=")),
+            "{printed}"
+        );
+        assert_eq!(
+            (printed.contains('█'), printed.contains("--family")),
+            (has_qr, !has_qr),
+            "{host}"
+        );
+    }
 }
 
 #[test]

@@ -6,7 +6,7 @@ use harness::library::Household;
 use harness::session::{Kind, Preferences, UiSession};
 
 use crate::in_window_and_browser;
-use crate::steps::{click, named, open_page};
+use crate::steps::{click, named, open_page, until_said};
 
 const PASSWORD: &str = "four words are enough";
 
@@ -57,6 +57,9 @@ fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
     let program = Client::new(address.as_str().unwrap_or_default(), Some(&token));
     assert_eq!(program.get("/api/v1/session").json()["scope"], "read");
     click(page, "sign-in-code")?;
+    // No phone could open 127.0.0.1.
+    until_said(page, "secret-dialog", "only on this computer")?;
+    assert!(page.all("[data-testid=secret-dialog] img")?.is_empty());
     let url = secret(&session, "sign-in-code")?;
     click(page, "sign-out")?;
     page.type_into(&page.wait("[data-testid=sign-in] input")?, PASSWORD)?;

@@ -10,13 +10,15 @@ use crate::steps::{
 
 const PHONE: (u32, u32) = (390, 844);
 const TABLET: (u32, u32) = (820, 1180);
-const PAGES: [&str; 10] = [
+const PAGES: [&str; 12] = [
     "map",
     "people",
     "favorites",
     "videos",
     "albums",
     "alike",
+    "archive",
+    "hidden",
     "trash",
     "household",
     "settings",

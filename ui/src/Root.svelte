@@ -21,6 +21,11 @@
   setApp(app);
 
   const phase = $derived(app.phase === 'loading' && !app.online ? 'unreachable' : app.phase);
+
+  // A revoked phone cannot sign in. Its own page says how to connect it again.
+  $effect(() => {
+    if (app.phase === 'sign-in' && app.phone.about) location.replace('/phone');
+  });
 </script>
 
 <Commands />
@@ -38,7 +43,7 @@
   {:else if app.phase === 'first-start'}
     <Lazy component={startPages.firstStart} props={{}} />
   {:else if app.phase === 'sign-in'}
-    <Lazy component={startPages.signIn} props={{}} />
+    {#if !app.phone.about}<Lazy component={startPages.signIn} props={{}} />{/if}
   {:else}
     <Failed />
   {/if}

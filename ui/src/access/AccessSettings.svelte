@@ -52,7 +52,7 @@
   }
 </script>
 
-{#if session}
+{#if session && !app.phone.about}
   <Section
     testid="settings-access"
     title={t('access.title')}
@@ -143,9 +143,9 @@
 {:else if code}
   <SecretDialog
     title={t('access.code')}
-    notes={[t('access.code.lead')]}
+    notes={[t(code.only_this_machine ? 'access.code.here' : 'access.code.lead')]}
     secret={code.url}
-    qr={pictureUrl(code.qr)}
+    qr={code.only_this_machine ? undefined : pictureUrl(code.qr)}
     onclose={() => (code = null)}
   />
 {/if}

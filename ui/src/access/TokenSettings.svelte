@@ -21,7 +21,9 @@
   async function load() {
     try {
       // Phones have a list of their own.
-      tokens = (await app.backend.access.tokens()).filter(({ scope }) => scope !== 'phone');
+      tokens = (await app.backend.access.tokens()).filter(
+        ({ scope }) => scope !== 'phone' && scope !== 'family',
+      );
       fault = null;
     } catch (error) {
       fault = reason(error);

@@ -1,6 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
+import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { expectSent, onNext } from '../testing/requests';
@@ -90,4 +91,33 @@ it('a sign-in code is taken out of the address', async () => {
   expect(await signInByAddress(backend)).toBeNull();
   await expectSent(backend.access.signIn, { code: 'c0de' });
   expect(location.hash).toBe('');
+});
+
+it('a family phone asks before an undo, notices a computer that sleeps, and offers each other one once', async () => {
+  const backend = scriptedBackend({ photos: 0, desktop: false });
+  backend.access.session.mockResolvedValue({ scope: 'family', signed_in: false, has_password: false });
+  const addresses = [
+    { url: 'https://kinfolio-2e2e2e.local:8789' },
+    { url: location.origin, device: 'Desk' },
+    { url: 'https://192.168.1.6:8789', device: 'Laptop' },
+    { url: 'https://172.17.0.1:8789', device: 'Laptop' },
+  ];
+  const about = { name: 'Kitchen', household: 'Home', addresses, family_token: 'kf_2e' };
+  backend.arrivals.thisPhone.mockResolvedValue(about);
+  app = new App(backend);
+  render(Root, { app });
+  await app.check();
+  await screen.findByTestId('phone-add');
+
+  await app.takeBack();
+  expect(app.notices[0]?.text).toContain('even if somebody else made it');
+  expect(backend.undo).not.toHaveBeenCalled();
+
+  // Only the request with a time limit fails.
+  backend.arrivals.thisPhone.mockRejectedValueOnce(new BackendError('unreachable', ''));
+  backend.ledger.mockReturnValueOnce(new Promise(() => {}));
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(screen.getByTestId('phone-other').textContent).toContain('Laptop');
+  await vi.advanceTimersByTimeAsync(10_000);
+  await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull());
 });

@@ -7,10 +7,11 @@
 
   interface Props {
     connected: PhoneConnected;
+    family: boolean;
     onclose: () => void;
   }
 
-  const { connected, onclose }: Props = $props();
+  const { connected, family, onclose }: Props = $props();
 
   let byAddress = $state(false);
 
@@ -21,7 +22,7 @@
   <div class="parts">
     {#if link}
       <img src={pictureUrl(link.qr)} alt={t('access.code.qr')} width="280" height="280" />
-      <p>{t('phones.scan.lead')}</p>
+      <p>{t(family ? 'phones.scan.family' : 'phones.scan.lead')}</p>
       {#if connected.links.length > 1}
         <label class="choice"
           ><input type="checkbox" bind:checked={byAddress} /><span>{t('phones.by.address')}</span></label

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { SEND_PAGE } from '../access/family-phone.svelte';
   import { reason } from '../access/reason';
   import { getApp } from '../app.svelte';
   import type { PhoneConnected, Phones } from '../backend/types';
@@ -16,10 +17,13 @@
   const { access, arrivals } = app.backend;
   const id = $props.id();
 
+  const KINDS = ['sender', 'family'] as const;
+
   const acting = new AsyncAction();
   /** Null unless an admin is signed in. */
   let known = $state.raw<Phones | null>(null);
   let naming = $state<string | null>(null);
+  let kind = $state<(typeof KINDS)[number]>('sender');
   let connected = $state.raw<PhoneConnected | null>(null);
   let revoking = $state<string | null>(null);
 
@@ -40,7 +44,9 @@
   }
 
   async function connect() {
-    connected = await app.household.token.with((token) => arrivals.connectPhone(naming ?? '', token));
+    connected = await app.household.token.with((token) =>
+      arrivals.connectPhone(naming ?? '', kind === 'family', token),
+    );
     await load();
   }
 
@@ -49,14 +55,21 @@
     await load();
   }
 
-  function details({ uploaded_at, state }: Phones['phones'][number]): string {
+  function details({ family, uploaded_at, state }: Phones['phones'][number]): string {
     const when = uploaded_at && texts.moment(uploaded_at, { dateStyle: 'medium', timeStyle: 'short' });
     const last = when ? t('phones.uploaded', { when }) : t('phones.unused');
-    return state === 'pending' ? `${last} · ${t('access.token.pending')}` : last;
+    const pending = state === 'pending' ? [t('access.token.pending')] : [];
+    return [t(family ? 'phones.family' : 'phones.sender'), last, ...pending].join(' · ');
   }
 </script>
 
-{#if known}
+{#if app.phone.about}
+  <Section testid="settings-this-phone" title={t('phones.this')}>
+    <Row title={texts.isolated(app.phone.about.name)} lead={t('phones.this.lead')}>
+      <button class="button" onclick={() => location.assign(SEND_PAGE)}>{t('phones.this.go')}</button>
+    </Row>
+  </Section>
+{:else if known}
   <Section testid="settings-phones" title={t('phones.title')}>
     <Row
       {id}
@@ -77,7 +90,7 @@
     </Row>
     {#if known.allowed}
       <Row title={t('phones.connect')} lead={t('phones.connect.lead')}>
-        <button class="button" data-testid="phones-connect" onclick={() => (naming = '')}
+        <button class="button" data-testid="phones-connect" onclick={() => ([naming, kind] = ['', 'sender'])}
           >{t('phones.connect.go')}</button
         >
       </Row>
@@ -120,11 +133,20 @@
       <!-- svelte-ignore a11y_autofocus -->
       <input class="input" data-testid="phone-name" dir="auto" maxlength="60" bind:value={naming} autofocus />
     </label>
+    <div class="kinds" role="radiogroup" aria-label={t('phones.kind')}>
+      {#each KINDS as one (one)}
+        <label class="choice">
+          <input type="radio" name="kind" data-testid="phone-{one}" value={one} bind:group={kind} />
+          <span>{t(`phones.${one}`)}<small>{t(`phones.${one}.lead`)}</small></span>
+        </label>
+      {/each}
+    </div>
   </FormDialog>
 {:else if connected}
-  <PhoneCode {connected} onclose={() => (connected = null)} />
+  <PhoneCode {connected} family={kind === 'family'} onclose={() => (connected = null)} />
 {:else if revoking !== null}
   {@const name = revoking}
+  {@const albums = known?.phones.find((phone) => phone.name === name)?.linked_albums ?? []}
   <Confirm
     testid="phone-revoke"
     title={t('access.token.revoke.title', { name: texts.isolated(name) })}
@@ -134,5 +156,15 @@
     onclose={() => (revoking = null)}
   >
     <p>{t('phones.revoke.lead')}</p>
+    {#if albums.length > 0}
+      <p>{t('phones.revoke.links', { albums: texts.list(albums.map(texts.isolated), 'conjunction') })}</p>
+    {/if}
   </Confirm>
 {/if}
+
+<style>
+  .kinds {
+    display: grid;
+    gap: var(--space-3);
+  }
+</style>

@@ -1,4 +1,5 @@
 /** The calls about who may use the library. `token` is the admin's, for those that throw `token_needed_again`. */
+import { unlocked } from './hidden';
 import { api, at, bearer, data } from './http';
 import type { NewToken, SessionBody } from './types';
 
@@ -20,6 +21,16 @@ export const access = {
   setPassword: (password: string, token?: string) =>
     data(api.PUT('/api/v1/household/password', { body: { password }, headers: bearer(token) })),
   removePassword: () => data(api.DELETE('/api/v1/household/password')),
+
+  /** Lets requests see hidden photos until `lockHidden`. Throws `password_needed` or `wrong_password`. */
+  unlockHidden: async (password?: string) => {
+    unlocked.key = (await data(api.POST('/api/v1/hidden/unlock', { body: { password } }))).key;
+  },
+  lockHidden: async () => {
+    const { key } = unlocked;
+    delete unlocked.key;
+    if (key) await api.POST('/api/v1/hidden/lock', { body: { key } });
+  },
 };
 
 export type Access = typeof access;

@@ -12,8 +12,9 @@ export const arrivals = {
   phones: () => data(api.GET('/api/v1/phones')),
   allowPhones: (allowed: boolean, token?: string) =>
     data(api.PATCH('/api/v1/phones', { body: { allowed }, headers: bearer(token) })),
-  connectPhone: (name: string, token?: string) =>
-    data(api.POST('/api/v1/phones', { body: { name }, headers: bearer(token) })),
+  connectPhone: (name: string, family: boolean, token?: string) =>
+    data(api.POST('/api/v1/phones', { body: { name, family }, headers: bearer(token) })),
+  thisPhone: (signal: AbortSignal) => data(api.GET('/api/v1/phone', { signal })),
 
   importFromImmich: (address: string, key: string) =>
     data(api.POST('/api/v1/imports', { body: { paths: [], immich: { address, key } } })),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Certificate from './Certificate.svelte';
   import type { Sending } from './sending.svelte';
   import { t } from './texts';
 
@@ -24,8 +25,7 @@
 
 <!-- What an app on this phone has to know. -->
 <div class="apps">
-  <p>{t('apps.certificate')}</p>
-  <a class="button" href="/kinfolio-ca.crt">{t('apps.download')}</a>
+  <Certificate />
   {#each values as { name, value } (name)}
     <div class="value">
       <label class="field"><span>{t(name)}</span><input class="input" readonly dir="ltr" {value} /></label>
@@ -49,11 +49,6 @@
   p {
     color: var(--ink-soft);
     overflow-wrap: anywhere;
-  }
-
-  a {
-    color: inherit;
-    text-decoration: none;
   }
 
   .value {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../design/Icon.svelte';
   import Apps from './Apps.svelte';
+  import Certificate from './Certificate.svelte';
   import type { Item, Sending } from './sending.svelte';
   import { t } from './texts';
 
@@ -25,6 +26,15 @@
   );
   const others = $derived(sending.addresses.filter(({ url }) => url !== location.origin));
 
+  let pasted = $state('');
+
+  /** An icon on the home screen can have its own cookies, and a scanned code does not open it. */
+  function connect(event: SubmitEvent) {
+    event.preventDefault();
+    history.replaceState(null, '', `#${pasted.slice(pasted.indexOf('#') + 1).trim()}`);
+    location.reload();
+  }
+
   function add({ currentTarget }: { currentTarget: HTMLInputElement }) {
     void sending.add([...(currentTarget.files ?? [])]);
     currentTarget.value = '';
@@ -33,6 +43,11 @@
 
 <main data-testid="phone" data-phase={phase}>
   {#if phase === 'open' && sending.about}
+    {#if sending.isFamily}
+      <a class="other back" href="/" data-testid="phone-library"
+        ><Icon name="back" size={16} />{t('library')}</a
+      >
+    {/if}
     <header>
       <h1 dir="auto">{t('title', { household: sending.about.household })}</h1>
       <p class="soft" dir="auto">{sending.about.name}</p>
@@ -56,6 +71,15 @@
   {:else if phase === 'unknown' || phase === 'off'}
     <h1>{t(phase)}</h1>
     <p class="soft">{t(`${phase}.how`)}</p>
+    {#if phase === 'unknown'}
+      <form class="choose" onsubmit={connect}>
+        <label class="field">
+          <span>{t('unknown.paste')}</span>
+          <input class="input" data-testid="phone-paste" autocomplete="off" required bind:value={pasted} />
+        </label>
+        <button class="button" data-testid="phone-connect">{t('unknown.connect')}</button>
+      </form>
+    {/if}
   {:else}
     <h1>{t('loading')}</h1>
   {/if}
@@ -64,8 +88,9 @@
       <p class="fault">{t('offline')}</p>
       {#if others.length > 0}
         <p class="soft">{t('others')}</p>
-        {#each others as { url, device } (url)}<a class="other" href="{url}/phone#{sending.token}"
-            >{device ?? url}</a
+        {#each others as { url, device } (url)}<a
+            class="other"
+            href="{url}/phone{location.search}#{sending.token}">{device ?? url}</a
           >{/each}
       {/if}
     </div>
@@ -90,6 +115,15 @@
       >
       <p class="soft">{t('places.how')}</p>
     </details>
+    {#if sending.isFamily}
+      <details>
+        <summary data-testid="phone-icon"><Icon name="forward" size={14} />{t('icon')}</summary>
+        <div class="choose">
+          <Certificate />
+          <p class="soft">{t('icon.how')}</p>
+        </div>
+      </details>
+    {/if}
     <details>
       <summary data-testid="phone-apps"><Icon name="forward" size={14} />{t('apps')}</summary>
       <Apps {sending} />
@@ -137,13 +171,13 @@
     gap: var(--space-2);
   }
 
-  label {
+  label.button {
     position: relative;
     min-height: 48px;
     cursor: pointer;
   }
 
-  label:has(:focus-visible) {
+  label.button:has(:focus-visible) {
     outline: 2px solid var(--accent);
     outline-offset: 2px;
   }
@@ -177,6 +211,13 @@
   .other {
     display: block;
     color: var(--accent);
+  }
+
+  .back {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    text-decoration: none;
   }
 
   li {

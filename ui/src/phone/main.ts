@@ -1,4 +1,7 @@
-/** Entry point of a phone's page for uploads. Its address ends with `#TOKEN,ADDRESS,ADDRESS…`. */
+/**
+ * Entry point of a phone's page. Its address ends with `#TOKEN,ADDRESS,ADDRESS…`. The phone of a family member gets its
+ * cookie here and goes on to the app, to the page in `?at=`. With `?send` it stays.
+ */
 import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
@@ -12,10 +15,24 @@ const LINK_KEY = 'kinfolio.phone';
 document.documentElement.lang = language;
 addEventListener('hashchange', () => location.reload());
 
-if (location.hash.length > 1) write(LINK_KEY, location.hash.slice(1));
-const [token = '', ...hosts] = (location.hash.slice(1) || read(LINK_KEY, '')).split(',');
+const query = new URLSearchParams(location.search);
+const hash = location.hash.slice(1);
+// A redirect from the app keeps the page that was open, such as `#/albums`.
+const [given, page] = hash.startsWith('/') ? ['', hash] : [hash, query.get('at') ?? ''];
+const link = given || (query.has('send') ? '' : read(LINK_KEY, ''));
+const [token = '', ...hosts] = link.split(',');
 const sending = new Sending(token, hosts);
+
+async function open(): Promise<void> {
+  await sending.open();
+  if (sending.phase === 'unknown') return;
+  write(LINK_KEY, sending.isFamily ? '' : link);
+  if (!sending.isFamily) return;
+  if (query.has('send')) history.replaceState(null, '', location.search);
+  else location.replace(`/#${page}`);
+}
+
 const target = document.getElementById('app');
 addEventListener('beforeunload', (event) => sending.isBusy && event.preventDefault());
-void sending.open();
+void open();
 if (target) mount(Phone, { target, props: { sending } });

@@ -40,14 +40,24 @@ export class Sending {
   isOffline = $state(false);
   /** The number of photos from a camera that have no position. */
   unplaced = $state(0);
-  readonly token: string;
 
+  /** The token of the link. Empty if the phone has only its cookie. */
+  private readonly given: string;
   private running = $state(0);
   private readonly hosts: readonly string[];
 
   constructor(token: string, hosts: readonly string[]) {
-    this.token = token;
+    this.given = token;
     this.hosts = hosts.filter((host) => /^[\w.:[\]-]+$/.test(host));
+  }
+
+  get token(): string {
+    return this.about?.family_token ?? this.given;
+  }
+
+  /** Whether this phone can also open the app. */
+  get isFamily(): boolean {
+    return Boolean(this.about?.family_token);
   }
 
   get isBusy(): boolean {
@@ -153,7 +163,8 @@ export class Sending {
     path: string,
     init: RequestInit & { headers?: Record<string, string> } = {},
   ): Promise<Response> {
-    const headers = { ...init.headers, authorization: `Bearer ${this.token}`, 'tus-resumable': '1.0.0' };
+    const headers: Record<string, string> = { ...init.headers, 'tus-resumable': '1.0.0' };
+    if (this.token) headers['authorization'] = `Bearer ${this.token}`;
     for (;;) {
       const response = await fetch(path, { ...init, headers, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(
         () => null,

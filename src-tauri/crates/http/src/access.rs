@@ -73,9 +73,15 @@ impl Caller {
             .is_some_and(|grant| grant.scope.allows(Scope::Admin))
     }
 
+    /// Whether the caller has the token of a phone of either kind, or a session that comes from one.
+    pub(crate) fn is_phone(&self) -> bool {
+        self.grant().is_some_and(|grant| grant.scope.is_phone())
+    }
+
     /// Whether the credentials are still valid, for responses that last.
     pub(crate) fn is_valid(&self, library: &Library) -> bool {
         match self {
+            _ if self.is_phone() && !phones::are_allowed(library) => false,
             Self::Local | Self::Stranger => true,
             Self::Token(token, _) => access::check_token(library.access(), token).is_ok(),
             Self::Session(session, _) => sessions::check(library.access(), session).is_ok(),
@@ -183,10 +189,11 @@ async fn check_network(
             or sign in",
         ));
     };
-    if needed == Scope::Phone && grant.scope == Scope::Phone {
+    expect_scope(grant, needed)?;
+    if caller.is_phone() {
         phones::Sender::of(&app.library, grant)?;
     }
-    expect_scope(grant, needed).map(|()| caller)
+    Ok(caller)
 }
 
 pub(crate) fn expect_scope(grant: Grant, needed: Scope) -> Result<(), Problem> {

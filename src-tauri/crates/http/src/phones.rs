@@ -1,5 +1,7 @@
-//! The port for phones. It is open only while the household allows them, and answers nothing but their routes. The
-//! device then also answers to the household's `.local` name.
+//! The port for phones. It is open only while the household allows them, and answers nobody else. The device then
+//! also answers to the household's `.local` name.
+
+pub(crate) mod filter;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -8,7 +10,7 @@ use std::time::Duration;
 use axum::extract::{Request, State};
 use axum::http::StatusCode;
 use axum::middleware::{self, Next};
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use axum::{Extension, Router};
 use futures_util::FutureExt;
 use kinfolio_immich::{Gate, Refusal};
@@ -20,7 +22,7 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use crate::access::client::Client;
-use crate::access::{Access, check_token, policy};
+use crate::access::{Access, check_token};
 use crate::problem::Problem;
 use crate::tls::{LocalName, Tls};
 use crate::{App, serve};
@@ -54,6 +56,8 @@ async fn add_gate(
     mut request: Request,
     next: Next,
 ) -> Response {
+    let is_https = kinfolio_immich::IsHttps(client.is_https);
+    request.extensions_mut().insert(is_https);
     let gate: Gate = Arc::new(move |token| {
         let (app, client) = (app.clone(), client.clone());
         let refusal = |problem: Problem| {
@@ -66,28 +70,6 @@ async fn add_gate(
     });
     request.extensions_mut().insert(gate);
     next.run(request).await
-}
-
-async fn only_for_phones(request: Request, next: Next) -> Response {
-    let path = request.uri().path();
-    let is_listed = [
-        "/phone",
-        "/kinfolio-ca.crt",
-        "/api/v1/phone",
-        "/api/v1/uploads",
-    ]
-    .contains(&path)
-        || ["/assets/phone-", "/api/v1/phone/", "/api/v1/uploads/"]
-            .iter()
-            .any(|start| path.starts_with(start));
-    match path {
-        _ if is_listed || policy::is_of_other_protocol(path) => next.run(request).await,
-        "/" => axum::response::Redirect::temporary("/phone").into_response(),
-        _ => {
-            let detail = "this port is only for the uploads of phones: scan a phone's QR code in Kinfolio's settings";
-            Problem::not_found("not_found", detail).into_response()
-        }
-    }
 }
 
 /// Opens and closes the port as the household's switch says, until the library closes.
@@ -149,7 +131,10 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Strin
             trusted_proxies: Vec::new(),
         },
     );
-    let router = router.layer(middleware::from_fn(only_for_phones));
+    let router = router.layer(middleware::from_fn_with_state(
+        library.clone(),
+        filter::only_for_phones,
+    ));
     let publish = async {
         loop {
             if let Err(error) = phones::publish_addresses(library, &reachable_at(address)).await {

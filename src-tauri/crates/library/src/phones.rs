@@ -33,7 +33,7 @@ pub enum PhoneError {
     Off,
     /// The token is for something else.
     #[error(
-        "this token does not allow that: uploads need the scope phone or add, and albums need the scope add"
+        "this token does not allow that: uploads need the scope phone or add, and tags need the scope add"
     )]
     Scope,
     /// The library failed.
@@ -133,7 +133,7 @@ pub fn list(library: &Library) -> Result<Vec<Phone>> {
     let view = library.shown().view();
     let phones = tokens::list(library.access())?
         .into_iter()
-        .filter(|listed| listed.token.scope == Scope::Phone);
+        .filter(|listed| listed.token.scope.is_phone());
     phones
         .map(|listed| {
             Ok(Phone {

@@ -11,9 +11,11 @@ export const access: In<typeof english> = {
   'access.once': 'Kopieren Sie es jetzt. Es wird nicht noch einmal angezeigt.',
   'access.browser': 'Dieser Browser',
   'access.signout': 'Abmelden',
-  'access.code': 'Handy anmelden',
+  'access.code': 'Weiteren Browser anmelden',
+  'access.code.here':
+    'Diese Adresse gilt nur auf diesem Computer, einmal und fünf Minuten lang. Wählen Sie für ein Handy in den Einstellungen „Ein Handy verbinden“.',
   'access.code.lead':
-    'Scannen Sie diesen Code mit dem Handy, oder öffnen Sie dort die Adresse. Er gilt einmal und fünf Minuten lang.',
+    'Scannen Sie diesen Code mit dem anderen Gerät, oder öffnen Sie dort die Adresse. Er gilt einmal und fünf Minuten lang.',
   'access.code.qr': 'QR-Code zum Anmelden',
   'access.code.wrong':
     'Dieser QR-Code wurde schon benutzt oder ist abgelaufen. Lassen Sie einen neuen anzeigen, oder melden Sie sich hier an.',
@@ -39,7 +41,8 @@ export const access: In<typeof english> = {
     'Programme mit dem alten Code funktionieren nicht mehr, und alle anderen Browser werden abgemeldet.',
   'access.admin.renewed': 'Der neue Zugangscode',
   'access.everywhere': 'Angemeldete Browser',
-  'access.everywhere.lead': 'Nach dem Abmelden müssen sich alle Browser, die diesen PC nutzen, neu anmelden.',
+  'access.everywhere.lead':
+    'Nach dem Abmelden müssen sich alle Browser, die diesen PC nutzen, neu anmelden. Verbundene Handys bleiben, bis Sie sie widerrufen.',
   'access.everywhere.go': 'Alle abmelden',
   'access.everywhere.title': 'Alle Browser abmelden?',
   'access.everywhere.done': 'Alle Browser sind abgemeldet.',
@@ -47,6 +50,7 @@ export const access: In<typeof english> = {
   'access.scope.read': 'Darf Fotos ansehen',
   'access.scope.add': 'Darf Fotos ansehen und hinzufügen',
   'access.scope.edit': 'Darf Fotos ansehen, hinzufügen und ändern',
+  'access.scope.family': 'Darf Fotos ansehen, hinzufügen und ändern, außer verborgenen',
   'access.scope.admin': 'Darf alles',
   'access.tokens': 'Tokens für Programme',
   'access.tokens.lead': 'Geben Sie jedem Programm ein eigenes. Jeder PC des Haushalts akzeptiert sie.',

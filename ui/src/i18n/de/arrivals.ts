@@ -22,17 +22,40 @@ export const arrivals: In<typeof english> = {
   'watched.trouble': 'Das wird erneut versucht: {reason}',
   'phones.inbox': 'Dateien ohne Sicherung',
   'phones.inbox.lead': 'Sync-Apps haben auch diese gesendet. Sie liegen nur auf diesem Computer.',
-  'phones.title': 'Fotos von Handys',
+  'phones.title': 'Handys',
   'phones.allow': 'Handys im Netzwerk erlauben',
   'phones.allow.lead':
-    'Verbundene Handys können Fotos an jeden Ihrer Computer senden, der gerade läuft. Die Bibliothek sehen sie nicht.',
+    'Verbundene Handys können jeden Ihrer Computer nutzen, der gerade läuft. Sie wählen für jedes, ob es Ihre Fotos sieht.',
   'phones.outdated':
     'Das Zertifikat des Haushalts wurde an einem Datum erstellt, das nicht zur Uhr dieses PCs passt. Prüfen Sie die Uhr und installieren Sie das Zertifikat erneut auf Handys, die sich nicht verbinden.',
   'phones.trouble': 'Handys erreichen dieses Gerät nicht: {reason}',
   'phones.connect': 'Ein Handy verbinden',
-  'phones.connect.lead': 'Es lädt im Browser, mit einer WebDAV-App oder mit der Immich-App hoch.',
+  'phones.connect.lead':
+    'Ein Code zum Ansehen und zum Senden von Fotos, im Browser oder mit einer Sicherungs-App.',
   'phones.connect.go': 'Verbinden …',
   'phones.name': 'Wessen Handy ist es?',
+  'phones.kind': 'Was es darf',
+  'phones.sender': 'Nur senden',
+  'phones.sender.lead': 'Es sendet Fotos und sieht die Bibliothek nicht.',
+  'phones.family': 'Familienmitglied',
+  'phones.family.lead': 'Es kann Fotos ansehen, hinzufügen, ändern und teilen. Verborgene sieht es nie.',
+  'phones.add': 'Fotos hinzufügen',
+  'phones.this': 'Dieses Handy',
+  'phones.this.lead':
+    'Fotos hinzufügen, ein Symbol auf den Startbildschirm legen oder eine Sicherungs-App einrichten.',
+  'phones.this.go': 'Öffnen',
+  'phones.offline':
+    'Der Computer antwortet nicht. Prüfen Sie, ob einer läuft und dieses Handy in Ihrem WLAN ist.',
+  'phones.undo': {
+    one: 'Das macht die letzte Änderung oder den letzten Import des Computers rückgängig ({count} Foto), auch wenn das jemand anderes war. Gesendete Fotos nimmt es nicht zurück.',
+    other:
+      'Das macht die letzte Änderung oder den letzten Import des Computers rückgängig ({count} Fotos), auch wenn das jemand anderes war. Gesendete Fotos nimmt es nicht zurück.',
+  },
+  'phones.revoke.links':
+    'Es kann Links zu {albums} erstellt haben. Sie gelten weiter, bis Sie sie im Album widerrufen.',
+  'phones.other': 'Weiter mit {device}',
+  'phones.scan.family':
+    'Das Handy muss in Ihrem WLAN sein. Sein Browser warnt, dass er das Zertifikat Ihres Haushalts nicht kennt: Fahren Sie fort. Wer diesen Code hat, sieht Ihre Fotos, bis Sie das Handy widerrufen.',
   'phones.code': 'Code anzeigen',
   'phones.scan': 'Mit dem Handy scannen',
   'phones.scan.lead':
@@ -42,7 +65,7 @@ export const arrivals: In<typeof english> = {
     'Kein Gerät hat eine Adresse in einem Heimnetz, deshalb gibt es keinen Code. Dies ist das Token des Handys für Apps.',
   'phones.uploaded': 'Zuletzt hochgeladen {when}',
   'phones.unused': 'Noch nichts hochgeladen',
-  'phones.revoke.lead': 'Es kann nichts mehr hochladen. Seine Fotos bleiben.',
+  'phones.revoke.lead': 'Es kann keine Fotos mehr senden oder ansehen. Die gesendeten bleiben.',
   'moving.title': 'Umzug zu Kinfolio',
   'moving.go': 'Importieren …',
   'moving.google': 'Aus Google Fotos',

@@ -27,6 +27,12 @@ export const phone: In<typeof english> = {
   unknown: 'Dieses Handy ist nicht verbunden',
   'unknown.how':
     'Öffnen Sie am Computer die Einstellungen von Kinfolio, wählen Sie „Ein Handy verbinden“ und scannen Sie den Code.',
+  'unknown.paste': 'Oder fügen Sie den Link des Codes oder das App-Passwort dieses Handys ein',
+  'unknown.connect': 'Verbinden',
+  library: 'Alle Fotos',
+  icon: 'Ein Symbol auf dem Startbildschirm',
+  'icon.how':
+    'Gehen Sie dann zurück zu allen Fotos und wählen Sie im Menü des Browsers „Installieren“ oder „Zum Home-Bildschirm“.',
   off: 'Handys sind ausgeschaltet',
   'off.how':
     'Erlauben Sie am Computer in den Einstellungen von Kinfolio Handys und laden Sie diese Seite dann neu.',
@@ -38,9 +44,12 @@ export const phone: In<typeof english> = {
   'places.how':
     'Handys entfernen oft den Aufnahmeort, wenn eine Webseite Fotos anfordert. Tippen Sie auf dem iPhone beim Auswählen auf „Optionen“ und schalten Sie „Standort“ ein. Versuchen Sie unter Android „Aus Dateien wählen“. Eine App behält ihn, wenn Sie das erlauben. Ein Foto, das Sie mit Ort noch einmal senden, kommt als zweites hinzu.',
   apps: 'Automatisch senden, mit einer App',
-  'apps.certificate':
+  'certificate.how':
     'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikatsvertrauenseinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',
-  'apps.download': 'Zertifikat laden',
+  'certificate.before': 'Bevor Sie es installieren:',
+  'certificate.risk':
+    'Jeder Ihrer Computer hat den Schlüssel zu diesem Zertifikat. Es gilt nur für Heimnetze, aber manche Android-Apps beachten das nicht. Wer den Schlüssel hat, könnte sich diesen Apps gegenüber als jede Website ausgeben und mitlesen, was sie senden. Entfernen Sie das Zertifikat von diesem Handy, wenn ein Computer gestohlen oder weggegeben wird. Der Browser funktioniert nach einer Warnung auch ohne das Zertifikat.',
+  'certificate.download': 'Zertifikat laden',
   'apps.webdav': 'Adresse für WebDAV-Apps wie PhotoSync und FolderSync',
   'apps.immich': 'Adresse für die Immich-App (experimentell)',
   'apps.password': 'Passwort, mit beliebigem Benutzernamen oder beliebiger E-Mail-Adresse',

@@ -8,9 +8,11 @@ export const access = {
   'access.once': 'Copy it now. It won’t be shown again.',
   'access.browser': 'This browser',
   'access.signout': 'Sign out',
-  'access.code': 'Sign in a phone',
+  'access.code': 'Sign in another browser',
+  'access.code.here':
+    'This address works only on this computer, once, for five minutes. For a phone, choose “Connect a phone” in the settings.',
   'access.code.lead':
-    'Scan this code with the phone, or open the address on it. It works once, for five minutes.',
+    'Scan this code with the other device, or open the address on it. It works once, for five minutes.',
   'access.code.qr': 'QR code for signing in',
   'access.code.wrong': 'This QR code was used already or has expired. Show a new one, or sign in here.',
   'access.password': 'Household password',
@@ -36,7 +38,8 @@ export const access = {
     'Programs that use the old one stop working, and all other browsers are signed out.',
   'access.admin.renewed': 'The new access code',
   'access.everywhere': 'Signed-in browsers',
-  'access.everywhere.lead': 'After you sign them out, all browsers that use this PC have to sign in again.',
+  'access.everywhere.lead':
+    'After you sign them out, all browsers that use this PC have to sign in again. Connected phones stay until you revoke them.',
   'access.everywhere.go': 'Sign out all',
   'access.everywhere.title': 'Sign out all browsers?',
   'access.everywhere.done': 'All browsers are signed out.',
@@ -44,6 +47,7 @@ export const access = {
   'access.scope.read': 'Can see photos',
   'access.scope.add': 'Can see and add photos',
   'access.scope.edit': 'Can see, add and change photos',
+  'access.scope.family': 'Can see, add and change photos, except hidden ones',
   'access.scope.admin': 'Can do everything',
   'access.tokens': 'Tokens for programs',
   'access.tokens.lead': 'Give each program its own. Every PC of the household accepts them.',

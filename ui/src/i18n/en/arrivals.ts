@@ -15,17 +15,39 @@ export const arrivals = {
   'watched.trouble': 'This is tried again: {reason}',
   'phones.inbox': 'Files without a backup',
   'phones.inbox.lead': 'Sync apps have sent these too. They are only on this computer.',
-  'phones.title': 'Photos from phones',
+  'phones.title': 'Phones',
   'phones.allow': 'Allow phones on the network',
   'phones.allow.lead':
-    'Phones that you connect can send photos to any of your computers that is on. They cannot see the library.',
+    'Phones that you connect can use any of your computers that is on. You choose for each one whether it sees your photos.',
   'phones.outdated':
     'The household’s certificate was made at a date that does not fit this PC’s clock. Check the clock, and install the certificate again on phones that refuse to connect.',
   'phones.trouble': 'Phones cannot reach this device: {reason}',
   'phones.connect': 'Connect a phone',
-  'phones.connect.lead': 'It uploads in its browser, with a WebDAV app, or with the Immich app.',
+  'phones.connect.lead':
+    'One code for looking at photos and for sending them, in the browser or with a backup app.',
   'phones.connect.go': 'Connect…',
   'phones.name': 'Whose phone is it?',
+  'phones.kind': 'What it may do',
+  'phones.sender': 'Send only',
+  'phones.sender.lead': 'It sends photos, and cannot see the library.',
+  'phones.family': 'Family member',
+  'phones.family.lead': 'It sees, adds, changes and shares photos. It never sees hidden ones.',
+  'phones.add': 'Add photos',
+  'phones.this': 'This phone',
+  'phones.this.lead': 'Add photos, put an icon on the home screen, or set up a backup app.',
+  'phones.this.go': 'Open',
+  'phones.offline':
+    'The computer does not answer. Check that one is on, and that this phone is in your Wi-Fi.',
+  'phones.undo': {
+    one: 'This undoes the computer’s last change or import ({count} photo), even if somebody else made it. It does not take back photos that you sent.',
+    other:
+      'This undoes the computer’s last change or import ({count} photos), even if somebody else made it. It does not take back photos that you sent.',
+  },
+  'phones.revoke.links':
+    'It may have made links to {albums}. They keep working until you revoke them in the album.',
+  'phones.other': 'Continue with {device}',
+  'phones.scan.family':
+    'The phone has to be in your Wi-Fi. Its browser warns that it does not know your household’s certificate: continue. Anybody with this code can see your photos until you revoke the phone.',
   'phones.code': 'Show the code',
   'phones.scan': 'Scan this with the phone',
   'phones.scan.lead':
@@ -35,7 +57,7 @@ export const arrivals = {
     'No device has an address in a home network, so there is no code. This is the phone’s token for apps.',
   'phones.uploaded': 'Last upload {when}',
   'phones.unused': 'No uploads yet',
-  'phones.revoke.lead': 'It cannot upload any more. Its photos stay.',
+  'phones.revoke.lead': 'It can no longer send or see photos. Those that it has sent stay.',
   'moving.title': 'Moving in',
   'moving.go': 'Import…',
   'moving.google': 'From Google Photos',

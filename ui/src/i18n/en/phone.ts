@@ -23,6 +23,12 @@ export const phone = {
   others: 'Or try another address:',
   unknown: 'This phone is not connected',
   'unknown.how': 'On a computer, open Kinfolio’s settings, choose “Connect a phone” and scan the code.',
+  'unknown.paste': 'Or paste the code’s link, or this phone’s password for apps',
+  'unknown.connect': 'Connect',
+  library: 'All photos',
+  icon: 'An icon on the home screen',
+  'icon.how':
+    'Then go back to all photos, and choose “Install” or “Add to Home Screen” in the browser’s menu.',
   off: 'Phones are switched off',
   'off.how': 'On a computer, allow phones in Kinfolio’s settings, then load this page again.',
   places: 'Keeping the places of photos',
@@ -33,9 +39,12 @@ export const phone = {
   'places.how':
     'Phones often remove the place when a web page asks for photos. On an iPhone, tap “Options” while you choose and switch on “Location”. On Android, try “Choose from files”. An app keeps it, if you allow that. A photo that you send again with its place is added as a second one.',
   apps: 'Send automatically, with an app',
-  'apps.certificate':
+  'certificate.how':
     'First install your household’s certificate, so that apps and this browser trust your computers. On an iPhone, also switch it on under Settings, General, About, Certificate Trust Settings. On Android, install it as a CA certificate in the security settings.',
-  'apps.download': 'Download the certificate',
+  'certificate.before': 'Before you install it:',
+  'certificate.risk':
+    'Each of your computers has the key to this certificate. It is limited to home networks, but some Android apps ignore that limit. Somebody with the key could pose as any website to those apps, and read what they send. Remove the certificate from this phone if a computer is stolen or given away. The browser also works without it, after a warning.',
+  'certificate.download': 'Download the certificate',
   'apps.webdav': 'Address for WebDAV apps, such as PhotoSync and FolderSync',
   'apps.immich': 'Address for the Immich app (experimental)',
   'apps.password': 'Password, with any user name or email address',

@@ -26,6 +26,8 @@ pub enum Scope {
     Read,
     /// Adding photos.
     Add,
+    /// The phone of a family member. It may do what `Edit` allows, but it [is a phone](Self::is_phone).
+    Family,
     /// Changing photos, tags and albums.
     Edit,
     /// Everything.
@@ -37,8 +39,14 @@ impl Scope {
     pub fn allows(self, needed: Scope) -> bool {
         match needed {
             Self::Phone => self == Self::Phone || self >= Self::Add,
+            Self::Edit => self >= Self::Family,
             _ => self >= needed,
         }
+    }
+
+    /// Whether it is that of a phone. Those work only while the household allows phones, and never get hidden photos.
+    pub fn is_phone(self) -> bool {
+        matches!(self, Self::Phone | Self::Family)
     }
 }
 

@@ -90,6 +90,11 @@ pub(crate) async fn sign_in_code(api: &Api, args: &SignInCodeArgs, output: &Outp
     }
     let made: SignInCode = api.post("/api/v1/session/codes", &body).await?;
     output.print(&made, |made| {
+        if made.only_this_machine {
+            let advice = "Open the address within five minutes. It works only on this machine: connect a phone with \
+                `kinfolio phones add NAME --family`.";
+            return format!("{}\n{advice}\n", made.url);
+        }
         let picture = QrCode::new(&made.url).map(|code| code.render::<Dense1x2>().build());
         let advice =
             "Scan the code or open the address. It signs in one browser within five minutes.";

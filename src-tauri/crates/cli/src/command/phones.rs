@@ -1,4 +1,4 @@
-//! `kinfolio phones`: lists the phones that upload, allows or refuses them, and adds or revokes one.
+//! `kinfolio phones`: lists the household's phones, allows or refuses them, and adds or revokes one.
 
 use std::io::IsTerminal;
 
@@ -31,6 +31,9 @@ enum PhonesCommand {
         /// What to call it
         #[arg(value_name = "NAME")]
         name: String,
+        /// For a family member: it also sees and changes photos, except hidden ones; without this it can only send
+        #[arg(long)]
+        family: bool,
     },
     /// Revoke a phone's token on all devices
     Revoke {
@@ -49,18 +52,29 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             };
             output.print(&api.patch(PATH, &change).await?, describe)
         }
-        Some(PhonesCommand::Add { name }) => {
-            let connected: PhoneConnected =
-                api.post(PATH, &NewPhone { name: name.clone() }).await?;
+        Some(PhonesCommand::Add { name, family }) => {
+            let (name, family) = (name.clone(), *family);
+            let connected: PhoneConnected = api.post(PATH, &NewPhone { name, family }).await?;
             if !output.is_json() {
                 show_links(&connected);
             }
             output.print(&connected, |connected| format!("{}\n", connected.token))
         }
         Some(PhonesCommand::Revoke { name }) => {
+            let before: Result<Phones> = api.get(PATH).await;
             let done: Defined = api
                 .delete(&format!("/api/v1/tokens/{}", encoded(name)))
                 .await?;
+            let phones = before.iter().flat_map(|all| &all.phones);
+            for album in phones
+                .filter(|phone| phone.name == *name)
+                .flat_map(|phone| &phone.linked_albums)
+            {
+                print_error(&format!(
+                    "warning: it may have made a link to the album {}, which still works: see `kinfolio links`",
+                    safe(album)
+                ));
+            }
             output.print(&done, |_| "Revoked.\n".to_owned())
         }
     }
@@ -112,9 +126,10 @@ fn describe(all: &Phones) -> String {
     for phone in &all.phones {
         push_line!(
             text,
-            "phone    {}  last upload: {}",
+            "phone    {}  last upload: {}{}",
             safe(&phone.name),
-            phone.uploaded_at.as_deref().unwrap_or("none")
+            phone.uploaded_at.as_deref().unwrap_or("none"),
+            if phone.family { "  family member" } else { "" }
         );
     }
     if all.left_out_count > 0 {

@@ -1,13 +1,16 @@
-//! The cookies that hold a browser's session, and a visitor's ticket for a shared album.
+//! The cookies that hold a browser's session, a phone's token, and a visitor's ticket for a shared album.
 
 use axum::http::{HeaderMap, header};
-use kinfolio_library::Library;
 use kinfolio_library::access::sessions;
 use kinfolio_library::links::LinkId;
+use kinfolio_library::{Library, phones};
 
 use super::client::Client;
 
 const TICKET: &str = "kinfolio_visit";
+
+/// The longest time for which Chromium keeps a cookie. Each use of the app begins it again.
+const PHONE_SECONDS: u32 = 400 * 24 * 60 * 60;
 
 /// Browsers send cookies to every port of a host, so the name tells libraries apart. With `__Host-`, no page without
 /// TLS can set it.
@@ -26,6 +29,22 @@ pub(crate) fn read<'a>(
     headers: &'a HeaderMap,
 ) -> Option<&'a str> {
     named(headers, &name(library, client))
+}
+
+/// It is the same on all devices of the household, because they answer to one host name.
+fn phone_name(library: &Library) -> String {
+    format!("__Host-{}", phones::host_name(library))
+}
+
+/// The token of a family member's phone in a request.
+pub(crate) fn read_phone<'a>(library: &Library, headers: &'a HeaderMap) -> Option<&'a str> {
+    named(headers, &phone_name(library))
+}
+
+/// The `Set-Cookie` value for that token.
+pub(crate) fn write_phone(library: &Library, token: &str) -> String {
+    let name = phone_name(library);
+    format!("{name}={token}; HttpOnly; SameSite=Strict; Path=/; Max-Age={PHONE_SECONDS}; Secure")
 }
 
 /// The ticket in a request. Browsers send only that of the link in the path.

@@ -6,7 +6,8 @@ use kinfolio_library::access::Scope;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 11] = [
+const ADMIN_ONLY: [&str; 12] = [
+    "household/theft",
     "checks",
     "backup/disks",
     "backup/folder",
@@ -43,6 +44,8 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "rotate",
             "undo",
             "redo",
+            "hidden/unlock",
+            "hidden/lock",
             "alike/keep",
             "tags",
             "tags/{name}",
@@ -74,7 +77,8 @@ pub(crate) fn is_of_other_protocol(path: &str) -> bool {
 
 /// The lowest scope for a request; `None` if it needs no credentials. `route` is the pattern that `path` has matched.
 pub(crate) fn needed(method: &Method, route: Option<&str>, path: &str) -> Option<Scope> {
-    if route.is_some_and(is_of_other_protocol) {
+    // Also without a route: a 401 for a feature that Kinfolio lacks would sign the Immich app out.
+    if is_of_other_protocol(route.unwrap_or(path)) {
         return None;
     }
     let Some(route) = route.and_then(|route| route.strip_prefix(PREFIX)) else {

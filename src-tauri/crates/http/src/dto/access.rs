@@ -22,17 +22,20 @@ pub enum ScopeBody {
     Read,
     /// Adding photos.
     Add,
+    /// The phone of a family member: as `edit`, but only while phones are allowed, and never with hidden photos.
+    Family,
     /// Changing photos, tags and albums, and moving photos to the trash.
     Edit,
     /// Devices, settings, tokens, and deleting photos for good.
     Admin,
 }
 
-const SCOPES: [(ScopeBody, Scope, &str); 6] = [
+const SCOPES: [(ScopeBody, Scope, &str); 7] = [
     (ScopeBody::Phone, Scope::Phone, "phone"),
     (ScopeBody::Metrics, Scope::Metrics, "metrics"),
     (ScopeBody::Read, Scope::Read, "read"),
     (ScopeBody::Add, Scope::Add, "add"),
+    (ScopeBody::Family, Scope::Family, "family"),
     (ScopeBody::Edit, Scope::Edit, "edit"),
     (ScopeBody::Admin, Scope::Admin, "admin"),
 ];
@@ -201,6 +204,9 @@ pub struct SignInCode {
     pub url: String,
     /// The address as a QR code in SVG.
     pub qr: String,
+    /// Whether the address is one like 127.0.0.1, which no other device can open. Do not show `qr` then.
+    #[serde(default)]
+    pub only_this_machine: bool,
     /// When the code stops working.
     pub expires_at: String,
 }

@@ -44,6 +44,12 @@ pub struct PhoneAddress {
 pub struct PhoneBody {
     /// The name of its token.
     pub name: String,
+    /// Whether it is a family member's. Otherwise it can only send.
+    #[serde(default)]
+    pub family: bool,
+    /// The albums with a valid link that it may have made. Revoking the phone does not end those.
+    #[serde(default)]
+    pub linked_albums: Vec<String>,
     /// When it last uploaded to any device.
     pub uploaded_at: Option<String>,
     /// While it is pending, only this device accepts it.
@@ -64,12 +70,15 @@ pub struct PhonesChange {
 pub struct NewPhone {
     /// What people call it.
     pub name: String,
+    /// Whether it is a family member's, which also sees and changes photos. By default it can only send.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub family: bool,
 }
 
 /// What a new phone needs. It is not shown again.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PhoneConnected {
-    /// Its token, with the scope `phone`.
+    /// Its token, with the scope `phone` or `family`.
     pub token: String,
     /// Its page: by the household's name, then by the address of a device. Empty while no address is known.
     pub links: Vec<PhoneLink>,
@@ -85,7 +94,7 @@ pub struct PhoneLink {
 }
 
 /// What a phone knows about itself.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ThisPhone {
     /// The name of its token.
     pub name: String,
@@ -93,6 +102,8 @@ pub struct ThisPhone {
     pub household: String,
     /// Where it reaches the household.
     pub addresses: Vec<PhoneAddress>,
+    /// Its own token, if this answer sets the cookie for the app. The page needs it for other addresses and for apps.
+    pub family_token: Option<String>,
 }
 
 /// Photos to ask about.

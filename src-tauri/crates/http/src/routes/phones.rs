@@ -3,18 +3,19 @@
 use std::time::Duration;
 
 use axum::extract::State;
-use axum::http::StatusCode;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use kinfolio_library::Library;
 use kinfolio_library::access::{Scope, tokens};
 use kinfolio_library::household::{self, SettingsChange};
 use kinfolio_library::phones::{self, PhoneError, Sender, uploads};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
+use kinfolio_library::{Library, links};
 
 use super::household::qr;
 use super::search::{LIMIT_DEFAULT, bounded};
-use crate::access::Caller;
 use crate::access::client::Client;
+use crate::access::{Caller, cookie};
 use crate::dto::albums::PageParams;
 use crate::dto::import::Rejected;
 use crate::dto::moment;
@@ -23,18 +24,20 @@ use crate::dto::phones::{
     PhoneLink, Phones, PhonesChange, PhotoIds, ThisPhone,
 };
 use crate::extract::{self, Query};
+use crate::phones::filter::FamilyToken;
 use crate::problem::Problem;
 
 /// More addresses would make the QR code hard to scan.
 const LINKED_MAX: usize = 8;
 
-/// The household's name first, unless its devices listen only on loopback.
+/// The household's name first, and no loopback addresses, unless its devices have no others.
 fn addresses(library: &Library) -> Vec<PhoneAddress> {
-    let all = phones::addresses(library);
+    let mut all = phones::addresses(library);
     let port = all
         .iter()
         .find(|(_, address)| !address.ip().is_loopback())
         .map(|(_, address)| address.port());
+    all.retain(|(_, address)| port.is_none() || !address.ip().is_loopback());
     let by_name = port.map(|port| PhoneAddress {
         url: format!("https://{}:{port}", phones::host_name(library)),
         device: None,
@@ -46,10 +49,29 @@ fn addresses(library: &Library) -> Vec<PhoneAddress> {
     by_name.into_iter().chain(of_devices).collect()
 }
 
+/// A link does not record which token has made it, so each one that is newer than the phone counts.
+fn linked_albums(phone: &tokens::Listed, links: &[links::Listed]) -> Vec<String> {
+    let may_be_its = |listed: &&links::Listed| {
+        phone.token.scope.allows(Scope::Edit)
+            && listed.link.created_ms >= phone.token.created_ms
+            && !listed.is_expired()
+    };
+    let mut albums: Vec<_> = links
+        .iter()
+        .filter(may_be_its)
+        .map(|listed| listed.album.clone())
+        .collect();
+    albums.dedup();
+    albums
+}
+
 /// Lists the household's phones
 #[utoipa::path(get, path = "/api/v1/phones", tag = "phones", responses((status = 200, body = Phones)))]
 pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<Phones>, Problem> {
+    let links = links::list(&library)?;
     let body = |phone: phones::Phone| PhoneBody {
+        linked_albums: linked_albums(&phone.listed, &links),
+        family: phone.listed.token.scope == Scope::Family,
         name: phone.listed.token.name,
         uploaded_at: phone.uploaded_ms.map(moment),
         state: phone.listed.state.into(),
@@ -114,7 +136,11 @@ pub(crate) async fn connect_phone(
         .then_some(())
         .ok_or(PhoneError::Off)?;
     wait_for_listener(&library, true).await;
-    let (token, _) = tokens::create(library.access(), &body.name, Scope::Phone, None).await?;
+    let scope = match body.family {
+        true => Scope::Family,
+        false => Scope::Phone,
+    };
+    let (token, _) = tokens::create(library.access(), &body.name, scope, None).await?;
     let all = addresses(&library);
     let hosts: Vec<_> = all
         .iter()
@@ -137,16 +163,25 @@ fn sender(library: &Library, caller: &Caller) -> Result<Sender, PhoneError> {
 }
 
 /// Says which phone this token is, and where it can upload
+///
+/// On the port for phones, a token with the scope `family` also gets a cookie that opens the app at every device.
 #[utoipa::path(get, path = "/api/v1/phone", tag = "phones", responses((status = 200, body = ThisPhone)))]
 pub(crate) async fn this_phone(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
-) -> Result<Json<ThisPhone>, Problem> {
-    Ok(Json(ThisPhone {
+    family: Option<Extension<FamilyToken>>,
+) -> Result<Response, Problem> {
+    let family_token = family.map(|Extension(FamilyToken(token))| token);
+    let cookie = family_token
+        .as_ref()
+        .map(|token| [(header::SET_COOKIE, cookie::write_phone(&library, token))]);
+    let phone = ThisPhone {
         name: sender(&library, &caller)?.name(&library),
         household: household::status(&library).household,
         addresses: addresses(&library),
-    }))
+        family_token,
+    };
+    Ok((cookie, Json(phone)).into_response())
 }
 
 /// Says which files need not be sent

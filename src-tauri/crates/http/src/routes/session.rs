@@ -1,5 +1,6 @@
 //! Signing in and out.
 
+use std::net::IpAddr;
 use std::time::Instant;
 
 use axum::Extension;
@@ -8,7 +9,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Grant, password, sessions};
-use url::Url;
+use url::{Host, Url};
 
 use super::household::qr;
 use crate::App;
@@ -83,7 +84,11 @@ pub(crate) async fn begin(
     Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
 }
 
-async fn check_password(app: &App, client: &Client, given: &str) -> Result<Grant, Problem> {
+pub(super) async fn check_password(
+    app: &App,
+    client: &Client,
+    given: &str,
+) -> Result<Grant, Problem> {
     client.expect_secure()?;
     let attempt = password_attempt(app, client)?;
     let checked = password::check(app.library.access(), given).await;
@@ -176,6 +181,7 @@ pub(crate) async fn new_code(
     let address = body.address.or_else(|| client.origin());
     let address = address.and_then(|address| Url::parse(address.trim()).ok());
     let address = address.filter(|address| matches!(address.scheme(), "http" | "https"));
+    let only_this_machine = address.as_ref().is_some_and(is_only_this_machine);
     let origin = address.map(|address| address.origin().ascii_serialization());
     let Some(origin) = origin.filter(|origin| origin.len() <= ADDRESS_BYTES_MAX) else {
         let detail = "a sign-in code needs the address at which browsers reach this device: give one such as \
@@ -190,9 +196,21 @@ pub(crate) async fn new_code(
         qr: qr(&url)?,
         url,
         code,
+        only_this_machine,
         expires_at: moment(kinfolio_common::now_ms().saturating_add_unsigned(lifetime_ms)),
     };
     Ok((StatusCode::CREATED, axum::Json(made)))
+}
+
+/// Whether an address leads each device to itself.
+fn is_only_this_machine(address: &Url) -> bool {
+    let ip = match address.host() {
+        Some(Host::Ipv4(ip)) => ip.into(),
+        Some(Host::Ipv6(ip)) => ip.to_canonical(),
+        Some(Host::Domain(name)) => return name.rsplit('.').next() == Some("localhost"),
+        None => return false,
+    };
+    IpAddr::is_loopback(&ip) || ip.is_unspecified()
 }
 
 fn grant(caller: &Caller) -> Result<Grant, Problem> {

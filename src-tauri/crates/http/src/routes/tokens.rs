@@ -136,7 +136,8 @@ pub(crate) async fn remove_password(State(library): State<Library>) -> Result<St
 
 /// Returns the household's root certificate
 ///
-/// A browser or program that trusts it can use HTTPS with every device of the household.
+/// A browser or program that trusts it can use HTTPS with every device of the household. Each device has its key. A
+/// program that ignores its name constraints, as some Android apps do, accepts that key for any site.
 #[utoipa::path(
     get,
     path = "/kinfolio-ca.crt",

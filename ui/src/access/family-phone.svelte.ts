@@ -1,0 +1,63 @@
+/** The app on a family member's phone: which computers it can use, and whether the current one still answers. */
+import type { Backend } from '../backend/backend';
+import type { ThisPhone } from '../backend/types';
+
+/** The page on which the phone adds photos and gets the certificate. */
+export const SEND_PAGE = '/phone?send';
+
+/** A computer that goes to sleep closes no connection, so requests to it would wait for minutes. */
+const ASK_EVERY_MS = 10_000;
+const ANSWER_WITHIN_MS = 10_000;
+
+interface Around {
+  trouble: (error: unknown) => void;
+  answered: () => void;
+}
+
+export class FamilyPhone {
+  /** Null in any other browser, and in the window. */
+  about = $state.raw<ThisPhone | null>(null);
+
+  private readonly backend: Backend;
+  private readonly around: Around;
+  private timer: ReturnType<typeof setInterval> | undefined;
+
+  constructor(backend: Backend, around: Around) {
+    this.backend = backend;
+    this.around = around;
+  }
+
+  /** The first address of each other computer. */
+  get others(): ThisPhone['addresses'] {
+    const all = this.about?.addresses ?? [];
+    const first = all.filter((one) => one.device && one === all.find(({ device }) => device === one.device));
+    return first.filter(({ url }) => url !== location.origin);
+  }
+
+  /** The address that opens the current page at another computer. A cookie is valid for only one address. */
+  addressAt(url: string): string {
+    return `${url}/phone?at=${encodeURIComponent(location.hash.slice(1))}#${this.about?.family_token ?? ''}`;
+  }
+
+  async start(): Promise<void> {
+    if (this.backend.desktop || this.timer !== undefined) return;
+    const session = await this.backend.access.session().catch(() => null);
+    if (session?.scope !== 'family') return;
+    this.timer ??= setInterval(() => document.hidden || void this.ask(), ASK_EVERY_MS);
+    await this.ask();
+  }
+
+  stop(): void {
+    clearInterval(this.timer);
+  }
+
+  private async ask(): Promise<void> {
+    try {
+      const about = await this.backend.arrivals.thisPhone(AbortSignal.timeout(ANSWER_WITHIN_MS));
+      this.about = about.family_token ? about : null;
+      this.around.answered();
+    } catch (error) {
+      this.around.trouble(error);
+    }
+  }
+}
