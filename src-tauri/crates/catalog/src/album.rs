@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, HashSet};
 use std::mem::discriminant;
 
+use kinfolio_chain::DeviceId;
 use serde::{Deserialize, Serialize};
 
 use crate::label::{LabelKind, LabelRename};
@@ -198,6 +199,19 @@ impl AlbumLog {
                 self.0.insert(at, entry);
             }
         }
+    }
+
+    /// The links that a device has made, each with the name that its album had then.
+    pub(crate) fn links_made_on(self, device: DeviceId) -> Vec<(String, LinkHash)> {
+        let own = self
+            .0
+            .into_iter()
+            .filter(|entry| entry.by.stamp.edit().device == device);
+        let links = own.filter_map(|entry| match entry.setting {
+            AlbumSetting::Link(hash, _) => Some((entry.album, hash)),
+            _ => None,
+        });
+        links.collect()
     }
 
     /// The sequence that counts for an album, with the edit that wrote it.

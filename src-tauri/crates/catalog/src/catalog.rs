@@ -23,6 +23,7 @@ mod row;
 mod snapshot;
 mod state;
 mod tables;
+mod unlisted;
 mod update;
 mod upload_notes;
 mod view;

@@ -3,13 +3,10 @@
 //! This module does not know which photo has which value, or who defined a field.
 
 use jiff::civil::Date;
+pub use kinfolio_common::limits::{FIELD_NAME_CHARS_MAX, FIELD_VALUE_CHARS_MAX};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 
-/// Maximum length of a field's name in characters.
-pub const FIELD_NAME_CHARS_MAX: usize = 40;
-/// Maximum length of a value in characters.
-pub const FIELD_VALUE_CHARS_MAX: usize = 1_000;
 /// Maximum number of choices.
 pub const CHOICES_MAX: usize = 100;
 

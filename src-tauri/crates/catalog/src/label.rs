@@ -3,13 +3,10 @@
 //! A tag consists of parts from general to specific, for example `holiday/greece`; albums and people have plain
 //! names. Upper and lower case are preserved. This module does not know which photo has which label.
 
+use kinfolio_common::limits::CHANGE_LABELS_MAX;
+pub use kinfolio_common::limits::{LABEL_CHARS_MAX, TAG_PARTS_MAX};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
-
-/// Maximum length of a label in characters.
-pub const LABEL_CHARS_MAX: usize = 200;
-/// Maximum number of parts in a tag.
-pub const TAG_PARTS_MAX: usize = 16;
 
 /// A list of labels; a photo can have any number of labels from each.
 #[derive(
@@ -70,6 +67,9 @@ pub enum LabelFault {
         /// Its number of parts.
         parts: usize,
     },
+    /// One change has more labels than [`CHANGE_LABELS_MAX`].
+    #[error("list has {0} names; at most {CHANGE_LABELS_MAX} are allowed in one change: split it")]
+    TooMany(usize),
     /// A line break, tab or other character that cannot be displayed.
     #[error("`{}` contains a control character: remove it", .0.escape_debug())]
     ControlCharacter(String),

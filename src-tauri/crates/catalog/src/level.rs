@@ -55,6 +55,13 @@ impl FeatureLevel {
     pub const WHOLE_PHOTOS: Self = Self(3);
     /// [`AlbumSetting::Moved`](crate::album::AlbumSetting::Moved) is supported.
     pub const ALBUM_MOVES: Self = Self(3);
+    /// The device speaks the version of the protocol in which the recovery key can be replaced.
+    pub const KEY_REPLACEMENT: Self = Self(3);
+    /// Hiding or archiving counts as work on a photo, and can be part of a larger change. On its own it needs no
+    /// level: an older device skips it, and nothing else depends on it there.
+    pub const HIDING: Self = Self(3);
+    /// [`Scope::Family`](crate::settings::Scope::Family) is supported.
+    pub const FAMILY_PHONES: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);
@@ -117,7 +124,7 @@ impl Levels {
                 self.voters.remove(&device.0);
                 self.announced.remove(&device.0);
             }
-            Change::Name { .. } => {}
+            Change::Name { .. } | Change::RecoveryKey(_) => {}
         }
     }
 

@@ -157,6 +157,13 @@ pub(crate) struct Effect {
     pub(crate) before: PreviousValues,
 }
 
+/// Where a photo is left out. By default it is shown everywhere.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Visibility {
+    pub(crate) hidden: bool,
+    pub(crate) archived: bool,
+}
+
 /// What people recorded about a photo, with the metadata needed to merge later edits.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Annotations {
@@ -170,6 +177,8 @@ pub(crate) struct Annotations {
     position: Register<Option<Position>>,
     trash: Register<bool>,
     separate: Register<bool>,
+    hidden: Register<bool>,
+    archived: Register<bool>,
     adjustments: Register<Adjustments>,
     fields: BTreeMap<String, Register<Option<String>>>,
     pub(crate) faces: MarkLog,
@@ -237,6 +246,12 @@ impl Annotations {
         if let Some(favorite) = change.favorite {
             self.favorite.offer(author, favorite);
         }
+        if let Some(hidden) = change.hidden {
+            self.hidden.offer(author, hidden);
+        }
+        if let Some(archived) = change.archived {
+            self.archived.offer(author, archived);
+        }
         if let Some(taken_at) = change.taken_at {
             self.taken_at.offer(author, taken_at);
         }
@@ -283,9 +298,15 @@ impl Annotations {
             );
         }
         self.faces.write(author, &change.faces);
-        if let Some(separate) = change.separate {
-            // Nothing is lost if somebody else decided otherwise, so this is no conflict.
-            self.separate.write(author, separate);
+        // Nothing is lost if somebody else decided these otherwise, so that is no conflict.
+        for (register, value) in [
+            (&mut self.separate, change.separate),
+            (&mut self.hidden, change.hidden),
+            (&mut self.archived, change.archived),
+        ] {
+            if let Some(value) = value {
+                register.write(author, value);
+            }
         }
         for (name, value) in &change.fields {
             let register = self.fields.entry(name.clone()).or_default();
@@ -310,6 +331,14 @@ impl Annotations {
     /// Whether a person said that the file does not belong to another one.
     pub(crate) fn is_separate(&self) -> bool {
         self.separate.value().copied().unwrap_or(false)
+    }
+
+    /// What was set for this file. The other files of its photo may hide it too.
+    pub(crate) fn visibility(&self) -> Visibility {
+        Visibility {
+            hidden: self.hidden.value() == Some(&true),
+            archived: self.archived.value() == Some(&true),
+        }
     }
 
     pub(crate) fn adjustments(&self) -> Adjustments {

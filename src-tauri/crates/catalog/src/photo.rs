@@ -48,6 +48,10 @@ pub struct Photo {
     pub favorite: bool,
     /// Whether it is in the trash.
     pub trashed: bool,
+    /// Whether it is hidden. That is the same for all files of a photo.
+    pub hidden: bool,
+    /// Whether it is left out of the timeline. That is the same for all files of a photo.
+    pub archived: bool,
     /// How it is shown.
     pub adjustments: Adjustments,
     /// Whether its original was deleted on all devices. Lists and searches no longer include it.

@@ -11,6 +11,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::Offset;
+use kinfolio_common::limits::IMMICH_ANSWER_BYTES_MAX;
 use kinfolio_library::catalog::Sha1;
 use kinfolio_library::import::{Download, Job};
 use kinfolio_library::messages::of_imports;
@@ -22,8 +23,6 @@ use serde_json::{Value, json};
 
 /// How long the server may be silent.
 const TIMEOUT: Duration = Duration::from_secs(60);
-
-const JSON_BYTES_MAX: usize = 256 << 20;
 
 /// Files that are downloaded at the same time.
 const PARALLEL: usize = 3;
@@ -111,7 +110,7 @@ impl Server {
     async fn json(&self, path: &str, body: Option<&Value>) -> Result<Value, String> {
         let (mut response, mut bytes) = (self.ask(path, body).await?, Vec::new());
         while let Some(piece) = response.chunk().await.map_err(reason)?
-            && bytes.len() < JSON_BYTES_MAX
+            && bytes.len() < IMMICH_ANSWER_BYTES_MAX
         {
             bytes.extend(piece);
         }
@@ -360,7 +359,8 @@ async fn fetch(
 /// The name of an asset's file, and what is known about it.
 fn entry(asset: &Value, labels: &LibraryEntry) -> (String, LibraryEntry) {
     let exif = &asset["exifInfo"];
-    let mut entry = LibraryEntry {
+    let entry = LibraryEntry {
+        archived: asset["visibility"] == "archive",
         people: list(&asset["people"])
             .map(|person| text(&person["name"]))
             .collect(),
@@ -371,9 +371,6 @@ fn entry(asset: &Value, labels: &LibraryEntry) -> (String, LibraryEntry) {
         position: exif["latitude"].as_f64().zip(exif["longitude"].as_f64()),
         ..labels.clone()
     };
-    entry
-        .tags
-        .extend((asset["visibility"] == "archive").then(|| vec!["Archived".to_owned()]));
     (text(&asset["originalFileName"]), entry)
 }
 

@@ -43,6 +43,7 @@ struct State {
     imports: import::Imports,
     checks: check::Checks,
     uploads: upload::resumable::Active,
+    reservations: upload::space::Reservations,
     watched: watched::State,
 }
 

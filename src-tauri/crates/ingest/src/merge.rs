@@ -60,6 +60,8 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> Change {
         caption: described.caption.filter(|caption| !caption.is_empty()),
         rating: described.rating.filter(|rating| *rating > 0),
         favorite: described.favorite.then_some(true),
+        hidden: described.hidden.then_some(true),
+        archived: described.archived.then_some(true),
         taken_at: described.taken.map(|taken| taken.at.clamped()),
         position: position.map(Some),
         fields: fields.map(|(name, value)| (name, Some(value))).collect(),
@@ -173,6 +175,13 @@ impl MetadataMerger {
                 asked,
             } in told
             {
+                let (change, visibility) = split_visibility(view, &id, change)?;
+                if visibility.sets_visibility() {
+                    let (photos, change) = (view.item(&id)?, visibility);
+                    united
+                        .edits
+                        .push(LibraryEdit::Change { photos, change }.encode_on(context));
+                }
                 let mut news = news(view, &photo, change)?;
                 let asked = asked.iter().filter(|_| !photo.trashed);
                 let asked = asked.filter(|album| !photo.albums.contains(album));
@@ -197,7 +206,7 @@ impl MetadataMerger {
         }
         let edits = alike.into_values();
         let edits = edits.map(|(change, photos)| edit(photos, change).encode_on(context));
-        united.edits = edits.collect();
+        united.edits.extend(edits);
         Ok(united)
     }
 }
@@ -233,11 +242,31 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
     to.caption = to.caption.take().or(other.caption);
     to.rating = to.rating.or(other.rating);
     to.favorite = to.favorite.or(other.favorite);
+    to.hidden = to.hidden.or(other.hidden);
+    to.archived = to.archived.or(other.archived);
     to.taken_at = to.taken_at.or(other.taken_at);
     to.position = to.position.or(other.position);
     to.sidecar = to.sidecar.take().or(other.sidecar);
     to.fields.extend(other.fields);
     None
+}
+
+/// Splits off whether a file hides or archives its photo, unless somebody has decided that before. It becomes an edit
+/// of its own, because older devices skip it.
+fn split_visibility(view: &View, id: &PhotoId, mut told: Change) -> Result<(Change, Change)> {
+    let mut visibility = Change::default();
+    if told.sets_visibility() {
+        let past = Past::of(view, id)?;
+        visibility.hidden = told
+            .hidden
+            .take()
+            .filter(|_| !past.said(|by| by.hidden.is_some()));
+        visibility.archived = told
+            .archived
+            .take()
+            .filter(|_| !past.said(|by| by.archived.is_some()));
+    }
+    Ok((told, visibility))
 }
 
 /// The new part of a file's metadata. Values that the photo had at any time before are not new: the

@@ -13,6 +13,8 @@ use kinfolio_search::folded;
 pub(crate) struct ImportSource<'a> {
     /// The import that adds it.
     pub(crate) import: ImportId,
+    /// [`PhotoAdded::uploader`]
+    pub(crate) uploader: Option<kinfolio_catalog::SenderId>,
     /// The file's name, escaped.
     pub(crate) name: String,
     /// Its folder, relative to what was imported, escaped.
@@ -38,6 +40,7 @@ pub(crate) fn added(
     LibraryEdit::PhotoAdded(Box::new(PhotoAdded {
         id,
         import: origin.import,
+        uploader: origin.uploader,
         name: origin.name,
         folder: origin.folder,
         size,
@@ -62,6 +65,8 @@ pub(crate) fn added(
         caption: described.caption.unwrap_or_default(),
         rating: described.rating.unwrap_or(0),
         favorite: described.favorite,
+        hidden: described.hidden,
+        archived: described.archived,
         fields: own_fields(origin.fields, &described.fields),
         sidecar: described.sidecar.map(Vec::from).unwrap_or_default(),
     }))

@@ -14,6 +14,8 @@
 pub mod embed;
 pub(crate) mod embedded;
 mod faces;
+#[doc(hidden)]
+pub mod fuzzing;
 mod iptc;
 pub mod kept;
 pub mod late_json;
@@ -40,30 +42,25 @@ pub use sidecar_writer::{
 };
 pub use xmp::regions::face_regions;
 
-/// Maximum number of tags, albums or people of one photo.
-pub const NAMES_MAX: usize = 256;
-/// Maximum length of a tag, album title or name in characters.
-pub const NAME_CHARS_MAX: usize = 200;
-/// Maximum length of a caption in characters.
-pub const CAPTION_CHARS_MAX: usize = 10_000;
-/// Maximum size of a sidecar or packet in bytes.
-pub const INPUT_MAX: usize = 16 << 20;
-
 /// Details that people recorded about one photo, from all sources.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Described {
-    /// Tags with `/` between parts, from general to specific; at most [`NAMES_MAX`].
+    /// Tags with `/` between parts, from general to specific; at most `limits::FILE_LABELS_MAX`.
     pub tags: Vec<String>,
     /// Titles of albums that contain it.
     pub albums: Vec<String>,
     /// Names of people in it.
     pub people: Vec<String>,
-    /// A caption of at most [`CAPTION_CHARS_MAX`] characters.
+    /// A caption of at most `limits::CAPTION_CHARS_MAX` characters.
     pub caption: Option<String>,
     /// One to five stars; `None` for rejected and unrated photos.
     pub rating: Option<u8>,
     /// Whether it is a favourite.
     pub favorite: bool,
+    /// Whether it is hidden.
+    pub hidden: bool,
+    /// Whether it is archived.
+    pub archived: bool,
     /// The position from XMP or Takeout. [`crate::Metadata::position`] combines it with EXIF.
     pub position: Option<Position>,
     /// Metres above sea level, from the same source as the position.
@@ -91,6 +88,8 @@ pub(crate) struct Account {
     pub(crate) caption: Option<String>,
     pub(crate) rating: Option<u8>,
     pub(crate) favorite: bool,
+    pub(crate) hidden: bool,
+    pub(crate) archived: bool,
     pub(crate) position: Option<Position>,
     pub(crate) altitude_m: Option<f64>,
     /// Whether a person changed the position after the camera recorded another.
@@ -127,6 +126,17 @@ pub(crate) struct DetailSources {
 }
 
 impl Account {
+    /// Takes over that another program has hidden or archived the photo. The tags find it on older devices too.
+    pub(crate) fn with_visibility(mut self, hidden: bool, archived: bool) -> Account {
+        self.tags.extend(hidden.then(|| "Hidden".to_owned()));
+        self.tags.extend(archived.then(|| "Archived".to_owned()));
+        Account {
+            hidden,
+            archived,
+            ..self
+        }
+    }
+
     /// Fills missing values from a source with lower precedence.
     pub(crate) fn or(mut self, mut weaker: Account) -> Account {
         self.removed.apply(&mut weaker);
@@ -140,6 +150,8 @@ impl Account {
         self.caption = self.caption.or(weaker.caption);
         self.rating = self.rating.or(weaker.rating);
         self.favorite |= weaker.favorite;
+        self.hidden |= weaker.hidden;
+        self.archived |= weaker.archived;
         if self.position.is_none() {
             (self.position, self.altitude_m) = (weaker.position, weaker.altitude_m);
             self.is_position_corrected = weaker.is_position_corrected;
@@ -168,6 +180,8 @@ impl DetailSources {
             caption: all.caption,
             rating: all.rating,
             favorite: all.favorite,
+            hidden: all.hidden,
+            archived: all.archived,
             position: all.position,
             altitude_m: all.altitude_m,
             taken: None,

@@ -39,6 +39,8 @@ pub(crate) struct Compiler<'a> {
     /// Photos that look alike, if the query asks for them.
     pub(crate) alike: &'a Alike,
     pub(crate) labels: &'a LabelNames,
+    /// Whether hidden photos are left out, whatever the query says.
+    pub(crate) withholds_hidden: bool,
 }
 
 impl Compiler<'_> {
@@ -46,6 +48,7 @@ impl Compiler<'_> {
     pub(crate) fn query(&self, query: &Query) -> Filter {
         let trashed = (!query.mentions_trash()).then_some(Flag::Trashed.token());
         let excluded = trashed.into_iter().chain(query.of_items.then_some(PART));
+        let excluded = excluded.chain(self.withholds_hidden.then_some(Flag::Hidden.token()));
         let excluded = excluded.map(|flag| Filter::Not(Box::new(token(self.fields.flag, flag))));
         let root = query.root.as_ref();
         Filter::all(excluded.chain([root.map_or(Filter::EVERYTHING, |root| self.node(root))]))

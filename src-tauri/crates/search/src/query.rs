@@ -16,19 +16,13 @@ use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
 use kinfolio_catalog::{PhotoId, Safety};
+pub use kinfolio_common::limits::{QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX};
 use kinfolio_messages::Message;
 
 use crate::geo::{Circle, Rectangle};
 use crate::own::Between;
 pub use phrases::Meaning;
 pub use recognised::{Asked, Pattern, Searchable};
-
-/// Maximum length of a query in characters.
-pub const QUERY_CHARS_MAX: usize = 4_000;
-/// Maximum number of words and fields in a query.
-pub const QUERY_TERMS_MAX: usize = 100;
-/// Maximum depth of parentheses and `-`.
-pub const QUERY_DEPTH_MAX: usize = 50;
 
 /// A well-formed query.
 #[derive(Clone, Debug, PartialEq)]
@@ -197,6 +191,8 @@ pub(crate) enum TextField {
 pub(crate) enum Flag {
     Favorite,
     Trashed,
+    Hidden,
+    Archived,
     Gps,
     Caption,
     Conflict,

@@ -17,7 +17,7 @@ use crate::words::{self, WordCache, Words};
 use crate::{calendar, cameras, fold, geo, own};
 
 /// Version of the schema and of [`fold`]. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 13;
+pub(crate) const FORMAT: u64 = 14;
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -315,6 +315,8 @@ impl Flag {
         match self {
             Flag::Favorite => "favorite",
             Flag::Trashed => "trashed",
+            Flag::Hidden => "hidden",
+            Flag::Archived => "archived",
             Flag::Gps => "gps",
             Flag::Caption => "caption",
             Flag::Conflict => "conflict",
@@ -358,6 +360,8 @@ fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
     let flags = [
         (Flag::Favorite, photo.favorite),
         (Flag::Trashed, photo.trashed),
+        (Flag::Hidden, photo.hidden),
+        (Flag::Archived, photo.archived),
         (Flag::Gps, photo.position.is_some()),
         (Flag::Caption, !photo.caption.is_empty()),
         (Flag::Conflict, !photo.conflicts.is_empty()),

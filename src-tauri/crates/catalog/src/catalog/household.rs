@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use kinfolio_chain::DeviceId;
 use serde::de::DeserializeOwned;
 
 use super::layers::ReadableTable;
 use super::{CatalogError, Snapshot, row, tables};
-use crate::album::AlbumLog;
+use crate::album::{AlbumLog, LinkHash};
 use crate::level::{FeatureLevel, Levels};
 use crate::payload::BackupFolder;
-use crate::settings::{SettingConflict, Settings, Writers};
+use crate::settings::{SettingConflict, Settings, TokenHash, Writers};
 
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
@@ -28,6 +29,23 @@ impl Snapshot {
 
     pub(super) fn album_log(&self) -> Result<AlbumLog, CatalogError> {
         read_albums(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+
+    /// The tokens that were made on a device, with their names.
+    pub fn tokens_made_on(
+        &self,
+        device: DeviceId,
+    ) -> Result<Vec<(String, TokenHash)>, CatalogError> {
+        let makers = read_writers(&self.transaction.open_table(tables::SETTINGS)?)?.tokens;
+        let tokens = self.settings()?.tokens.into_iter();
+        let own = tokens.filter(|(hash, _)| makers.get(hash) == Some(&device.0));
+        Ok(own.map(|(hash, token)| (token.name, hash)).collect())
+    }
+
+    /// The links that were made on a device, with the names that their albums had then. Those of removed albums are
+    /// included, because an undo brings them back.
+    pub fn links_made_on(&self, device: DeviceId) -> Result<Vec<(String, LinkHash)>, CatalogError> {
+        Ok(self.album_log()?.links_made_on(device))
     }
 
     /// Settings that two devices changed without knowing of each other's change.

@@ -135,12 +135,14 @@ impl Snapshot {
         let number = list.number();
         let all = || (number, "")..(number + 1, "");
         let mut labels = Vec::new();
+        let withheld = self.withheld_labels(list, false)?;
         for row in counts.range(all())? {
             let (key, count) = row?;
-            labels.push(LabelCount {
-                name: key.value().1.to_owned(),
-                count: count.value(),
-            });
+            let name = key.value().1.to_owned();
+            let count = count
+                .value()
+                .saturating_sub(*withheld.get(&name).unwrap_or(&0));
+            labels.extend((count > 0).then_some(LabelCount { name, count }));
         }
         for row in made.range(all())? {
             let (key, _) = row?;
@@ -155,7 +157,8 @@ impl Snapshot {
 
     /// The photos with a label that `moved` affects, including the trash.
     pub fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
-        labelled(&self.transaction.open_table(tables::LABELLED)?, moved)
+        let all = labelled(&self.transaction.open_table(tables::LABELLED)?, moved)?;
+        Ok(self.shown_among(all)?.into_iter().collect())
     }
 
     /// The photos whose labels the edit at this position changed.

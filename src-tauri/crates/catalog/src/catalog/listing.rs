@@ -30,7 +30,7 @@ impl Listing<'_> {
         })
     }
 
-    fn day(&self) -> Day {
+    pub(super) fn day(&self) -> Day {
         let month = self.taken_at.month();
         let day = (self.taken_at.wall_ms - month.wall_ms_range().start) / DAY_MS;
         (month.index(), u8::try_from(day).unwrap_or(0))

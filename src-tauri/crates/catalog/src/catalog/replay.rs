@@ -233,6 +233,8 @@ impl<'t> Replay<'t> {
             caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
             rating: (photo.rating > 0).then_some(photo.rating),
             favorite: photo.favorite.then_some(true),
+            hidden: photo.hidden.then_some(true),
+            archived: photo.archived.then_some(true),
             fields: fields
                 .map(|(name, value)| (name.clone(), Some(value.clone())))
                 .collect(),

@@ -184,7 +184,7 @@ impl PhotoRow {
             ratio: adjustments.ratio(self.sketch.ratio),
             adjustments: Some(adjustments).filter(|adjustments| !adjustments.is_none()),
             thumbhash: self.sketch.thumbhash.clone(),
-            camera: self.sketch.camera,
+            camera: self.clues.own_camera(self.sketch.camera),
             likeness: self.sketch.likeness,
             has_motion: self.sketch.has_motion,
             favorite: self.annotations.favorite(),

@@ -9,9 +9,10 @@ use redb::ReadTransaction;
 use super::layers::{ReadableTable, Reader};
 use super::row::{self, HistoryKind, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
+use super::unlisted::{ALL_DAYS, visibility};
 use super::{Catalog, CatalogError, hash, tables};
 use crate::label::LabelKind;
-use crate::merge::PENDING;
+use crate::merge::{PENDING, Visibility};
 use crate::payload::{ActionName, LibraryEdit, PhotoAdded};
 use crate::photo::{
     HistoryEntry, HistoryEvent, LabelCount, MonthCount, Photo, TimelineRow, Undone,
@@ -25,6 +26,7 @@ pub struct Snapshot {
     pub(super) transaction: Reader,
     /// The height plus one.
     pub(super) next: Height,
+    pub(super) shows_hidden: bool,
 }
 
 impl Snapshot {
@@ -34,7 +36,11 @@ impl Snapshot {
             transaction: transaction.into(),
             has_pending: false,
         };
-        Ok(Snapshot { transaction, next })
+        Ok(Snapshot {
+            transaction,
+            next,
+            shows_hidden: true,
+        })
     }
 
     /// The height of the last block applied; `None` before the founding block.
@@ -59,15 +65,18 @@ impl Snapshot {
         let rows = self.transaction.open_table(tables::PHOTOS)?;
         let edits = self.transaction.open_table(tables::EDITS)?;
         let mut photos = Vec::with_capacity(ids.len());
+        let unlisted = self.transaction.open_table(tables::UNLISTED)?;
         for id in ids {
-            let Some(row) = rows.get(&id.0)? else {
+            let visibility = visibility(&unlisted, id)?;
+            let is_shown = self.shows_hidden || !visibility.hidden;
+            let Some(row) = rows.get(&id.0)?.filter(|_| is_shown) else {
                 continue;
             };
             let row: PhotoRow = row::decode(row.value(), "photos")?;
             let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
             let reread = row.reread.map(words).transpose()?;
             let reread = reread.as_ref().map(redb::AccessGuard::value);
-            photos.push(record(words(row.facts)?.value(), reread, &row)?);
+            photos.push(record(words(row.facts)?.value(), reread, &row, visibility)?);
         }
         Ok(photos)
     }
@@ -129,12 +138,12 @@ impl Snapshot {
     /// Whether the photo is known, also if it is in the trash.
     pub fn contains(&self, id: &PhotoId) -> Result<bool, CatalogError> {
         let rows = self.transaction.open_table(tables::PHOTOS)?;
-        Ok(rows.get(&id.0)?.is_some())
+        Ok(rows.get(&id.0)?.is_some() && !self.withholds(id)?)
     }
 
     /// Whether the photo is known and not purged, also if it is in the trash.
     pub fn contains_unpurged(&self, id: &PhotoId) -> Result<bool, CatalogError> {
-        Ok(self.row(id)?.is_some_and(|row| row.purged.is_none()))
+        Ok(self.row(id)?.is_some_and(|row| row.purged.is_none()) && !self.withholds(id)?)
     }
 
     /// The import that first added the photo; `None` if it is unknown.
@@ -144,14 +153,18 @@ impl Snapshot {
 
     /// Number of photos, without the trash.
     pub fn count(&self) -> Result<u64, CatalogError> {
-        Ok(self.transaction.open_table(tables::BY_TIME)?.len()?)
+        let all = self.transaction.open_table(tables::BY_TIME)?.len()?;
+        let withheld =
+            self.unlisted_days(ALL_DAYS, |is_hidden, _| is_hidden && !self.shows_hidden)?;
+        Ok(all.saturating_sub(withheld.values().sum()))
     }
 
-    /// Number of photos in the trash.
+    /// Number of photos in the trash, including hidden ones.
     pub fn count_trashed(&self) -> Result<u64, CatalogError> {
         let all = self.transaction.open_table(tables::PHOTOS)?.len()?;
         let purged = self.transaction.open_table(tables::PURGED)?.len()?;
-        Ok(all.saturating_sub(self.count()?).saturating_sub(purged))
+        let kept = self.transaction.open_table(tables::BY_TIME)?.len()?;
+        Ok(all.saturating_sub(kept).saturating_sub(purged))
     }
 
     /// Number of edits that this version could not read or apply.
@@ -378,7 +391,12 @@ fn reread_metadata(words: &[u8]) -> Result<Metadata, CatalogError> {
 
 /// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
 /// file again.
-fn record(facts: &[u8], reread: Option<&[u8]>, row: &PhotoRow) -> Result<Photo, CatalogError> {
+fn record(
+    facts: &[u8],
+    reread: Option<&[u8]>,
+    row: &PhotoRow,
+    visibility: Visibility,
+) -> Result<Photo, CatalogError> {
     let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
         return Err(CatalogError::Row("edits"));
     };
@@ -418,6 +436,8 @@ fn record(facts: &[u8], reread: Option<&[u8]>, row: &PhotoRow) -> Result<Photo, 
         rating: annotations.rating(),
         favorite: annotations.favorite(),
         trashed: annotations.trashed(),
+        hidden: visibility.hidden,
+        archived: visibility.archived,
         adjustments: annotations.adjustments(),
         purged: row.purged.is_some(),
         conflicts: annotations.conflicts(),

@@ -13,7 +13,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 26;
+pub(super) const FORMAT: u64 = 27;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -97,6 +97,16 @@ pub(super) const PART_DAYS: TableDefinition<'_, Day, u64> = TableDefinition::new
 /// As [`LABELS`], but only files in [`HEADS`].
 pub(super) const PART_LABELS: TableDefinition<'_, (u8, &str), u64> =
     TableDefinition::new("part_labels");
+/// A hidden or archived file → its entry in [`super::unlisted`], including the trash and purged files.
+pub(super) const UNLISTED: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("unlisted");
+/// The hidden ones among them.
+pub(super) const HIDDEN: TableDefinition<'_, Id, ()> = TableDefinition::new("hidden");
+/// (Day, whether they are hidden, whether they are in [`HEADS`]) → the share of these files in [`DAYS`].
+pub(super) const UNLISTED_DAYS: TableDefinition<'_, (Day, bool, bool), u64> =
+    TableDefinition::new("unlisted_days");
+/// (List, label, whether they are in [`HEADS`]) → the share of hidden files in [`LABELS`].
+pub(super) const HIDDEN_LABELS: TableDefinition<'_, (u8, &str, bool), u64> =
+    TableDefinition::new("hidden_labels");
 /// The keys and values of [`super::upload_notes`].
 pub(super) const UPLOAD_NOTES: TableDefinition<'_, &[u8], &[u8]> =
     TableDefinition::new("upload_notes");
@@ -164,7 +174,11 @@ macro_rules! for_each_table {
         $visit!(30, PART_LABELS);
         $visit!(31, UPLOAD_NOTES);
         $visit!(32, ADOPTED);
-        $visit!(33, META);
+        $visit!(33, UNLISTED);
+        $visit!(34, HIDDEN);
+        $visit!(35, UNLISTED_DAYS);
+        $visit!(36, HIDDEN_LABELS);
+        $visit!(37, META);
     };
 }
 pub(super) use for_each_table;

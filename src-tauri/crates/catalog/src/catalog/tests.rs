@@ -12,6 +12,7 @@ mod random;
 mod reread;
 mod together;
 mod undo;
+mod unlisted;
 mod view;
 
 use std::fs;

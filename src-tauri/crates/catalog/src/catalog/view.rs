@@ -33,6 +33,7 @@ pub struct View {
     decided: Snapshot,
     pub(super) last_batch: Option<BatchRow>,
     revision: Revision,
+    lists_archived: bool,
 }
 
 impl View {
@@ -45,7 +46,25 @@ impl View {
             decided,
             last_batch,
             revision: 1,
+            lists_archived: false,
         })
+    }
+
+    /// The same view, in which hidden photos are unknown: records, labels, counts and searches leave them out.
+    /// [`View::snapshot`] and the reads about copies and actions still have them.
+    #[must_use]
+    pub fn without_hidden(mut self) -> View {
+        self.shown.shows_hidden = false;
+        self
+    }
+
+    /// The same view, whose months also have the archived photos.
+    #[must_use]
+    pub fn with_archived(&self) -> View {
+        View {
+            lists_archived: true,
+            ..self.clone()
+        }
     }
 
     /// The next revision: the current state of the catalogue.

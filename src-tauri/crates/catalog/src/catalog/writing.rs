@@ -20,6 +20,7 @@ use super::replay::{EditOrigin, Replay};
 use super::rights::Rights;
 use super::row::{self, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
+use super::unlisted::Unlisted;
 use super::{CatalogError, tables};
 use crate::level::{FeatureLevel, Levels};
 use crate::merge::{Author, Seen, Stamp};
@@ -58,6 +59,7 @@ pub(super) struct Tables<'t> {
     leftovers: Table<'t, (&'static str, Id, u64), u64>,
     purged: Table<'t, (u64, Id), ()>,
     items: ItemTables<'t>,
+    pub(super) unlisted: Unlisted<'t>,
     losses: Table<'t, (Id, &'static str), u64>,
     settings: Table<'t, &'static str, &'static [u8]>,
     members: Table<'t, Device, ()>,
@@ -113,6 +115,7 @@ impl<'t> Writing<'t> {
             leftovers: transaction.open_table(tables::LEFTOVERS)?,
             purged: transaction.open_table(tables::PURGED)?,
             items: ItemTables::open(transaction)?,
+            unlisted: Unlisted::open(transaction)?,
             losses: transaction.open_table(tables::LOSSES)?,
             settings,
             members: transaction.open_table(tables::MEMBERS)?,

@@ -27,6 +27,8 @@ pub(crate) struct PreviousValues {
     position: Option<Register<Option<Position>>>,
     pub(super) trash: Option<Register<bool>>,
     separate: Option<Register<bool>>,
+    hidden: Option<Register<bool>>,
+    archived: Option<Register<bool>>,
     adjustments: Option<Register<Adjustments>>,
     fields: Vec<(String, Register<Option<String>>)>,
 }
@@ -53,6 +55,8 @@ impl PreviousValues {
             position: change.position.map(|_| annotations.position.clone()),
             trash: change.trash.map(|_| annotations.trash.clone()),
             separate: change.separate.map(|_| annotations.separate.clone()),
+            hidden: change.hidden.map(|_| annotations.hidden.clone()),
+            archived: change.archived.map(|_| annotations.archived.clone()),
             adjustments: change.adjustments.map(|_| annotations.adjustments.clone()),
         }
     }
@@ -76,6 +80,13 @@ impl PreviousValues {
             false => change.removes(*list).contains(label) && !change.adds(*list).contains(label),
         };
         let mut fields = self.fields.iter();
+        let flags = [
+            (&self.favorite, change.favorite),
+            (&self.trash, change.trash),
+            (&self.separate, change.separate),
+            (&self.hidden, change.hidden),
+            (&self.archived, change.archived),
+        ];
         change.faces.is_empty()
             && self.labels.iter().all(is_same_label)
             && fields.all(|(name, before)| same(Some(before), change.fields.get(name), Some(&None)))
@@ -85,19 +96,11 @@ impl PreviousValues {
                 Some(&String::new()),
             )
             && same(self.rating.as_ref(), change.rating.as_ref(), Some(&0))
-            && same(
-                self.favorite.as_ref(),
-                change.favorite.as_ref(),
-                Some(&false),
-            )
+            && flags
+                .iter()
+                .all(|(before, new)| same(before.as_ref(), new.as_ref(), Some(&false)))
             && same(self.taken_at.as_ref(), change.taken_at.as_ref(), None)
             && same(self.position.as_ref(), change.position.as_ref(), None)
-            && same(self.trash.as_ref(), change.trash.as_ref(), Some(&false))
-            && same(
-                self.separate.as_ref(),
-                change.separate.as_ref(),
-                Some(&false),
-            )
             && same(
                 self.adjustments.as_ref(),
                 change.adjustments.as_ref(),
@@ -155,6 +158,8 @@ impl Annotations {
         any |= put_back(&mut self.position, stamp, before.position, forgets);
         any |= put_back(&mut self.trash, stamp, before.trash, forgets);
         any |= put_back(&mut self.separate, stamp, before.separate, forgets);
+        any |= put_back(&mut self.hidden, stamp, before.hidden, forgets);
+        any |= put_back(&mut self.archived, stamp, before.archived, forgets);
         any |= put_back(&mut self.adjustments, stamp, before.adjustments, forgets);
         any
     }

@@ -63,7 +63,8 @@ impl Annotations {
         names: &Names,
         added: Stamp,
     ) -> Effect {
-        if author.level < FeatureLevel::WORK_KEEPS_PHOTOS {
+        let is_skipped_by_some = author.level < FeatureLevel::HIDING && change.sets_visibility();
+        if author.level < FeatureLevel::WORK_KEEPS_PHOTOS || is_skipped_by_some {
             return self.apply(author, change, names);
         }
         if is_work(change) {

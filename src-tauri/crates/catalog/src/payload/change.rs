@@ -1,10 +1,12 @@
 //! A change of photos, and the limits of its values.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
+
+use kinfolio_common::limits::CHANGE_LABELS_MAX;
 
 use super::{CAPTION_CHARS_MAX, RATING_MAX};
 use crate::field::{self, FieldError};
-use crate::label::{LabelError, LabelKind};
+use crate::label::{LabelError, LabelFault, LabelKind};
 use crate::level::FeatureLevel;
 use crate::people::MARKS_MAX;
 use kinfolio_metadata::{Adjustments, AdjustmentsError, FaceMark, Position, WallTime};
@@ -38,6 +40,10 @@ pub struct Change {
     pub fields: BTreeMap<String, Option<String>>,
     /// `true` moves them to the trash, `false` restores them.
     pub trash: Option<bool>,
+    /// Whether they are hidden.
+    pub hidden: Option<bool>,
+    /// Whether they are archived.
+    pub archived: Option<bool>,
     /// Only with [`LibraryEdit::Found`](super::LibraryEdit::Found): a newer XMP sidecar, packed.
     pub sidecar: Option<Vec<u8>>,
     /// `true` shows each of them on its own, though it seems to belong to another file; `false` takes that back. Needs
@@ -91,10 +97,27 @@ impl Change {
         let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
         let adjustments = self.adjustments.map(|_| FeatureLevel::ADJUSTMENTS);
         let faces = self.faces.first().map(|_| FeatureLevel::RECOGNITION);
+        let is_mixed = self.sets_visibility() && !self.sets_only_visibility();
         separate
+            .max(is_mixed.then_some(FeatureLevel::HIDING))
             .max(adjustments)
             .max(faces)
             .unwrap_or(FeatureLevel::FIRST)
+    }
+
+    /// Whether it hides or archives photos, or takes that back.
+    pub fn sets_visibility(&self) -> bool {
+        self.hidden.or(self.archived).is_some()
+    }
+
+    /// Whether it does nothing else.
+    pub(crate) fn sets_only_visibility(&self) -> bool {
+        let alone = Change {
+            hidden: self.hidden,
+            archived: self.archived,
+            ..Change::default()
+        };
+        self.sets_visibility() && *self == alone
     }
 
     /// The labels of a list that it adds.
@@ -146,6 +169,14 @@ impl Change {
     /// # Errors
     /// [`ChangeError`] describes the first invalid value.
     pub fn checked(mut self) -> Result<Change, ChangeError> {
+        for (list, texts) in self.labels_mut() {
+            check_count(list, texts)?;
+        }
+        self.checked_as_stored()
+    }
+
+    /// The same for a change in the ledger, where released versions stored any number of labels.
+    pub(super) fn checked_as_stored(mut self) -> Result<Change, ChangeError> {
         if self == Change::default() {
             return Err(ChangeError::Nothing);
         }
@@ -171,17 +202,14 @@ impl Change {
         {
             *name = LabelKind::People.label(name)?;
         }
+        for (list, texts) in self.labels_mut() {
+            *texts = normalised(list, texts)?;
+        }
         let fields = self.fields.into_iter().map(|(name, value)| {
             let value = value.as_deref().map(field::value).transpose()?;
             Ok((field::name(&name)?, value))
         });
         Ok(Change {
-            add_tags: labels(LabelKind::Tags, &self.add_tags)?,
-            remove_tags: labels(LabelKind::Tags, &self.remove_tags)?,
-            add_albums: labels(LabelKind::Albums, &self.add_albums)?,
-            remove_albums: labels(LabelKind::Albums, &self.remove_albums)?,
-            add_people: labels(LabelKind::People, &self.add_people)?,
-            remove_people: labels(LabelKind::People, &self.remove_people)?,
             fields: fields.collect::<Result<_, FieldError>>()?,
             taken_at: self.taken_at.map(WallTime::clamped),
             adjustments: self.adjustments.map(Adjustments::checked).transpose()?,
@@ -193,14 +221,45 @@ impl Change {
 /// Normalises labels and removes duplicates; keeps the order.
 ///
 /// # Errors
-/// [`LabelError`] for the first invalid one.
+/// [`LabelError`] for the first invalid one, or if they are too many for one change.
 pub fn labels(list: LabelKind, texts: &[String]) -> Result<Vec<String>, LabelError> {
-    let mut labels = Vec::with_capacity(texts.len());
+    check_count(list, texts)?;
+    normalised(list, texts)
+}
+
+fn check_count(list: LabelKind, texts: &[String]) -> Result<(), LabelError> {
+    if texts.len() > CHANGE_LABELS_MAX {
+        let why = LabelFault::TooMany(texts.len());
+        return Err(LabelError { list, why });
+    }
+    Ok(())
+}
+
+fn normalised(list: LabelKind, texts: &[String]) -> Result<Vec<String>, LabelError> {
+    let (mut labels, mut met) = (Vec::with_capacity(texts.len()), HashSet::new());
     for text in texts {
         let label = list.label(text)?;
-        if !labels.contains(&label) {
+        if met.insert(label.clone()) {
             labels.push(label);
         }
     }
     Ok(labels)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{LibraryEdit, PhotoId};
+
+    #[test]
+    fn a_stored_change_with_more_labels_than_the_limit_is_read() {
+        let change = Change {
+            add_tags: (0..=CHANGE_LABELS_MAX).map(|n| format!("t{n}")).collect(),
+            ..Change::default()
+        };
+        assert!(change.clone().checked().is_err());
+        let photos = vec![PhotoId([1; 32])];
+        let edit = LibraryEdit::Change { photos, change };
+        assert_eq!(LibraryEdit::decode(&edit.encode()).unwrap(), edit);
+    }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use kinfolio_chain::{DeviceId, EditId};
 use serde::{Deserialize, Serialize};
 
-use super::{SettingsChange, Span};
+use super::{SettingsChange, Span, TokenHash};
 use crate::field::FieldType;
 use crate::merge::{Author, Register};
 use crate::photo::{Conflict, Field, FieldValue, Written};
@@ -53,6 +53,8 @@ pub(crate) struct Writers {
     faces: Register<bool>,
     things: Register<bool>,
     text: Register<bool>,
+    /// The device on which each token was made.
+    pub(crate) tokens: BTreeMap<TokenHash, [u8; 16]>,
 }
 
 /// Writes a new value, if there is one, and replaces it with the one that counts.
@@ -76,6 +78,12 @@ impl Writers {
             if !register.is_last_by(&author.stamp) {
                 change.set(&setting, register.value().cloned().flatten());
             }
+        }
+        for (hash, token) in &change.tokens {
+            match token {
+                Some(_) => self.tokens.insert(*hash, author.stamp.edit().device.0),
+                None => self.tokens.remove(hash),
+            };
         }
         merge(&mut self.public_address, author, &mut change.public_address);
         merge(&mut self.phones, author, &mut change.phones);

@@ -9,8 +9,9 @@ use std::path::Path;
 use bytes::Bytes;
 
 use super::sidecar_finder::read_bounded;
-use super::takeout::{self, JSON_MAX, JsonKind, names};
+use super::takeout::{self, JsonKind, names};
 use crate::taken::Evidence;
+use kinfolio_common::limits::TAKEOUT_JSON_BYTES_MAX;
 use kinfolio_metadata::PhotoId;
 
 /// Photos in a Takeout have names of at most this length without their extension, in characters.
@@ -92,7 +93,14 @@ pub(crate) fn is_about_album(path: &Path, folder: &str) -> bool {
 
 /// The title in the JSON about an album.
 pub(crate) fn album_title(path: &Path) -> Option<String> {
-    takeout::album(&read_bounded(path, JSON_MAX).ok()?, true)
+    takeout::album(&read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?, true)
+}
+
+/// Whether a file is the JSON of a photo in the Locked Folder. It has that photo's name and place.
+pub(crate) fn is_hidden(path: &Path) -> bool {
+    let details =
+        read_bounded(path, TAKEOUT_JSON_BYTES_MAX).and_then(|bytes| takeout::photo(&bytes));
+    matches!(details, Ok(Some(details)) if details.hidden)
 }
 
 /// Reads a file if it is such a JSON; returns its content as well.
@@ -103,7 +111,7 @@ pub(crate) fn read(path: &Path, folder: &str) -> Option<(LateJson, Bytes)> {
     if !is_json {
         return None;
     }
-    let bytes = read_bounded(path, JSON_MAX).ok()?;
+    let bytes = read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?;
     if takeout::kind(&bytes) != JsonKind::Photo {
         return None;
     }

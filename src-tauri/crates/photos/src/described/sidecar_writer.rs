@@ -190,8 +190,14 @@ fn own(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
         "Bag",
         &fields.collect::<Vec<_>>(),
     );
-    if facts.favorite {
-        simple(packet, "kinfolio:Favorite", "True");
+    for (name, is_set) in [
+        ("kinfolio:Favorite", facts.favorite),
+        ("kinfolio:Hidden", facts.hidden),
+        ("kinfolio:Archived", facts.archived),
+    ] {
+        if is_set {
+            simple(packet, name, "True");
+        }
     }
     let removed = still_removed(account.removed.clone().and(now.removed.clone()), facts);
     list(packet, "kinfolio:Removed", "Bag", &removed.entries());

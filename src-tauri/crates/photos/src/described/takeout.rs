@@ -8,13 +8,11 @@ pub(super) mod names;
 
 use serde_json::{Map, Value};
 
-use super::{Account, NAMES_MAX, words};
+use super::{Account, words};
 use crate::position::measured;
 use crate::taken::Evidence;
+use kinfolio_common::limits::FILE_LABELS_MAX;
 use kinfolio_metadata::Position;
-
-/// Maximum size of a JSON file in bytes; Takeout's have a few thousand.
-pub(super) const JSON_MAX: u64 = 1 << 20;
 
 /// Positions further apart than this differ, in degrees: about ten metres.
 const MOVED: f64 = 0.000_1;
@@ -64,12 +62,13 @@ pub(super) fn photo(bytes: &[u8]) -> Result<Option<Account>, String> {
     };
     let placed = shown.or(recorded);
     let people = json.get("people").and_then(Value::as_array);
-    let people = people.into_iter().flatten().take(NAMES_MAX);
+    let people = people.into_iter().flatten().take(FILE_LABELS_MAX);
     let people = people.filter_map(|person| words::name(person.get("name")?.as_str()?));
-    Ok(Some(Account {
+    let is = |key: &str| json.get(key) == Some(&Value::Bool(true));
+    let account = Account {
         people: words::distinct(people.collect()),
         caption: text(&json, "description").and_then(words::caption),
-        favorite: json.get("favorited") == Some(&Value::Bool(true)),
+        favorite: is("favorited"),
         position: placed.map(|(position, _)| position),
         altitude_m: placed.and_then(|(_, altitude_m)| altitude_m),
         is_position_corrected: shown
@@ -79,7 +78,10 @@ pub(super) fn photo(bytes: &[u8]) -> Result<Option<Account>, String> {
             .and_then(|taken| seconds(taken.get("timestamp")?))
             .map(|seconds| Evidence::Instant(seconds * 1000)),
         ..Account::default()
-    }))
+    };
+    Ok(Some(
+        account.with_visibility(is("inLockedFolder"), is("archived")),
+    ))
 }
 
 /// The name that the photo of a JSON had in Google Photos.

@@ -9,9 +9,10 @@ mod tree;
 use std::borrow::Cow;
 use std::collections::HashSet;
 
-use super::{Account, INPUT_MAX, Removed, words};
+use super::{Account, Removed, words};
 use crate::position::measured;
 use crate::taken::{self, Evidence};
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_metadata::Position;
 use tree::{Namespace, Node};
 
@@ -29,8 +30,8 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Account, String> {
 
 /// The text of a packet or a sidecar, without what is around it.
 pub(super) fn text(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
-    if bytes.len() > INPUT_MAX {
-        let limit = INPUT_MAX >> 20;
+    if bytes.len() > SIDECAR_BYTES_MAX {
+        let limit = SIDECAR_BYTES_MAX >> 20;
         return Err(format!(
             "it is too large ({} MB, the limit is {limit} MB)",
             bytes.len() >> 20
@@ -120,10 +121,7 @@ fn is_wanted(namespace: Namespace, local: &str) -> bool {
             | (Iptc, "PersonInImage")
             | (Regions, "Regions")
             | (MicrosoftPeople, "RegionInfo")
-            | (
-                Kinfolio,
-                "Albums" | "Fields" | "Favorite" | "Removed" | "Corrected" | "PeopleTags"
-            )
+            | (Kinfolio, _)
     )
 }
 
@@ -294,6 +292,8 @@ fn account(xmp: &Properties) -> Account {
         camera_make: xmp.text(Namespace::Tiff, "Make").and_then(words::name),
         camera_model: xmp.text(Namespace::Tiff, "Model").and_then(words::name),
         favorite: xmp.text(Namespace::Kinfolio, "Favorite") == Some("True"),
+        hidden: xmp.text(Namespace::Kinfolio, "Hidden") == Some("True"),
+        archived: xmp.text(Namespace::Kinfolio, "Archived") == Some("True"),
         position: xmp.position(),
         altitude_m: xmp.altitude_m(),
         is_position_corrected: corrected.contains(&CORRECTED_POSITION),

@@ -42,6 +42,7 @@ pub(crate) fn photo(n: u64) -> PhotoAdded {
     PhotoAdded {
         id: PhotoId(id),
         import: ImportId([0; 8]),
+        uploader: None,
         name: format!("IMG_{n:07}.jpg"),
         folder: format!("camera/{}", n / 1000),
         size: 4_000_000,
@@ -53,6 +54,8 @@ pub(crate) fn photo(n: u64) -> PhotoAdded {
         caption: String::new(),
         rating: 0,
         favorite: false,
+        hidden: false,
+        archived: false,
         fields: BTreeMap::new(),
         sidecar: Vec::new(),
         metadata: Metadata {

@@ -197,6 +197,8 @@ fn is(value: &Value) -> Result<Node, QueryError> {
     match value.text.to_ascii_lowercase().as_str() {
         "favorite" => Ok(Node::Flag(Flag::Favorite)),
         "trashed" => Ok(Node::Flag(Flag::Trashed)),
+        "hidden" => Ok(Node::Flag(Flag::Hidden)),
+        "archived" => Ok(Node::Flag(Flag::Archived)),
         "pending" => Ok(Node::Flag(Flag::Pending)),
         "safe" => Ok(Node::Safety(Safety::Safe)),
         "only-copy" => Ok(Node::Safety(Safety::OneCopy)),

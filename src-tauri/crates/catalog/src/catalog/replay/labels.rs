@@ -213,8 +213,9 @@ impl Replay<'_> {
             };
             for label in std::mem::take(labels) {
                 let (renamed, renames) = name_of_now(&unseen, list, &label);
-                of.entry((list, renamed.clone())).or_default().push(renames);
-                if !now.contains(&renamed) {
+                let used = of.entry((list, renamed.clone())).or_default();
+                used.push(renames);
+                if used.len() == 1 {
                     now.push(renamed);
                 }
             }

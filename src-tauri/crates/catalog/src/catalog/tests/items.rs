@@ -16,7 +16,7 @@ use kinfolio_metadata::Kind;
 const DAY: &str = "2019-07-14T10:00:00";
 
 /// A file of one import, with the number `n` as its id.
-fn file(n: u8, name: &str, taken: &str) -> LibraryEdit {
+pub(super) fn file(n: u8, name: &str, taken: &str) -> LibraryEdit {
     let LibraryEdit::PhotoAdded(mut added) = photo(n, taken) else {
         unreachable!("it adds a photo");
     };
@@ -32,7 +32,7 @@ fn file(n: u8, name: &str, taken: &str) -> LibraryEdit {
 }
 
 /// The items of the timeline by number, each with its other files.
-fn items(catalog: &Catalog) -> Vec<Vec<u8>> {
+pub(super) fn items(catalog: &Catalog) -> Vec<Vec<u8>> {
     let view = catalog.view().unwrap();
     let mut items = Vec::new();
     for month in view.item_months().unwrap() {

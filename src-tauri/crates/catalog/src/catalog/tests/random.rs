@@ -134,6 +134,8 @@ fn change() -> impl Strategy<Value = Change> {
                 trash,
                 adjustments,
                 sidecar: None,
+                hidden: None,
+                archived: None,
                 separate: None,
                 faces,
             }

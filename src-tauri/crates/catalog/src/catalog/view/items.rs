@@ -19,10 +19,12 @@ impl View {
     pub fn item_labels(&self, list: LabelKind) -> Result<Vec<LabelCount>, CatalogError> {
         let table = self.transaction.open_table(tables::PART_LABELS)?;
         let mut labels = self.labels(list)?;
+        let withheld = self.withheld_labels(list, true)?;
         for label in &mut labels {
             let parts = table
                 .get((list.number(), label.name.as_str()))?
                 .map_or(0, |count| count.value());
+            label.count += withheld.get(&label.name).unwrap_or(&0);
             label.count = label.count.saturating_sub(parts);
         }
         Ok(labels)

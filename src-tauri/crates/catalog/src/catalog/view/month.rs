@@ -1,8 +1,8 @@
 //! The months of the timeline and their pages, with pending edits. A page skips whole days by their counts and decodes
-//! only its own rows, so a month may have any size.
+//! only its own rows, so a month may have any size. The timeline has neither hidden nor archived photos.
 
 use std::collections::BTreeMap;
-use std::ops::{Range, RangeBounds};
+use std::ops::Range;
 
 use kinfolio_metadata::YearMonth;
 use redb::TableDefinition;
@@ -11,6 +11,7 @@ use super::View;
 use crate::catalog::layers::ReadableTable;
 use crate::catalog::listing::{DAY_MS, Day};
 use crate::catalog::row::{self, TimelineValue};
+use crate::catalog::unlisted::{ALL_DAYS, visibility};
 use crate::catalog::{CatalogError, tables};
 use crate::photo::{MonthCount, TimelineRow};
 use crate::photo_id::PhotoId;
@@ -21,12 +22,12 @@ type DayCounts = BTreeMap<Day, u64>;
 impl View {
     /// The months with photos, newest first.
     pub fn months(&self) -> Result<Vec<MonthCount>, CatalogError> {
-        Ok(by_month(self.days(..)?))
+        Ok(by_month(self.days(ALL_DAYS, false)?))
     }
 
     /// The months with photos, newest first, with their numbers of items.
     pub fn item_months(&self) -> Result<Vec<MonthCount>, CatalogError> {
-        Ok(by_month(self.item_days(..)?))
+        Ok(by_month(self.days(ALL_DAYS, true)?))
     }
 
     /// Up to `limit` photos of a month, newest first, after skipping `from`. Photos with the same time are in
@@ -37,7 +38,7 @@ impl View {
         from: usize,
         limit: usize,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let (span, from) = skip_days(month, self.days(days_of(month))?, from);
+        let (span, from) = skip_days(month, self.days(days_of(month), false)?, from);
         self.page(span, from, limit, |_| Ok(true))
     }
 
@@ -50,7 +51,7 @@ impl View {
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let heads = self.transaction.open_table(tables::HEADS)?;
         let is_shown = |id: &PhotoId| Ok(heads.get(&id.0)?.is_none());
-        let (span, from) = skip_days(month, self.item_days(days_of(month))?, from);
+        let (span, from) = skip_days(month, self.days(days_of(month), true)?, from);
         let mut rows = self.page(span, from, limit, is_shown)?;
         for row in &mut rows {
             row.parts = self.parts(&row.id)?;
@@ -58,27 +59,28 @@ impl View {
         Ok(rows)
     }
 
-    /// The numbers of photos on those of these days that have any.
-    fn days(&self, days: impl RangeBounds<Day> + Clone) -> Result<DayCounts, CatalogError> {
-        self.counts(tables::DAYS, days)
-    }
-
-    /// The same for items.
-    fn item_days(&self, days: impl RangeBounds<Day> + Clone) -> Result<DayCounts, CatalogError> {
-        let parts = self.counts(tables::PART_DAYS, days.clone())?;
-        let mut items = self.days(days)?;
-        items.retain(|day, count| {
-            *count = count.saturating_sub(parts.get(day).copied().unwrap_or(0));
+    /// The numbers of files, or of items, on those of these days that have any.
+    fn days(&self, days: Range<Day>, of_items: bool) -> Result<DayCounts, CatalogError> {
+        let parts = match of_items {
+            true => self.counts(tables::PART_DAYS, days.clone())?,
+            false => DayCounts::new(),
+        };
+        let unlisted = self.unlisted_days(days.clone(), |is_hidden, is_part| {
+            (is_hidden || !self.lists_archived) && !(is_part && of_items)
+        })?;
+        let mut listed = self.counts(tables::DAYS, days)?;
+        listed.retain(|day, count| {
+            *count =
+                count.saturating_sub(parts.get(day).into_iter().chain(unlisted.get(day)).sum());
             *count > 0
         });
-        Ok(items)
+        Ok(listed)
     }
 
     fn counts(
         &self,
         table: TableDefinition<'_, Day, u64>,
-
-        days: impl RangeBounds<Day> + Clone,
+        days: Range<Day>,
     ) -> Result<DayCounts, CatalogError> {
         let table = self.transaction.open_table(table)?;
         let rows = table.range(days)?;
@@ -98,6 +100,7 @@ impl View {
         let by_time = self.transaction.open_table(tables::BY_TIME)?;
         let stored = by_time.range((span.start, &lowest.0)..(span.end, &lowest.0))?;
         let pending = self.transaction.open_table(tables::PHOTOS)?.into_pending();
+        let unlisted = self.transaction.open_table(tables::UNLISTED)?;
         let mut rows = Vec::new();
         for row in stored.rev() {
             if rows.len() == limit {
@@ -105,7 +108,8 @@ impl View {
             }
             let (key, value) = row?;
             let (wall_ms, id) = (key.value().0, PhotoId(*key.value().1));
-            if !is_shown(&id)? {
+            let set = visibility(&unlisted, &id)?;
+            if set.hidden || set.archived && !self.lists_archived || !is_shown(&id)? {
                 continue;
             }
             if to_skip > 0 {

@@ -22,15 +22,18 @@ impl View {
         Ok(self.settings()?.birthdays.birthdays(&self.renames()?))
     }
 
-    /// By how many quarters people have turned a picture of the timeline clockwise; `None` for other files.
+    /// By how many quarters people have turned a picture clockwise; `None` for other files, and for one that is hidden,
+    /// in the trash or part of another.
     pub fn turns_of_shown_picture(&self, id: &PhotoId) -> Result<Option<u8>, CatalogError> {
         let row = self.row(id)?.filter(PhotoRow::is_shown_picture);
         let turns = row.map(|row| row.annotations.adjustments().turns);
-        Ok(if turns.is_some() && self.is_part(id)? {
-            None
-        } else {
-            turns
-        })
+        Ok(
+            if turns.is_some() && (self.is_part(id)? || self.is_hidden(id)?) {
+                None
+            } else {
+                turns
+            },
+        )
     }
 
     /// The people in a photo, and the decisions about its faces; empty if it is unknown.

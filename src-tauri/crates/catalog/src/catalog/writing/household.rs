@@ -48,7 +48,7 @@ impl Tables<'_> {
             MemberChange::Name { device, name } => {
                 self.devices.insert(&device.0, name.as_str())?;
             }
-            MemberChange::Role { .. } => {}
+            MemberChange::Role { .. } | MemberChange::RecoveryKey(_) => {}
             MemberChange::Remove { device } => {
                 self.members.remove(&device.0)?;
                 let mut settings = read_settings(&self.settings)?;

@@ -98,6 +98,7 @@ impl WriteItems for Tables<'_> {
         before: Option<PhotoId>,
         now: Option<PhotoId>,
     ) -> Result<(), CatalogError> {
+        self.unlisted.regrouped.extend(before.iter().chain([id]));
         if let Some(head) = before.filter(|head| head != id) {
             self.items.parts.remove((&head.0, &id.0))?;
         }

@@ -30,7 +30,8 @@ impl Tables<'_> {
             self.labels.count(list, &label, by)?;
         }
         let parts = self.follow_items(changed)?;
-        self.items.count(parts)
+        self.items.count(parts)?;
+        self.follow_visibility(changed)
     }
 
     fn write_history(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError> {

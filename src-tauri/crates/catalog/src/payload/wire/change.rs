@@ -19,6 +19,8 @@ pub(super) fn to_wire(change: &Change) -> proto::Change {
         caption: change.caption.clone(),
         rating: change.rating.map(u32::from),
         favorite: change.favorite,
+        hidden: change.hidden,
+        archived: change.archived,
         taken_at: change.taken_at.map(time_to_wire),
         position: change.position.map(|position| match position {
             Some(position) => proto::change::Position::PositionSet(position_to_wire(position)),
@@ -137,6 +139,8 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
         caption: change.caption,
         rating,
         favorite: change.favorite,
+        hidden: change.hidden,
+        archived: change.archived,
         taken_at: change.taken_at.map(time_from_wire),
         position,
         trash: change.trash,
@@ -154,7 +158,7 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
             .map(mark_from_wire)
             .collect::<Result<_, _>>()?,
     };
-    Ok(change.checked()?)
+    Ok(change.checked_as_stored()?)
 }
 
 pub(super) fn made_to_wire(list: LabelKind, label: &str) -> proto::LabelMade {

@@ -16,6 +16,7 @@ pub(super) fn to_wire(
         let whole = added_to_wire(&PhotoAdded {
             id: PhotoId([0; 32]),
             import: ImportId([0; 8]),
+            uploader: None,
             name: String::new(),
             folder: String::new(),
             size: 0,
@@ -26,6 +27,8 @@ pub(super) fn to_wire(
             caption: String::new(),
             rating: 0,
             favorite: false,
+            hidden: false,
+            archived: false,
             fields: BTreeMap::new(),
             sidecar: Vec::new(),
         });

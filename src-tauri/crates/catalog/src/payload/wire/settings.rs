@@ -74,6 +74,7 @@ fn token_to_wire((hash, token): (&TokenHash, &Option<NamedToken>)) -> proto::Tok
         Scope::Metrics => proto::TokenScope::Metrics,
         Scope::Read => proto::TokenScope::Read,
         Scope::Add => proto::TokenScope::Add,
+        Scope::Family => proto::TokenScope::Family,
         Scope::Edit => proto::TokenScope::Edit,
         Scope::Admin => proto::TokenScope::Admin,
     };
@@ -96,6 +97,7 @@ fn token_from_wire(
         Ok(proto::TokenScope::Metrics) => Scope::Metrics,
         Ok(proto::TokenScope::Read) => Scope::Read,
         Ok(proto::TokenScope::Add) => Scope::Add,
+        Ok(proto::TokenScope::Family) => Scope::Family,
         Ok(proto::TokenScope::Edit) => Scope::Edit,
         Ok(proto::TokenScope::Admin) => Scope::Admin,
         Err(_) => return Err(DecodeError::Newer),

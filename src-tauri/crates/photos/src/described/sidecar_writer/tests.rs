@@ -109,6 +109,8 @@ fn facts() -> impl Strategy<Value = Described> {
         let (tags, albums, people, caption) = words;
         let (rating, favorite, position, taken) = facts;
         Described {
+            hidden: rating.is_some(),
+            archived: position.is_some(),
             fields: vec![("roll".to_owned(), "a=b <c>".to_owned())],
             tags: words::distinct(tags),
             albums,
@@ -295,6 +297,8 @@ fn exiftool_reads_the_same_values() {
             .collect::<Vec<_>>()
     };
     let facts = Described {
+        hidden: false,
+        archived: false,
         tags: list(&["holiday/greece & co", "מִשְׁפָּחָה", "\"quoted\" <tag>", "a|b/🌞"]),
         albums: list(&["Summer 2019"]),
         people: list(&["Anna", "Jürgen O'Neil"]),

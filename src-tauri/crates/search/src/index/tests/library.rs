@@ -171,6 +171,7 @@ pub(super) fn photo(name: &str, taken: &str) -> PhotoAdded {
     PhotoAdded {
         id: PhotoId(id),
         import: ImportId::default(),
+        uploader: None,
         name: name.to_owned(),
         folder: String::new(),
         size: 1,
@@ -180,6 +181,8 @@ pub(super) fn photo(name: &str, taken: &str) -> PhotoAdded {
         caption: String::new(),
         rating: 0,
         favorite: false,
+        hidden: false,
+        archived: false,
         fields: BTreeMap::new(),
         sidecar: Vec::new(),
         metadata: Metadata {
