@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { SEND_PAGE } from './access/family-phone.svelte';
   import { getApp } from './app.svelte';
+  import Icon from './design/Icon.svelte';
   import Mark from './design/Mark.svelte';
   import ImportMenu from './import/ImportMenu.svelte';
   import { t } from './i18n/i18n';
@@ -20,7 +22,17 @@
     </button>
   </h1>
   <SearchBox />
-  <ImportMenu />
+  {#if app.phone.about}
+    <button
+      class="button"
+      data-testid="phone-add"
+      aria-label={t('phones.add')}
+      title={t('phones.add')}
+      onclick={() => location.assign(SEND_PAGE)}><Icon name="plus" size={18} /></button
+    >
+  {:else}
+    <ImportMenu />
+  {/if}
 </header>
 
 <style>

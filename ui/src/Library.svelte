@@ -21,14 +21,17 @@
 
   const app = getApp();
 
-  const empty = $derived(app.timeline.ready && app.timeline.total === 0);
   const ready = $derived(app.phase === 'ready');
   /** Other requests wait until the first photos are shown. */
   const settled = $derived(ready && app.ledger !== null);
   const page = $derived(app.navigation.page);
+  /** The other pages also show archived photos. */
+  const empty = $derived(
+    app.timeline.ready && app.timeline.total === 0 && (page.name === 'photos' || !app.ledger?.photos),
+  );
   const plain = $derived(PAGES.find(({ name }) => name === page.name));
   /** Photos in the trash cannot be added to albums. */
-  const shelved = $derived(app.drag.carried !== null && (app.search.active || page.name !== 'trash'));
+  const shelved = $derived(app.drag.carried !== null && !app.showsTrash);
 
   // Load the other pages only after the photos.
   $effect(() => {

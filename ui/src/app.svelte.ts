@@ -1,5 +1,6 @@
 /** The running app: the connection to the library, its status, and the state of every page. */
 import { createContext } from 'svelte';
+import { FamilyPhone } from './access/family-phone.svelte';
 import { codeOf, messageOf, BackendError, type Backend } from './backend/backend';
 import type { BackendEvent, EditState, Joined, Ledger } from './backend/types';
 import { outdated } from './design/version';
@@ -75,6 +76,7 @@ export class App {
   readonly zoom = new GridZoom();
   readonly preferences = new Preferences();
   readonly actions: PhotoActions;
+  readonly phone: FamilyPhone;
   /** Null in the browser. */
   readonly shell: ShellState | null;
 
@@ -88,6 +90,8 @@ export class App {
   notices = $state.raw<readonly Notice[]>([]);
   /** Whether the list of keyboard shortcuts is open. */
   keysShown = $state(false);
+  /** Whether the page Hidden shows its photos that are in the trash. */
+  showsHiddenTrash = $state(false);
 
   private unsubscribe: (() => void) | null = null;
   private readonly listeners = new Set<(event: BackendEvent) => void>();
@@ -108,6 +112,7 @@ export class App {
     this.status = new LedgerState(backend, { trouble, changed: (before, now) => this.onLedger(before, now) });
     this.timeline = new TimelineState(backend, trouble);
     this.onThisDay = new OnThisDay(backend);
+    this.phone = new FamilyPhone(backend, { trouble, answered: () => void (this.online || this.check()) });
     this.search = new SearchState(backend, trouble, (query) => this.navigation.noteSearch(query));
     this.saved = new SavedSearches(backend, {
       notify: (text, tone, action) => this.notify(text, tone, action),
@@ -142,7 +147,7 @@ export class App {
     });
     this.vanished = new RemovedPhotos(backend, {
       selection: this.selection,
-      inTrash: () => !this.search.active && this.navigation.page.name === 'trash',
+      inTrash: () => this.showsTrash,
       busy: () => this.actions.changing > 0,
       dropped: (count) => {
         // If the open question was only about these photos, it shows its own message.
@@ -158,6 +163,10 @@ export class App {
       undoable: (text, state) => this.undoable(text, state),
       trouble,
     });
+  }
+
+  get showsTrash(): boolean {
+    return !this.search.active && (this.navigation.page.name === 'trash' || this.showsHiddenTrash);
   }
 
   get ledger(): Ledger | null {
@@ -298,16 +307,16 @@ export class App {
 
   /**
    * Whether the user has to confirm the undo: it would bring back photos without their files, or revert something that
-   * nobody here did.
+   * nobody here did. A phone shares the last action with the person at the computer.
    */
   private async asksFirst(): Promise<boolean> {
     // If this fails, so does the undo itself, which reports the error.
     const foreseen = await this.backend.undoing().catch(() => null);
-    if (!foreseen?.gone && !foreseen?.reread) return false;
+    if (!foreseen || !(foreseen.gone || foreseen.reread || this.phone.about)) return false;
     const names = texts.list(foreseen.gone_names.map(texts.isolated), 'conjunction');
     const text = foreseen.gone
       ? t('undo.gone', { count: foreseen.gone, names })
-      : t('undo.reread.ask', { count: foreseen.photos });
+      : t(foreseen.reread ? 'undo.reread.ask' : 'phones.undo', { count: foreseen.photos });
     this.notify(text, 'warning', { label: t('undo.gone.go'), run: () => void this.undo(true) });
     return true;
   }
@@ -336,6 +345,7 @@ export class App {
     this.unsubscribe = null;
     clearTimeout(this.retry);
     this.status.stop();
+    this.phone.stop();
     this.household.stop();
     this.conflicts.stop();
     this.saved.stop();
@@ -351,6 +361,7 @@ export class App {
     this.failure = null;
     this.retryMs = RETRY_FIRST_MS;
     if (!returning) return;
+    void this.phone.start();
     this.unsubscribe?.();
     this.unsubscribe = this.backend.subscribe((event) => this.onEvent(event));
     const rest = Promise.all([this.imports.resume(), this.saved.load(), this.conflicts.load()]);
@@ -436,7 +447,7 @@ export class App {
   }
 
   private inTrash(): boolean {
-    const shown = !this.search.active && this.navigation.page.name === 'trash';
+    const shown = this.showsTrash;
     return this.viewer.row ? (this.viewer.record?.photo?.trashed ?? shown) : shown;
   }
 

@@ -6,6 +6,7 @@ import type { Backend, Desktop } from './backend';
 import { chooseFiles, chooseFolder } from './desktop-choose';
 import { DesktopShell } from './desktop-shell';
 import { HttpClient, api, at, data, request } from './http';
+import { unlocked } from './hidden';
 import type { Shell } from './shell';
 import type {
   BackendEvent,
@@ -60,7 +61,12 @@ export class DesktopClient {
    * `motion`: the video is inside the file of a photo.
    */
   openVideo = (photo: string, converted: boolean, motion: boolean) =>
-    request<{ id: number; url: string }>('POST', '/shell/videos', { photo, converted, motion });
+    request<{ id: number; url: string }>('POST', '/shell/videos', {
+      photo,
+      converted,
+      motion,
+      hidden: unlocked.key,
+    });
 
   closeVideo = (id: number) => request<undefined>('DELETE', `/shell/videos/${id}`);
 
@@ -75,8 +81,13 @@ export class DesktopClient {
   startOver = () => request<{ folder: string }>('POST', '/shell/start-over');
 
   /** Writes the recovery key to the file at `path`. */
-  saveRecoveryKey = (path: string) =>
-    data(api.POST('/api/v1/household/recovery-key/file', { body: { path } }));
+  saveRecoveryKey = (path: string, next: boolean) =>
+    data(api.POST('/api/v1/household/recovery-key/file', { body: { path, next } }));
+
+  /** The key to save before it replaces the current one. */
+  nextRecoveryKey = () => data(api.GET('/api/v1/household/recovery-key/next'));
+  replaceRecoveryKey = (saved: string) =>
+    data(api.PUT('/api/v1/household/recovery-key', { body: { recovery_key: saved } }));
 
   /** Creates a household with a new library on this device, and opens it. */
   startHousehold = (household: string, device: string) =>

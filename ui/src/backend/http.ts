@@ -8,9 +8,11 @@ import { t, texts, type LibraryMessage } from '../i18n/i18n';
 import { access } from './access';
 import { albums, links } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
+import { withConsent } from './consent.svelte';
 import { rowOf } from './row';
 import { arrivals } from './arrivals';
 import { backup } from './backup';
+import { addKey, withKey } from './hidden';
 import { people } from './people';
 import { streets } from './streets';
 import type {
@@ -36,6 +38,7 @@ import type {
 } from './types';
 
 export const api = createClient<paths>({ baseUrl: new URL('/', document.baseURI).href, fetch: answered });
+api.use(addKey);
 
 /** Part of the addresses of previews, which browsers keep for a year. A test compares it with that of the library. */
 const PREVIEW_REVISION = 2;
@@ -61,13 +64,15 @@ export class HttpClient {
 
   /** `adjusted` is that of the photo's row or record. It is in the address, so that an edit shows at once. */
   thumbnailUrl = (id: string, size: ThumbnailSize, adjusted?: string) =>
-    `/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}${adjusted ? `&adjust=${adjusted}` : ''}`;
+    withKey(
+      `/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}${adjusted ? `&adjust=${adjusted}` : ''}`,
+    );
 
-  originalUrl = (id: string) => `/api/v1/photos/${id}/original`;
+  originalUrl = (id: string) => withKey(`/api/v1/photos/${id}/original`);
 
   /** The photo as JPEG at full size, for edited ones and for originals that browsers do not show. */
   pictureUrl = (id: string, adjusted?: string) =>
-    `/api/v1/photos/${id}/picture${adjusted ? `?adjust=${adjusted}` : ''}`;
+    withKey(`/api/v1/photos/${id}/picture${adjusted ? `?adjust=${adjusted}` : ''}`);
 
   /** The file that an export in this format writes. */
   exported = async (id: string, query: FileFormat, signal?: AbortSignal): Promise<File> => {
@@ -87,10 +92,10 @@ export class HttpClient {
   improvement = (id: string) => data(api.GET('/api/v1/photos/{id}/improvement', at({ id })));
 
   /** The short video inside the file of a motion photo. */
-  motionUrl = (id: string) => `/api/v1/photos/${id}/motion`;
+  motionUrl = (id: string) => withKey(`/api/v1/photos/${id}/motion`);
 
   /** A version of a video that every browser plays, also of the one inside a photo. */
-  videoUrl = (id: string) => `/api/v1/photos/${id}/video`;
+  videoUrl = (id: string) => withKey(`/api/v1/photos/${id}/video`);
 
   /**
    * Converts a video for browsers. Resolves once its beginning can be played, with `ready` if it is finished. Throws
@@ -128,18 +133,26 @@ export class HttpClient {
     data(api.GET('/api/v1/map', { params: { query: { bbox: bounds.join(), zoom, group } }, signal }));
 
   edit = (id: string, change: Change) =>
-    data(api.PATCH('/api/v1/photos/{id}', { params: { path: { id }, query: { group } }, body: change }));
+    withConsent((share) => {
+      const params = { path: { id }, query: { group, share } };
+      return data(api.PATCH('/api/v1/photos/{id}', { params, body: change }));
+    });
 
   /**
    * Changes any number of photos, up to 100,000 all or none. One undo reverts it. Only a change that separates files
    * does not apply to all files of a photo.
    */
   editMany = (which: PhotoSelection, change: Change) =>
-    data(api.POST('/api/v1/edits', { body: { ...which, group: change.separate === undefined, change } }));
+    withConsent((share) => {
+      const body = { ...which, group: change.separate === undefined, change };
+      return data(api.POST('/api/v1/edits', { params: { query: { share } }, body }));
+    });
 
   /** Moves the capture times of photos by the same amount. One undo reverts it. */
   shift = (which: PhotoSelection, seconds: number) =>
-    data(api.POST('/api/v1/shift', { body: { ...which, group, seconds } }));
+    withConsent((share) =>
+      data(api.POST('/api/v1/shift', { params: { query: { share } }, body: { ...which, group, seconds } })),
+    );
 
   /** Rotates photos clockwise by a multiple of 90 degrees. One undo reverts it. */
   rotate = (which: PhotoSelection, degrees: number) =>
@@ -158,7 +171,9 @@ export class HttpClient {
 
   /** Merges the tags, albums, people and rating of `others` into `keep`, and moves `others` to the trash. */
   keepBest = (keep: string, others: string[]) =>
-    data(api.POST('/api/v1/alike/keep', { body: { keep, others, group } }));
+    withConsent((share) =>
+      data(api.POST('/api/v1/alike/keep', { params: { query: { share } }, body: { keep, others, group } })),
+    );
 
   /** Names, merges, splits, rejects or hides faces. One undo reverts it. */
   decideFaces = (body: FaceDecision) => data(api.POST('/api/v1/face-decisions', { body }));
@@ -187,9 +202,16 @@ export class HttpClient {
 
   /** Merges the two labels if the new name exists already. */
   renameLabel = (list: LabelList, from: string, to: string) =>
-    data(api.PATCH(`/api/v1/${list}/{name}`, { ...at({ name: from }), body: { name: to } }));
+    withConsent((share) => {
+      const params = { path: { name: from }, query: { share } };
+      return data(api.PATCH(`/api/v1/${list}/{name}`, { params, body: { name: to } }));
+    });
 
-  removeLabel = (list: LabelList, name: string) => data(api.DELETE(`/api/v1/${list}/{name}`, at({ name })));
+  removeLabel = (list: LabelList, name: string) =>
+    withConsent((share) =>
+      data(api.DELETE(`/api/v1/${list}/{name}`, { params: { path: { name }, query: { share } } })),
+    );
+
   places = async () => (await data(api.GET('/api/v1/places'))).places;
   cameras = async () => (await data(api.GET('/api/v1/cameras'))).cameras;
   fields = async () => (await data(api.GET('/api/v1/fields'))).fields;
@@ -213,8 +235,12 @@ export class HttpClient {
     state(api.PATCH('/api/v1/devices/{id}', { ...at({ id }), body: change }));
 
   /** With `gone`, the removal does not wait for a majority. */
-  removeDevice = (id: string, gone: boolean) =>
-    state(api.DELETE('/api/v1/devices/{id}', { params: { path: { id }, query: { gone } } }));
+  removeDevice = (id: string, gone: boolean, stolen: boolean) =>
+    data(api.DELETE('/api/v1/devices/{id}', { params: { path: { id }, query: { gone, stolen } } }));
+
+  /** What is left to do after a device was stolen. */
+  theftSteps = () => data(api.GET('/api/v1/household/theft'));
+  closeTheft = () => data(api.DELETE('/api/v1/household/theft'));
 
   /** Continues without a majority that is lost for good. `household` is the name as the user typed it. */
   recover = (household: string) => data(api.POST('/api/v1/devices/recover', { body: { household } }));

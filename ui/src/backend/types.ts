@@ -42,6 +42,8 @@ export type {
   PhotoRecord as Photo,
   RecoveredBody as Recovered,
   RecoveryKeyBody as RecoveryKey,
+  DeviceRemoved,
+  TheftSteps,
   RoleBody as Role,
   SettingConflictBody as SettingConflict,
   State as EditState,

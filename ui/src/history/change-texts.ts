@@ -34,6 +34,8 @@ export function changeLine(change: Change): string {
       : t(`change.face.${verdict}`, { name: texts.isolated(name ?? '') }),
   );
   parts.push(...new Set(faces));
+  for (const flag of ['hidden', 'archived'] as const)
+    if (flag in change) parts.push(t(change[flag] ? `change.${flag}` : `change.${flag}.not`));
   for (const field of FIELDS) {
     if (!(field in change)) continue;
     if (field === 'favorite' || field === 'trash' || field === 'separate')

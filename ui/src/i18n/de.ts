@@ -9,6 +9,7 @@ import { edit } from './de/edit';
 import { share } from './de/share';
 import { arrivals } from './de/arrivals';
 import { first } from './de/first';
+import { hidden } from './de/hidden';
 import { history } from './de/history';
 import { household } from './de/household';
 import { importing } from './de/import';
@@ -23,6 +24,7 @@ import { selection } from './de/selection';
 import { shell } from './de/shell';
 import { start } from './de/start';
 import { timeline } from './de/timeline';
+import { theft } from './de/theft';
 import { trash } from './de/trash';
 import { viewer } from './de/viewer';
 import type { Catalogue } from './i18n';
@@ -50,7 +52,9 @@ export const de: Catalogue = {
   ...invite,
   ...bucket,
   ...organise,
+  ...theft,
   ...trash,
+  ...hidden,
   ...preferences,
   ...alike,
   ...arrivals,

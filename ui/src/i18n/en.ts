@@ -9,6 +9,7 @@ import { edit } from './en/edit';
 import { share } from './en/share';
 import { arrivals } from './en/arrivals';
 import { first } from './en/first';
+import { hidden } from './en/hidden';
 import { history } from './en/history';
 import { household } from './en/household';
 import { importing } from './en/import';
@@ -23,6 +24,7 @@ import { selection } from './en/selection';
 import { shell } from './en/shell';
 import { start } from './en/start';
 import { timeline } from './en/timeline';
+import { theft } from './en/theft';
 import { trash } from './en/trash';
 import { viewer } from './en/viewer';
 
@@ -48,7 +50,9 @@ export const en = {
   ...invite,
   ...bucket,
   ...organise,
+  ...theft,
   ...trash,
+  ...hidden,
   ...preferences,
   ...alike,
   ...arrivals,

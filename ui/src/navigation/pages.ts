@@ -69,6 +69,20 @@ export const PAGES = table([
   },
   { name: 'alike', icon: 'alike', keys: 'g l', load: () => import('../alike/Alike.svelte') },
   {
+    name: 'archive',
+    icon: 'box',
+    keys: 'g r',
+    load: () => import('../hidden/Archive.svelte'),
+    drop: (actions) => actions.archive(true),
+  },
+  {
+    name: 'hidden',
+    icon: 'hidden',
+    keys: 'g i',
+    load: () => import('../hidden/Hidden.svelte'),
+    drop: (actions) => actions.ask('hide'),
+  },
+  {
     name: 'trash',
     icon: 'trash',
     keys: 'g t',

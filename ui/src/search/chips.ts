@@ -56,6 +56,7 @@ const FLAGS: Record<string, { icon: IconName; text: Key }> = {
   'is:safe': { icon: 'check', text: 'value.is.safe' },
   'is:only-copy': { icon: 'warning', text: 'value.is.only-copy' },
   'is:lost': { icon: 'warning', text: 'value.is.lost' },
+  'is:archived': { icon: 'box', text: 'value.is.archived' },
   'is:trashed': { icon: 'trash', text: 'value.is.trashed' },
   'is:portrait': { icon: 'photo', text: 'value.is.portrait' },
   'is:landscape': { icon: 'photo', text: 'value.is.landscape' },

@@ -43,6 +43,7 @@ export const VALUES: Partial<Record<Field, readonly string[]>> = {
     'lost',
     'pending',
     'trashed',
+    'archived',
     'portrait',
     'landscape',
     'square',

@@ -3,6 +3,7 @@
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { phone } from '../design/screen';
+  import { visibilityItems } from '../hidden/menu';
   import { t } from '../i18n/i18n';
   import { albumItems } from '../organise/album-items';
   import type { Question } from './actions.svelte';
@@ -45,6 +46,7 @@
       testid: 'bulk-rotate-right',
       choose: () => void actions.rotate(90),
     },
+    ...visibilityItems(app),
     ...(page?.name === 'album' ? albumItems(app, page.label) : []),
   ]);
 
@@ -102,7 +104,7 @@
     >{t('command.select.all')}</button
   >
   <div class="tools" role="toolbar" aria-label={t('bulk.label')}>
-    {#if page?.name === 'trash'}
+    {#if app.showsTrash}
       <button class="tool" data-testid="bulk-restore" disabled={busy} onclick={() => void actions.restore()}>
         <Icon name="restore" size={19} /><span>{t('bulk.restore')}</span>
       </button>

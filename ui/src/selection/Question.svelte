@@ -1,6 +1,7 @@
 <script lang="ts">
   import Editor from '../edit/Editor.svelte';
   import ExportQuestion from '../export/ExportQuestion.svelte';
+  import HideQuestion from '../hidden/HideQuestion.svelte';
   import type { Question, Subject } from './actions.svelte';
   import DateQuestion from './DateQuestion.svelte';
   import LabelQuestion from './LabelQuestion.svelte';
@@ -26,6 +27,8 @@
   <Editor row={subject.row} />
 {:else if question === 'export' || question === 'share'}
   <ExportQuestion {subject} sharing={question === 'share'} />
+{:else if question === 'hide'}
+  <HideQuestion {subject} />
 {:else if question === 'purge'}
   <PurgeQuestion {subject} />
 {/if}

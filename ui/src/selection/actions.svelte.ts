@@ -8,7 +8,8 @@ import { RecentAlbums } from './recent.svelte';
 import type { SelectionState } from './selection.svelte';
 
 /** An action that opens a dialog first. */
-export type Question = 'tag' | 'album' | 'person' | 'date' | 'place' | 'edit' | 'share' | 'export' | 'purge';
+export type Question =
+  'tag' | 'album' | 'person' | 'date' | 'place' | 'edit' | 'share' | 'export' | 'purge' | 'hide';
 
 /** The photos of an action. */
 export interface Subject {
@@ -162,6 +163,27 @@ export class PhotoActions {
     await this.leaving({ trash: false }, 'actions.restored', subject);
   }
 
+  /** Throws on failure. The notice offers no undo, because that may need the password. */
+  async hide(subject: Subject): Promise<void> {
+    const opened = this.around.opened();
+    const done = await this.attempt(subject, { hidden: true });
+    if (!done) return;
+    this.asking = null;
+    this.around.notify(
+      t(done.state === 'pending' ? 'actions.hidden.here' : 'actions.hidden', { count: done.photos }),
+      'done',
+    );
+    this.forget(opened);
+  }
+
+  async unhide(): Promise<void> {
+    await this.leaving({ hidden: false }, 'actions.unhidden');
+  }
+
+  async archive(archived: boolean): Promise<void> {
+    await this.leaving({ archived }, archived ? 'actions.archived' : 'actions.unarchived');
+  }
+
   /** Shows files on their own that were taken for a part of another photo. */
   async separate(ids: string[]): Promise<void> {
     const subject = { which: { ids }, count: ids.length, row: null };
@@ -196,7 +218,7 @@ export class PhotoActions {
 
   private async leaving(
     change: Change,
-    said: 'actions.trashed' | 'actions.restored' | 'actions.taken.out',
+    said: `actions.${'trashed' | 'restored' | 'taken.out' | 'unhidden' | 'archived' | 'unarchived'}`,
     subject = this.subject(),
   ): Promise<void> {
     if (!subject) return;

@@ -43,38 +43,40 @@
 </script>
 
 <Section testid="settings-device" title={t('prefs.device')}>
-  <Row
-    title={t('prefs.name')}
-    id="{id}-name"
-    lead={waits ? t('device.waits') : t('prefs.name.lead')}
-    fault={long ?? fault}
-  >
-    <form
-      onsubmit={(event) => {
-        event.preventDefault();
-        void rename();
-      }}
+  {#if !app.phone.about}
+    <Row
+      title={t('prefs.name')}
+      id="{id}-name"
+      lead={waits ? t('device.waits') : t('prefs.name.lead')}
+      fault={long ?? fault}
     >
-      <input
-        class="input"
-        data-testid="prefs-name"
-        aria-labelledby="{id}-name"
-        dir="auto"
-        autocomplete="off"
-        maxlength={NAME_TYPED_MAX}
-        aria-invalid={long !== null}
-        disabled={!app.ledger || !mayChange(app.ledger.standing)}
-        value={name}
-        oninput={(event) => (typed = event.currentTarget.value)}
-        onkeydown={(event) => event.key === 'Escape' && (typed = null)}
-      />
-      {#if changed}
-        <button class="button primary" data-testid="prefs-name-go" disabled={busy || long !== null}
-          >{t('prefs.save')}</button
-        >
-      {/if}
-    </form>
-  </Row>
+      <form
+        onsubmit={(event) => {
+          event.preventDefault();
+          void rename();
+        }}
+      >
+        <input
+          class="input"
+          data-testid="prefs-name"
+          aria-labelledby="{id}-name"
+          dir="auto"
+          autocomplete="off"
+          maxlength={NAME_TYPED_MAX}
+          aria-invalid={long !== null}
+          disabled={!app.ledger || !mayChange(app.ledger.standing)}
+          value={name}
+          oninput={(event) => (typed = event.currentTarget.value)}
+          onkeydown={(event) => event.key === 'Escape' && (typed = null)}
+        />
+        {#if changed}
+          <button class="button primary" data-testid="prefs-name-go" disabled={busy || long !== null}
+            >{t('prefs.save')}</button
+          >
+        {/if}
+      </form>
+    </Row>
+  {/if}
   <Row title={t('prefs.theme')} id="{id}-theme">
     <Choices
       testid="theme"

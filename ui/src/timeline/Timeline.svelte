@@ -16,7 +16,7 @@
         grid={timeline.grid}
         testid="timeline"
         label={t('timeline.label')}
-        query=""
+        query="-is:archived"
         total={timeline.total}
         dated
         placeOf={(day) => timeline.placeOf(day)}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import Empty from '../design/Empty.svelte';
+  import Explained from '../design/Explained.svelte';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
@@ -50,35 +51,15 @@
 {/snippet}
 
 <Page testid="trash" title={t('page.trash')} {note} actions={buttons}>
-  <div class="under">
-    {#if some}<p class="lead" data-testid="trash-lead">{t('trash.lead')}</p>{/if}
-    <div class="grid">
-      <FoundGrid {found} query={QUERY} testid="trash-photos" label={t('page.trash')} {empty} />
-    </div>
-  </div>
+  <Explained>
+    {#snippet lead()}
+      {#if some}<p data-testid="trash-lead">{t('trash.lead')}</p>{/if}
+    {/snippet}
+    <FoundGrid {found} query={QUERY} testid="trash-photos" label={t('page.trash')} {empty} />
+  </Explained>
 </Page>
 
 <style>
-  .under {
-    position: absolute;
-    inset: 0;
-    display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
-  }
-
-  .grid {
-    position: relative;
-    grid-row: 2;
-    min-height: 0;
-  }
-
-  .lead {
-    max-width: 100ch;
-    padding: 0 var(--gutter) var(--space-3);
-    color: var(--ink-soft);
-    text-wrap: pretty;
-  }
-
   .purge {
     color: var(--danger);
   }

@@ -4,6 +4,7 @@
   import type { CommandId } from '../commands/keymap';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
+  import { visibilityItems } from '../hidden/menu';
   import { t, texts } from '../i18n/i18n';
 
   interface Props {
@@ -11,7 +12,8 @@
   }
 
   const { run }: Props = $props();
-  const { viewer, actions } = getApp();
+  const app = getApp();
+  const { viewer, actions } = app;
 
   const row = $derived(viewer.row);
   const record = $derived(viewer.record);
@@ -22,6 +24,14 @@
   const time = $derived(row ? texts.taken(row, { timeStyle: 'short' }) : '');
   const rating = $derived(record?.rating ?? 0);
   const pictured = $derived(row?.kind === 'photo' || row?.kind === 'raw');
+
+  const slideshow: MenuItem = {
+    label: t('command.viewer.slideshow'),
+    icon: 'play',
+    testid: 'viewer-more-slideshow',
+    choose: () => run('viewer.slideshow'),
+  };
+  const more = $derived([...visibilityItems(app), slideshow]);
 
   const ratings: MenuItem[] = [5, 4, 3, 2, 1, 0].map((count) => ({
     label: count === 0 ? t('bulk.rating.none') : t('value.stars', { count }),
@@ -85,6 +95,9 @@
         {@render tool('photo.trash', 'trash', t('bulk.purge'), 'viewer-purge')}
       {:else}
         {@render tool('photo.trash', 'trash', t('command.photo.trash'), 'viewer-trash')}
+        <Menu testid="viewer-more" label={t('page.more')} look="icon-button" items={more}
+          ><Icon name="more" /></Menu
+        >
       {/if}
     {/if}
     <span class="gap"></span>
@@ -206,8 +219,9 @@
     }
   }
 
-  /* Fingers zoom by pinching and a mouse with its wheel. Sharing leads to the export. */
+  /* Fingers zoom by pinching and a mouse with its wheel. Sharing leads to the export, and the menu to the slideshow. */
   @media (max-width: 560px) {
+    [data-testid='viewer-slideshow'],
     [data-testid='viewer-export'],
     [data-testid^='viewer-zoom'],
     .gap {

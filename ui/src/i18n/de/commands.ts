@@ -17,6 +17,8 @@ export const commands: In<typeof english> = {
   'page.more': 'Mehr',
   'page.albums': 'Alben & Tags',
   'page.alike': 'Ähnliche',
+  'page.archive': 'Archiv',
+  'page.hidden': 'Verborgen',
   'page.trash': 'Papierkorb',
   'page.household': 'Haushalt',
   'page.settings': 'Einstellungen',

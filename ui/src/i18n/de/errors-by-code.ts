@@ -128,6 +128,10 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Das geht nur auf dem Computer, auf dem diese Bibliothek liegt. Öffnen Sie Kinfolio dort.',
   nothing_to_import:
     'Dort gibt es nichts zu importieren. Wählen Sie mindestens eine Datei oder einen Ordner.',
+  edit_withheld: 'Diese Änderung dürfen Sie nicht lesen. Fragen Sie auf dem PC der Bibliothek danach.',
+  hidden_locked: 'Die verborgenen Fotos sind wieder gesperrt. Öffnen Sie die Seite „Verborgen“ noch einmal.',
+  of_hidden_photos:
+    'Diese Änderung betrifft verborgene Fotos. Öffnen Sie die Seite „Verborgen“, und versuchen Sie es dort.',
   nothing_to_undo:
     'Es gibt nichts, was Sie rückgängig machen könnten. Auf diesem Gerät wurde noch nichts geändert, oder alles ist schon rückgängig gemacht.',
   of_other_account:
@@ -172,6 +176,19 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieses Video enthält seinen Aufnahmeort, der sich nicht entfernen lässt. Teilen Sie es mit Aufnahmeort, oder lassen Sie es weg.',
   voters_away:
     'Zu viele der Geräte, die Änderungen bestätigen, sind offline. Schalten Sie zuerst ein weiteres ein.',
+  bad_key: 'Das ist kein gültiger Wiederherstellungsschlüssel. Vergleichen Sie ihn mit dem Original.',
+  key_needs_update:
+    'Der Schlüssel lässt sich erst ersetzen, wenn alle Geräte aktuell sind. Aktualisieren und starten Sie Kinfolio dort.',
+  key_not_replaced: 'Das gestohlene Gerät hat noch den Wiederherstellungsschlüssel. Ersetzen Sie ihn zuerst.',
+  key_replaced:
+    'Der Wiederherstellungsschlüssel wurde ersetzt. Verwenden Sie den neuen. Ein Gerät bekommt ihn, sobald es ein anderes erreicht.',
+  key_too_long:
+    'Der Wiederherstellungsschlüssel wurde zu oft ersetzt. Exportieren Sie die Fotos, und importieren Sie sie in einen neuen Haushalt.',
+  not_another_device:
+    'Nur ein anderes Gerät lässt sich als gestohlen entfernen. Tun Sie das auf einem Gerät, das Sie noch haben.',
+  other_next_key:
+    'Dieser Schlüssel gilt nicht, weil sich die Geräte oder der Schlüssel des Haushalts inzwischen geändert haben. Beginnen Sie von vorn, und speichern Sie den Schlüssel, der dann erscheint.',
+  still_removing: 'Das gestohlene Gerät ist noch nicht entfernt. Schalten Sie die anderen Geräte ein.',
   wrong_key:
     'Das Backup ist mit einem anderen Wiederherstellungsschlüssel verschlüsselt. Prüfen Sie Schlüssel und Adresse.',
   phones_off: 'Dieser Haushalt erlaubt keine Handys. Schalten Sie das in den Einstellungen ein.',

@@ -6,6 +6,10 @@ export type MessageText = components['schemas']['SaidBody']['sentence'];
 export const libraryMessages: Record<MessageText, string> = {
   'the query is {length} characters long; at most {max} are allowed':
     'die Suche ist {length} Zeichen lang; erlaubt sind höchstens {max}',
+  'everybody with a link to “{albums}” will see one more photo':
+    'wer einen Link zu „{albums}“ hat, sieht dann ein weiteres Foto',
+  'everybody with a link to “{albums}” will see {count} more photos':
+    'wer einen Link zu „{albums}“ hat, sieht dann {count} weitere Fotos',
   'the query is nested more than {max} deep':
     'die Suche hat mehr als {max} Ebenen von Klammern; verwenden Sie weniger',
   'the query has more than {max} words and fields':
@@ -39,7 +43,7 @@ export const libraryMessages: Record<MessageText, string> = {
   'after `has:` stands gps, caption, conflict, tags, albums or people':
     'nach `has:` ist möglich: gps, caption, conflict, tags, albums oder people',
   'after `is:` stands favorite, trashed, pending, video or duplicate':
-    'nach `is:` ist möglich: favorite, trashed, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',
+    'nach `is:` ist möglich: favorite, trashed, hidden, archived, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',
   '`{given}` is not between 0 and {max}': '`{given}` liegt nicht zwischen 0 und {max}',
   '`{given}` is not a whole number; write 400, >400, <=400 or 100..400':
     '`{given}` ist keine ganze Zahl; schreiben Sie 400, >400, <=400 oder 100..400',
@@ -214,6 +218,14 @@ export const libraryMessages: Record<MessageText, string> = {
     'die Uhr dieses Geräts steht auf {day}. Stellen Sie sie richtig. Fotos ohne eigenes Datum haben vielleicht ein falsches bekommen; es ist nichts verloren',
   'the end of this archive is missing, so not all of its photos were imported: download it again':
     'das Ende dieses Archivs fehlt, deshalb wurden nicht alle seine Fotos importiert; laden Sie es noch einmal herunter',
+  'this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder':
+    'dieses Archiv ist entpackt mehr als {max}-mal so groß, deshalb wurde nichts daraus importiert. Wenn Sie ihm vertrauen, entpacken Sie es und importieren Sie den Ordner',
+  'this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder':
+    'dieses Archiv enthält mehr als {max} Dateien, deshalb wurde nichts daraus importiert. Wenn Sie ihm vertrauen, entpacken Sie es und importieren Sie den Ordner',
+  'a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder':
+    'ein Name oder Dateikopf in diesem Archiv ist zu lang, deshalb wurde nichts daraus importiert. Wenn Sie ihm vertrauen, entpacken Sie es und importieren Sie den Ordner',
+  'reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars':
+    'das Lesen dieser Datenbank braucht zu viel Zeit oder Speicher, deshalb fehlen ihre Alben, Tags und Personen; exportieren Sie die Fotos aus ihrem Programm mit Begleitdateien',
   'this archive is damaged ({error}), so nothing in it was imported: download it again':
     'dieses Archiv ist beschädigt ({error}), deshalb wurde nichts daraus importiert; laden Sie es noch einmal herunter',
   'this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then':

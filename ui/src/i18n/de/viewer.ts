@@ -12,7 +12,7 @@ export const viewer: In<typeof english> = {
   'viewer.zoom.out': 'Verkleinern',
   'viewer.zoom.reset': 'An Fenster anpassen',
   'viewer.loading': 'Wird geladen …',
-  'viewer.gone': 'Dieses Foto ist nicht mehr in der Bibliothek.',
+  'viewer.gone': 'Dieses Foto ist nicht mehr in der Bibliothek oder wurde verborgen.',
   'viewer.trashed': 'Dieses Foto wurde in den Papierkorb verschoben.',
   'viewer.failed': 'Dieses Foto konnte nicht geladen werden: {reason}',
   'viewer.nopreview': 'Keine Vorschau verfügbar.',

@@ -13,6 +13,8 @@ export const commands = {
   'page.more': 'More',
   'page.albums': 'Albums & tags',
   'page.alike': 'Look-alikes',
+  'page.archive': 'Archive',
+  'page.hidden': 'Hidden',
   'page.trash': 'Trash',
   'page.household': 'Household',
   'page.settings': 'Settings',

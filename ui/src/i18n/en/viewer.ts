@@ -9,7 +9,7 @@ export const viewer = {
   'viewer.zoom.out': 'Zoom out',
   'viewer.zoom.reset': 'Fit to window',
   'viewer.loading': 'Loading…',
-  'viewer.gone': 'This photo is no longer in the library.',
+  'viewer.gone': 'This photo is no longer in the library, or it was hidden.',
   'viewer.trashed': 'This photo was moved to the trash.',
   'viewer.failed': 'This photo could not be loaded: {reason}',
   'viewer.nopreview': 'No preview available.',

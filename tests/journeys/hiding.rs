@@ -1,0 +1,85 @@
+//! Hiding and archiving photos, and getting them back.
+
+use harness::desktop::Failure;
+use harness::program::Program;
+use harness::session::{Kind, Preferences, UiSession};
+use serde_json::json;
+
+use crate::looks::look_at_all_sizes;
+use crate::steps::{
+    TILES, click, library_of, named, open_page, until_drawn, until_found, until_gone, until_said,
+};
+
+crate::in_window_and_browser! { differs: a_hidden_photo_is_shown_only_with_the_password; }
+
+const PASSWORD: &str = "blue lake 1965";
+
+fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Failure> {
+    let is_window = kind == Kind::Window;
+    let session = UiSession::at(
+        kind,
+        library_of(3),
+        Preferences {
+            dark: is_window,
+            ..Preferences::default()
+        },
+    )?;
+    let (page, home) = (&session.page, &session.household);
+    let look = |name: &str| match is_window {
+        true => session.picture(name),
+        false => look_at_all_sizes(page, name),
+    };
+    let until_tiles = |count: usize| {
+        page.until("the tiles", || {
+            Ok((page.all(TILES)?.len() == count).then_some(()))
+        })
+    };
+    let choose = |item: &str| {
+        ["tile-tick", "bulk-more", item]
+            .iter()
+            .try_for_each(|name| click(page, name))
+    };
+    until_tiles(3)?;
+    let _ = home
+        .at_socket()
+        .send(
+            "PUT",
+            "/api/v1/household/password",
+            &json!({ "password": PASSWORD }),
+        )
+        .is(204);
+    let released = Program::released("088a1b0").filter(|_| !is_window);
+    let laptop = released.map(|program| home.joined_with("Laptop", &program));
+    choose("to-archive")?;
+    until_tiles(2)?;
+    choose("hide")?;
+    until_said(page, "hide-dialog", "not encryption")?;
+    if laptop.is_some() {
+        until_said(page, "hidden-older", "Laptop")?;
+    }
+    look("hide")?;
+    click(page, "hide-go")?;
+    until_tiles(1)?;
+
+    open_page(page, "hidden")?;
+    page.type_into(&page.wait(&named("hidden-password"))?, PASSWORD)?;
+    look("hidden-locked")?;
+    click(page, "hidden-unlock")?;
+    until_tiles(1)?;
+    until_drawn(page)?;
+    look("hidden")?;
+    page.click(&page.wait(TILES)?)?;
+    click(page, "viewer-more")?;
+    session.picture("hidden-viewer")?;
+    click(page, "unhide")?;
+    until_found(&session, "is:hidden", 0)?;
+    until_gone(page, "viewer-more")?;
+    open_page(page, "archive")?;
+    page.wait(&format!("{} {TILES}", named("archive")))?;
+    choose("unarchive")?;
+    page.wait(&named("archive-empty"))?;
+    open_page(page, "hidden")?;
+    page.wait(&named("hidden-password"))?;
+    open_page(page, "photos")?;
+    until_tiles(3)
+}

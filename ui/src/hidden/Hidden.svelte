@@ -1,0 +1,105 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { getApp } from '../app.svelte';
+  import { codeOf, messageOf } from '../backend/backend';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import Empty from '../design/Empty.svelte';
+  import Page from '../design/Page.svelte';
+  import { t } from '../i18n/i18n';
+  import HiddenPhotos from './HiddenPhotos.svelte';
+
+  /** A little less than the key lasts. */
+  const OPEN_MS = 59 * 60_000;
+
+  const app = getApp();
+  const { access } = app.backend;
+  const unlocking = new AsyncAction();
+
+  let isOpen = $state(false);
+  let needsPassword = $state(false);
+  let password = $state('');
+  let isLeft = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function why(error: unknown): string {
+    app.trouble(error);
+    const code = codeOf(error);
+    if (code === 'insufficient_scope' || code === 'not_for_phones') return t('hidden.refused');
+    if (code === 'wrong_password') return t('hidden.wrong');
+    if (code !== 'password_needed') return messageOf(error);
+    needsPassword = true;
+    return '';
+  }
+
+  async function unlock(event: SubmitEvent) {
+    event.preventDefault();
+    isOpen = await unlocking.run(() => access.unlockHidden(needsPassword ? password : undefined), why);
+    password = '';
+    if (isLeft) lock();
+    else if (isOpen) timer = setTimeout(close, OPEN_MS);
+  }
+
+  function lock() {
+    clearTimeout(timer);
+    isOpen = false;
+    // The page has forgotten the key, and the library does so within the hour.
+    void access.lockHidden().catch(() => undefined);
+  }
+
+  function close() {
+    app.viewer.close();
+    app.actions.dismiss();
+    lock();
+  }
+
+  onMount(() => {
+    access.session().then(
+      ({ has_password }) => (needsPassword = has_password),
+      (error: unknown) => app.trouble(error),
+    );
+    return () => {
+      isLeft = true;
+      lock();
+    };
+  });
+</script>
+
+{#if isOpen}
+  <HiddenPhotos lock={close} />
+{:else}
+  <Page testid="hidden" title={t('page.hidden')}>
+    <Empty testid="hidden-locked" icon="hidden" title={t('hidden.locked')}>
+      <p>{t(needsPassword ? 'hidden.password.lead' : 'hidden.no.password')}</p>
+      <form onsubmit={unlock}>
+        {#if needsPassword}
+          <label class="field">
+            <span>{t('hidden.password')}</span>
+            <input
+              class="input"
+              type="password"
+              autocomplete="off"
+              required
+              data-testid="hidden-password"
+              bind:value={password}
+            />
+          </label>
+        {/if}
+        {#if unlocking.fault}<p class="fault" role="alert" data-testid="hidden-fault">
+            {unlocking.fault}
+          </p>{/if}
+        <button class="button primary" data-testid="hidden-unlock" disabled={unlocking.busy}
+          >{t('hidden.unlock')}</button
+        >
+      </form>
+    </Empty>
+  </Page>
+{/if}
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-3);
+    width: min(100%, 300px);
+    text-align: start;
+  }
+</style>

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import FormDialog from '../design/FormDialog.svelte';
+  import { t } from '../i18n/i18n';
+  import { whyUnchanged, type Subject } from '../selection/actions.svelte';
+  import HidingLimits from './HidingLimits.svelte';
+
+  const { subject }: { subject: Subject } = $props();
+  const { actions } = getApp();
+</script>
+
+<FormDialog
+  name="hide"
+  title={t('hide.title', { count: subject.count })}
+  go={t('hide.go')}
+  act={() => actions.hide(subject)}
+  why={whyUnchanged}
+  onclose={() => actions.dismiss()}
+>
+  <p>{t('hide.lead')}</p>
+  <HidingLimits />
+</FormDialog>

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import { t, texts } from '../i18n/i18n';
+
+  const app = getApp();
+  const older = $derived((app.ledger?.members ?? []).filter((member) => member.shows_hidden));
+  const devices = $derived(
+    texts.list(
+      older.map(({ name }) => texts.isolated(name)),
+      'conjunction',
+    ),
+  );
+</script>
+
+<p>{t('hidden.not.encrypted')}</p>
+{#if older.length > 0}
+  <p class="fault" data-testid="hidden-older">{t('hidden.older', { devices, count: older.length })}</p>
+{/if}
