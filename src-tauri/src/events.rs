@@ -33,14 +33,14 @@ pub async fn forward(app: AppHandle, library: Library) {
             }),
             Err(RecvError::Closed) => return,
         };
-        if let Err(error) = app.emit(NAME, typed(&event)) {
+        if let Err(error) = app.emit(NAME, typed(&event, &library)) {
             tracing::warn!(%error, "an event could not be sent to the window");
         }
     }
 }
 
-fn typed(event: &Event) -> serde_json::Value {
-    let (name, mut body) = kinfolio_http::event::named(event, true);
+fn typed(event: &Event, library: &Library) -> serde_json::Value {
+    let (name, mut body) = kinfolio_http::event::named(event, &library.without_hidden(), true);
     if let Some(fields) = body.as_object_mut() {
         fields.insert("type".to_owned(), name.into());
     }

@@ -64,6 +64,9 @@ struct MediaRequest {
     /// Whether the video is a part of the original, which is a photo.
     #[serde(default)]
     motion: bool,
+    /// The key to the hidden photos, if their page is open.
+    #[serde(default)]
+    hidden: Option<String>,
 }
 
 /// Where it plays.
@@ -91,7 +94,11 @@ async fn open(
         (false, true) => "motion",
         (false, false) => "original",
     };
-    let path = format!("/api/v1/photos/{photo}/{version}");
+    let key = request
+        .hidden
+        .map(|key| format!("?hidden={key}"))
+        .unwrap_or_default();
+    let path = format!("/api/v1/photos/{photo}/{version}{key}");
     let address = MediaAddress::open(router, &path).await.map_err(|error| {
         let detail = format!(
             "this computer has no free port to play the video from ({error}): close other programs, then try again"

@@ -23,6 +23,7 @@ pub struct Client {
     token: Option<String>,
     /// The library's own socket, where it is asked there and not over the network.
     socket: Option<PathBuf>,
+    hidden_key: Option<String>,
 }
 
 trait Stream: Read + Write {}
@@ -54,7 +55,16 @@ impl Client {
             address: address.to_owned(),
             token,
             socket: None,
+            hidden_key: None,
         }
+    }
+
+    /// The same client, which also sees hidden photos. A released version has no key for them, and needs none.
+    #[must_use]
+    pub fn with_hidden(self) -> Self {
+        let answer = self.send("POST", "/api/v1/hidden/unlock", &serde_json::json!({}));
+        let hidden_key = answer.json()["key"].as_str().map(str::to_owned);
+        Self { hidden_key, ..self }
     }
 
     /// A client of the node that listens at this socket, as the command line is one.
@@ -148,6 +158,15 @@ impl Client {
         headers: &[(&str, &str)],
         body: &[u8],
     ) -> Result<Answer, ureq::Error> {
+        let path = match self
+            .hidden_key
+            .as_ref()
+            .filter(|_| path.starts_with("/api/v1/"))
+        {
+            Some(key) if path.contains('?') => format!("{path}&hidden={key}"),
+            Some(key) => format!("{path}?hidden={key}"),
+            None => path.to_owned(),
+        };
         let mut request = Request::builder()
             .method(method)
             .uri(format!("http://{}{path}", self.address));

@@ -18,13 +18,13 @@ fn python(script: &str) -> Command {
     python
 }
 
-fn check(home: &Household, dump: &str) -> Ran {
+pub(crate) fn check(home: &Household, dump: &str) -> Ran {
     let file = home.folder("ledger.jsonl");
     fs::write(&file, dump).unwrap();
     ran(python("scripts/check-ledger.py").arg(file))
 }
 
-fn dump(home: &Household) -> String {
+pub(crate) fn dump(home: &Household) -> String {
     home.run(["ledger", "dump"]).succeeded().stdout
 }
 

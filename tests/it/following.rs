@@ -167,6 +167,14 @@ fn a_webhook_is_signed_and_repeated_until_it_is_received() {
     node.kill();
     while listener.accept().is_ok() {}
 
+    let hidden = home.folder("hidden.png");
+    harness::pictures::put(
+        &hidden,
+        &harness::pictures::small(&mut harness::prng::Prng::new(1)),
+    );
+    ran(home.command(["import"]).arg(hidden)).succeeded();
+    home.run(["edit", "hidden.png", "--hide", "on"]).succeeded();
+
     let _node = home.serve();
     let (headers, body) = receive(&listener, 204);
     let verify = |body: &str| {

@@ -54,7 +54,12 @@ const FEATURES: [&str; 6] = [
 const CRATE_LINES_MAX: usize = 10_000;
 
 /// Packages under `tests/`, which may use all crates.
-const TESTS: [&str; 3] = ["kinfolio-tests", "kinfolio-sim", "kinfolio-peers"];
+const TESTS: [&str; 4] = [
+    "kinfolio-tests",
+    "kinfolio-sim",
+    "kinfolio-peers",
+    "kinfolio-fuzz",
+];
 
 /// Lines of a source file.
 const FILE_LINES_MAX: usize = 500;

@@ -39,6 +39,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Work(Work::Separate), "separate"),
     (Kind::Work(Work::Sidecar), "photos_found sidecar"),
     (Kind::Work(Work::Face), "faces"),
+    (Kind::Work(Work::Hide), "hidden archived"),
     (Kind::Work(Work::Cover), "album cover folder search"),
     (Kind::Work(Work::Reorder), "order sequence moved"),
     (Kind::Arrive(Way::Watched), "WatchedFolder src/watched.rs"),
@@ -47,6 +48,7 @@ const COVERED: &[(Kind, &str)] = &[
         Kind::Arrive(Way::WebDav),
         "Sender upload_notes phones/inbox.rs",
     ),
+    (Kind::Arrive(Way::Program), "Program"),
     (Kind::Arrive(Way::Tus), "routes/uploads.rs"),
     (Kind::Arrive(Way::ImmichApp), "src/assets.rs"),
     (

@@ -49,6 +49,7 @@ impl World {
                 joined.then(|| format!("{} joins", self.devices.last().expect("it").name))
             }
             Kind::Remove => self.remove(step),
+            Kind::NewKey => self.replace_key(step),
             Kind::Turns => self.take_turns(step),
             Kind::Gone => self.lose_one(step, false),
             Kind::Late => self.lose_one(step, true),
@@ -167,7 +168,7 @@ impl World {
         let device = self.devices.iter_mut().find(|one| one.number == 1)?;
         assert!(device.on.take()?.0.terminate().success());
         let node = device.home.serve_behind_firewall();
-        let client = node.client();
+        let client = node.client().with_hidden();
         (device.on, device.read) = (Some((node, client)), None);
         Some(format!("{} starts again behind a firewall", device.name))
     }
@@ -251,6 +252,24 @@ impl World {
         Some(format!(
             "an old copy of the library of {name} is put back {how} of the present one"
         ))
+    }
+
+    fn replace_key(&mut self, step: &PlannedStep) -> Option<String> {
+        let at = self.one_that_is_on(step.roll)?;
+        let device = &self.devices[at];
+        if device.ledger()["quorum"] != true {
+            return None;
+        }
+        let replaced = device.home.run(["recovery-key", "--replace", "--yes"]);
+        if replaced.code != Some(0) {
+            return Some(format!(
+                "{} keeps the recovery key: {}",
+                device.name,
+                replaced.stderr.trim()
+            ));
+        }
+        fs::write(self.recovery_key(), replaced.stdout).expect("the key is saved");
+        Some(format!("{} replaces the recovery key", device.name))
     }
 
     fn remove(&mut self, step: &PlannedStep) -> Option<String> {

@@ -123,6 +123,12 @@ fn keeping_the_best_and_changing_the_backup_lose_nothing() {
 }
 
 #[test]
+fn a_new_recovery_key_alone_brings_everything_back() {
+    use Kind::{Backup, Burn, Import, NewKey, Settle};
+    plays(1, [Import, Backup, Settle, NewKey, Import, Burn]);
+}
+
+#[test]
 fn released_versions_delete_nothing_that_the_household_keeps() {
     let commits = ["72c6356", "088a1b0"]
         .into_iter()

@@ -140,6 +140,7 @@ impl World {
             Work::Rotate => ask("POST", "rotate", json!({ "ids": [id], "degrees": 90 })),
             Work::Shift => ask("POST", "shift", json!({ "ids": [id], "seconds": 3600 })),
             Work::Separate => edit(json!({ "separate": true })),
+            Work::Hide => edit(json!({ "hidden": true, "archived": true })),
             Work::Sidecar => {
                 (record["trashed"] == false).then_some(())?;
                 let xmp = sidecar("xmp:Rating", "2");

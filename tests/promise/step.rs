@@ -90,6 +90,8 @@ pub enum Kind {
     SecondDisk,
     /// The backup gets another address.
     NewAddress,
+    /// The recovery key is replaced, and only the new one is kept.
+    NewKey,
     /// A device goes on alone although the others are only off.
     Recover,
     /// A device with the program of this commit joins, sees a purge fail, and is updated.
@@ -111,12 +113,12 @@ macro_rules! listed {
 
 listed! {
     /// How a file comes in.
-    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest
+    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest, Program
 }
 
 listed! {
     /// What somebody does to a photo.
-    Work: Describe, Field, Rotate, Shift, Separate, Sidecar, Cover, Reorder, Face, UndoTrash
+    Work: Describe, Field, Rotate, Shift, Separate, Sidecar, Cover, Reorder, Face, UndoTrash, Hide
 }
 
 /// All kinds, each with how often it happens.
@@ -134,6 +136,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         Kind::Observe,
         Kind::SecondDisk,
         Kind::NewAddress,
+        Kind::NewKey,
         Kind::Recover,
         Kind::Released("72c6356"),
         Kind::Released("088a1b0"),

@@ -124,7 +124,13 @@ impl World {
     pub fn with_released(&mut self, step: &PlannedStep, commit: &str) -> Option<String> {
         // A released version that joins carries out the refused purges of the past in the backup: see docs/deleting.md.
         let would_delete = self.backup.used && self.photos.iter().any(|photo| photo.was_purged);
-        (self.devices.len() <= DEVICES_MAX && !would_delete).then_some(())?;
+        // It cannot join once the recovery key was replaced, which makes the key longer.
+        let has_first_key = std::fs::read_to_string(self.recovery_key())
+            .ok()?
+            .trim()
+            .len()
+            == 72;
+        (self.devices.len() <= DEVICES_MAX && !would_delete && has_first_key).then_some(())?;
         let (mut home, name) = (Household::nowhere(), format!("PC {}", self.made + 1));
         home.install(&Program::released(commit)?);
         // This takes firewalls away, which keep a new device from joining.

@@ -302,7 +302,7 @@ impl Device {
     /// Switches it on.
     pub fn start(&mut self) {
         let node = self.home.serve();
-        let client = node.client();
+        let client = node.client().with_hidden();
         self.on = Some((node, client));
         self.read = None;
     }

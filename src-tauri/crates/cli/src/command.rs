@@ -62,7 +62,7 @@ pub(crate) enum Command {
     Join(join::JoinArgs),
     /// Print the household's recovery key. With it and the bucket you can restore everything if all devices are lost.
     /// Keep it outside your home
-    RecoveryKey,
+    RecoveryKey(recovery_key::RecoveryKeyArgs),
     /// Restore everything in the household's bucket to this empty folder, as a new device
     Restore(restore::RestoreArgs),
     /// List the household's devices, or remove one
@@ -160,7 +160,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Serve(args) => serve::run(&root()?, &args).await,
         Command::Invite(args) => with_api!(invite::run, &args, output),
         Command::Join(args) => join::run(&root()?, &args, output).await,
-        Command::RecoveryKey => recovery_key::run(&root()?, output),
+        Command::RecoveryKey(args) => recovery_key::run(&root()?, &args, output).await,
         Command::Restore(args) => restore::run(&root()?, &args, output).await,
         Command::Devices(args) => devices::run(&root()?, &args, output).await,
         Command::Household(args) => with_api!(household::run, &root()?, &args, output),

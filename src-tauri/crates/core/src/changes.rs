@@ -31,7 +31,7 @@ pub async fn since(core: &Core, since: u64, limit: usize) -> Result<Changes> {
         let height = height.unwrap_or(0);
         let more = height < newest;
         Ok(Changes {
-            ids,
+            ids: view.shown_among(ids)?,
             height,
             more,
             restarted,

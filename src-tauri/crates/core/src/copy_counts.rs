@@ -130,6 +130,7 @@ pub async fn wait_for_first(core: &Core) {
 /// Makes sure that the counts do not reassure anyone about photos that came after them. A small library is counted
 /// again. In a large one, these photos have one copy until the next count.
 pub async fn refresh(core: &Core) -> Result<()> {
+    let core = &core.showing_hidden(true);
     let took = core
         .copy_counts()
         .borrow()

@@ -50,7 +50,7 @@ impl Default for Limits {
     fn default() -> Self {
         Self {
             import_threads: 0,
-            upload_bytes_max: 64 << 30,
+            upload_bytes_max: kinfolio_common::limits::UPLOAD_BYTES_MAX,
         }
     }
 }

@@ -57,7 +57,7 @@ pub async fn find_by_name(
     searcher.wait_until_indexed().await?;
     let here = searcher.clone();
     let look = move || {
-        let view = here.shown().view();
+        let view = here.view();
         let look = |name: &String| {
             let mut find_by_name = Wanted::read(name).look_up(&here, &view)?;
             if let Some(only) = &only {

@@ -2,8 +2,10 @@
 //!
 //! Each change is one edit in the ledger, however many photos have the label.
 
-use std::collections::HashSet;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
 
+use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{LabelCount, LabelKind, LabelRename, LibraryEdit, View};
 use kinfolio_search::folded;
 
@@ -23,6 +25,13 @@ pub async fn list(core: &Core, list: LabelKind, of_items: bool) -> Result<At<Vec
         false => Ok(catalog.labels(list)?),
     };
     core.read_at(read).await
+}
+
+/// The albums with a link that has not expired, by name.
+pub fn shared_albums(view: &View) -> Result<BTreeMap<String, Album>> {
+    let (mut albums, now) = (view.albums()?, kinfolio_common::now_ms());
+    albums.retain(|_, album| album.links.values().any(|link| link.expires_ms > now));
+    Ok(albums)
 }
 
 /// Creates a label without photos. Does nothing if it already exists.
@@ -99,12 +108,15 @@ pub fn as_known(view: &View, list: LabelKind, labels: Vec<String>) -> Result<Vec
         return Ok(labels);
     }
     let known = view.labels(list)?;
+    let exact: HashSet<_> = known.iter().map(|one| one.name.as_str()).collect();
+    // Reversed, so that the first of several spellings stays.
+    let by_folded = known.iter().rev().map(|one| (folded(&one.name), one));
+    let by_folded = LazyCell::new(|| by_folded.collect::<HashMap<_, _>>());
     let as_known = |label: String| {
-        if known.iter().any(|one| one.name == label) {
+        if exact.contains(label.as_str()) {
             return label;
         }
-        let plain = folded(&label);
-        let alike = known.iter().find(|one| folded(&one.name) == plain);
+        let alike = by_folded.get(&folded(&label));
         alike.map_or(label, |one| one.name.clone())
     };
     let mut labels: Vec<_> = labels.into_iter().map(as_known).collect();

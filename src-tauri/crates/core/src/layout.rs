@@ -74,6 +74,8 @@ paths! {
     pub reread = "reread";
     /// Purges that wait because a device runs an older version.
     pub held_purges = "purges.json";
+    /// Removals of devices that were begun here and are not finished.
+    pub removals = "removals.json";
     /// The progress of the latest scrub.
     pub scrub = "scrub.json";
     /// A node's log files, as JSON lines.

@@ -93,6 +93,7 @@ const WORK_TIME: Duration = Duration::from_secs(10);
 pub struct Core {
     inner: Arc<Inner>,
     clock: clock::Clock,
+    shows_hidden: bool,
 }
 
 struct Inner {

@@ -209,6 +209,7 @@ impl Parts {
         let core = Core {
             inner: Arc::new(inner),
             clock: Clock::default(),
+            shows_hidden: true,
         };
         // Show the edits that an earlier process left pending before any request is served. Some of
         // them may have been decided since the ledger was opened.

@@ -129,6 +129,8 @@ fn by_file(added: PhotoAdded) -> Change {
         caption: Some(added.caption).filter(|caption| !caption.is_empty()),
         rating: Some(added.rating).filter(|rating| *rating > 0),
         favorite: added.favorite.then_some(true),
+        hidden: added.hidden.then_some(true),
+        archived: added.archived.then_some(true),
         taken_at: Some(added.metadata.taken.at),
         position: added.metadata.position.map(Some),
         fields: fields.map(|(name, value)| (name, Some(value))).collect(),

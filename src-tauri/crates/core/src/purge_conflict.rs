@@ -70,6 +70,8 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
         caption: String::new(),
         rating: 0,
         favorite: false,
+        hidden: false,
+        archived: false,
         fields: [].into(),
         ..photo
     };

@@ -10,7 +10,29 @@ use crate::follow_progress::{self, Followed};
 use crate::shown::{At, Shown};
 
 impl Core {
-    /// What readers get.
+    /// The same library. Without hidden photos, [`Core::view`] and [`Core::read`] treat them as unknown.
+    #[must_use]
+    pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
+        Self {
+            shows_hidden,
+            ..self.clone()
+        }
+    }
+
+    /// Whether this handle includes hidden photos.
+    pub fn shows_hidden(&self) -> bool {
+        self.shows_hidden
+    }
+
+    /// The current revision, as this handle may see it.
+    pub fn view(&self) -> View {
+        match self.shows_hidden {
+            true => self.shown().view(),
+            false => self.shown().view().without_hidden(),
+        }
+    }
+
+    /// The revisions, always with hidden photos.
     pub fn shown(&self) -> &Shown {
         &self.inner.shown
     }
@@ -54,7 +76,7 @@ impl Core {
         read: impl FnOnce(&View) -> Result<T> + Send + 'static,
     ) -> Result<T> {
         let here = self.clone();
-        self.blocking(move || read(&here.shown().view())).await
+        self.blocking(move || read(&here.view())).await
     }
 
     /// Like [`Core::read`], with the height of that revision.

@@ -108,6 +108,7 @@ fn described(photo: &Photo, wanted: Jpeg) -> Described {
             photo.albums.clone(),
             photo.fields.clone(),
         );
+        (facts.hidden, facts.archived) = (photo.hidden, photo.archived);
         (facts.rating, facts.favorite) = (
             Some(photo.rating).filter(|rating| *rating > 0),
             photo.favorite,

@@ -215,6 +215,15 @@ impl Exporter {
         }
     }
 
+    /// The same exports, with or without hidden photos.
+    #[must_use]
+    pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
+        Self {
+            searcher: self.searcher.showing_hidden(shows_hidden),
+            ..self.clone()
+        }
+    }
+
     fn tell(&self, job: Job) {
         (self.listener)(job);
     }

@@ -109,6 +109,8 @@ fn current(photo: &Photo, past: &Past) -> CurrentDetails {
         caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
         rating: Some(photo.rating).filter(|rating| *rating > 0),
         favorite: photo.favorite,
+        hidden: photo.hidden,
+        archived: photo.archived,
         position: photo.position,
         // The file's altitude does not belong to another position.
         altitude_m: metadata

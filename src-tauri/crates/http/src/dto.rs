@@ -49,6 +49,7 @@ pub mod safety;
 pub mod said;
 pub mod search;
 pub mod tasks;
+pub mod theft;
 pub mod timeline;
 pub mod transfers;
 pub mod watched;

@@ -1,7 +1,7 @@
 //! Events as JSON, in the same form for SSE and the desktop window.
 
 use kinfolio_library::changes::Changes;
-use kinfolio_library::{CoreEvent, Event};
+use kinfolio_library::{CoreEvent, Event, Library, withheld};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -22,7 +22,7 @@ pub struct BlockEvent {
 pub struct PhotosEvent {
     /// The chain height that includes the change.
     pub height: u64,
-    /// Ids of these photos; `null` if there are too many to list.
+    /// Ids of these photos; `null` if there are too many to list, or if one is hidden.
     pub ids: Option<Vec<String>>,
 }
 
@@ -62,7 +62,12 @@ pub struct DevicesEvent {
 }
 
 /// An event's name and its JSON, for an admin or for somebody else.
-pub fn named(event: &Event, is_admin: bool) -> (&'static str, serde_json::Value) {
+pub fn named(
+    event: &Event,
+    library: &Library,
+    is_admin: bool,
+) -> (&'static str, serde_json::Value) {
+    let view = library.view();
     let (name, value) = match event {
         Event::Core(CoreEvent::Block { height, tip }) => {
             let body = BlockEvent {
@@ -74,6 +79,7 @@ pub fn named(event: &Event, is_admin: bool) -> (&'static str, serde_json::Value)
         Event::Core(CoreEvent::Photos { height, ids }) => {
             let ids = ids
                 .as_ref()
+                .filter(|ids| matches!(withheld::is_among(&view, ids.iter().copied()), Ok(false)))
                 .map(|ids| ids.iter().map(ToString::to_string).collect());
             (
                 "photos",
@@ -97,7 +103,7 @@ pub fn named(event: &Event, is_admin: bool) -> (&'static str, serde_json::Value)
         }
         Event::Import(job) => (
             "import",
-            serde_json::to_value(ImportJob::new(job).shown_to(is_admin)),
+            serde_json::to_value(ImportJob::shown_to(job, &view, is_admin)),
         ),
         Event::Core(CoreEvent::Changing) => ("changing", Ok(serde_json::json!({}))),
         Event::Recognition => ("recognition", Ok(serde_json::json!({}))),

@@ -11,11 +11,13 @@ mod description;
 pub mod dto;
 pub mod event;
 mod extract;
+mod hidden;
 pub mod log;
 pub mod media;
 mod metrics;
 mod observe;
 mod outgoing;
+mod parameter;
 pub mod phones;
 pub mod problem;
 mod range;
@@ -35,6 +37,7 @@ use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::{Json, Router};
+use kinfolio_common::limits::JSON_BYTES_MAX;
 use kinfolio_library::Library;
 use tower_http::catch_panic::CatchPanicLayer;
 use utoipa::OpenApi;
@@ -44,21 +47,22 @@ pub use access::Access;
 pub use access::client::TrustedProxy;
 pub use problem::Problem;
 
-/// Maximum size of a JSON body. Uploads have their own limit.
-const JSON_BYTES_MAX: usize = 16 << 20;
-
 /// State shared by all handlers. Most of them take only its [`Library`].
 #[derive(Clone, derive_more::Deref)]
 pub(crate) struct App(Arc<Shared>);
 
 impl FromRef<App> for Library {
     fn from_ref(app: &App) -> Self {
-        app.library.clone()
+        hidden::library(app)
     }
 }
 
 pub(crate) struct Shared {
+    /// Without hidden photos.
     pub(crate) library: Library,
+    /// Whether requests to the API see hidden photos without a key.
+    pub(crate) is_for_commands: bool,
+    pub(crate) hidden_keys: hidden::Keys,
     pub(crate) access: Access,
     pub(crate) throttle: access::throttle::Throttle,
     pub(crate) dav: dav::Shared,
@@ -83,10 +87,13 @@ pub fn openapi() -> serde_json::Value {
     description::complete(&routes::description())
 }
 
-/// The API and the web UI of `library`, with access control by `access`.
+/// The API and the web UI of `library`, with access control by `access`. Local requests see hidden photos if
+/// `library` does.
 pub fn router(library: Library, access: Access) -> Router {
     let app = App(Arc::new(Shared {
-        library,
+        is_for_commands: matches!(access, Access::Local) && library.shows_hidden(),
+        library: library.without_hidden(),
+        hidden_keys: hidden::Keys::default(),
         access,
         throttle: access::throttle::Throttle::default(),
         dav: dav::Shared::default(),
@@ -111,6 +118,7 @@ pub fn router(library: Library, access: Access) -> Router {
             middleware::from_fn_with_state(app.clone(), access::guard),
             DefaultBodyLimit::max(JSON_BYTES_MAX),
             middleware::from_fn_with_state(app.clone(), consistent::wait),
+            middleware::from_fn_with_state(app.clone(), hidden::select),
         ))
         .with_state(app)
 }

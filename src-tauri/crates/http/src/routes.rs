@@ -12,6 +12,7 @@ mod exports;
 mod fields;
 mod files;
 mod health;
+mod hidden;
 mod household;
 mod imports;
 mod labels;
@@ -25,6 +26,7 @@ mod recognition;
 mod recovery;
 mod search;
 mod session;
+mod sharing;
 mod streets;
 mod tasks;
 mod timeline;
@@ -75,6 +77,7 @@ api! {
     pictures: thumbnail, picture, exported, improvement, rotate;
     videos: video, prepare;
     edits: apply, shift, purge, foresee_purge, names;
+    hidden: unlock_hidden, lock_hidden;
     undo: undo, preview_changes, redo;
     search: search, suggestions;
     map: map, places, cameras;
@@ -93,7 +96,7 @@ api! {
     household: devices, settings, change_settings, choose_setting, change_device, remove_device,
         recover, settle_late_changes, follow, invitations, invite, withdraw, let_in, change_transfers;
     backup: prepare_backup;
-    recovery: show, save;
+    recovery: show, save, next_key, replace_key, theft_steps, close_theft;
     tasks: claimed;
     imports: list, start, give_up, get, cancel;
     checks: start_check, check_job, cancel_check, file_list;

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{
-    FeatureLevel, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange, View,
+    FeatureLevel, LabelCount, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange,
+    View,
 };
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::query::{self, Found};
@@ -70,9 +71,7 @@ pub(crate) fn settings(library: &Library) -> Result<Albums> {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>> {
-    let counts = labels::list(library, LabelKind::Albums, of_items)
-        .await?
-        .value;
+    let counts = counts(library, of_items).await?;
     let settings = settings(library)?;
     let read = move |view: &View| {
         let listed = counts.into_iter().map(|label| {
@@ -93,6 +92,22 @@ pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>> {
     library.read(read).await
 }
 
+/// The albums by name. One with a link is there even if none of its photos is shown, so that the link can be revoked.
+async fn counts(library: &Library, of_items: bool) -> Result<Vec<LabelCount>> {
+    let mut counts = labels::list(library, LabelKind::Albums, of_items)
+        .await?
+        .value;
+    for (name, album) in settings(library)?.iter() {
+        if !album.links.is_empty()
+            && let Err(at) = counts.binary_search_by(|one| one.name.cmp(name))
+        {
+            let (name, count) = (name.clone(), 0);
+            counts.insert(at, LabelCount { name, count });
+        }
+    }
+    Ok(counts)
+}
+
 /// The query for the photos of an album.
 pub fn query(name: &str, album: &Album) -> String {
     let added = query::term("album", name);
@@ -106,9 +121,8 @@ pub fn query(name: &str, album: &Album) -> String {
 pub(crate) async fn known(library: &Library, name: &str) -> Result<String> {
     let list = LabelKind::Albums;
     let label = labels::known(library, list, list.label(name)?).await?;
-    match labels::list(library, list, false)
+    match counts(library, false)
         .await?
-        .value
         .iter()
         .any(|one| one.name == label)
     {
@@ -243,8 +257,9 @@ pub(crate) async fn page_of(
     library.read(read).await
 }
 
-/// All photos of the album with exactly this name, in its order.
+/// All photos of the album with exactly this name, in its order. Hidden photos are never among them.
 pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId]>> {
+    let library = &library.without_hidden();
     let album = settings(library)?.get(name).cloned().unwrap_or_default();
     let revision = {
         let cached = library.inner.albums.0.lock();

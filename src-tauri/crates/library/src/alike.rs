@@ -5,7 +5,7 @@
 //! different photos of a group without knowing of each other, both photos stay. All of this is one
 //! action and can be undone in one step. The index decides which photos look alike.
 
-mod gains;
+pub(crate) mod gains;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
@@ -53,7 +53,7 @@ pub async fn groups(
     let here = library.clone();
     library
         .blocking(move || {
-            let (view, places) = (here.shown().view(), Places::of(&here));
+            let (view, places) = (here.view(), Places::of(&here));
             let alike = here.index().alike(&view, of_items)?;
             let some = alike.groups.iter().skip(skip).take(limit.min(GROUPS_MAX));
             let mut groups = Vec::new();

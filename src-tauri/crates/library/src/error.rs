@@ -171,6 +171,9 @@ pub enum EditError {
         "there is nothing to undo: this device has not changed any photos, or all its changes are already undone"
     )]
     NothingToUndo,
+    /// An undo or a redo would change photos that are hidden from the caller.
+    #[error("that change concerns hidden photos: open the page Hidden, and try again there")]
+    OfHiddenPhotos,
 }
 
 impl FeatureError for EditError {
@@ -182,6 +185,7 @@ impl FeatureError for EditError {
             Self::FieldUnknown { .. } => Code::NotFound("field_unknown"),
             Self::FieldAlike { .. } => Code::Conflict("field_alike"),
             Self::SearchUnknown { .. } => Code::NotFound("search_unknown"),
+            Self::OfHiddenPhotos => Code::Forbidden("of_hidden_photos"),
             Self::NothingToUndo => Code::Conflict("nothing_to_undo"),
         }
     }

@@ -55,7 +55,7 @@ pub async fn offered(library: &Library) -> Result<Vec<CustomField>> {
     library.wait_until_indexed().await?;
     let here = library.clone();
     let look = move || {
-        let (view, index) = (here.shown().view(), here.index());
+        let (view, index) = (here.view(), here.index());
         let names = index.own_names()?;
         let unknown = |name: &String| defined.keys().all(|one| folded(one) != *name);
         let mut offered = Vec::new();

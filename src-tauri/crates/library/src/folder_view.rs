@@ -9,7 +9,7 @@ use kinfolio_core::{labels, query};
 use parking_lot::Mutex;
 
 use crate::phones::inbox::{Content, Entry};
-use crate::{Library, albums, browse};
+use crate::{Library, albums};
 
 /// The folders at the top.
 pub const TOPS: [&str; 3] = ["Albums", "People", "Years"];
@@ -56,9 +56,9 @@ impl FolderView {
 
 async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entry>> {
     let months = async || -> Result<BTreeSet<String>> {
-        Ok(browse::months(library, false)
+        Ok(library
+            .read(|view| Ok(view.with_archived().months()?))
             .await?
-            .value
             .iter()
             .map(|one| one.month.to_string())
             .collect())
@@ -119,6 +119,7 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
                 library
                     .read(move |view| {
                         Ok(view
+                            .with_archived()
                             .month(month, 0, usize::MAX)?
                             .iter()
                             .map(|row| row.id)

@@ -11,7 +11,7 @@ use kinfolio_core::features::{self, Features};
 use kinfolio_core::safety::{self, SafetyCounts};
 use kinfolio_core::{changing, rebuilding};
 use kinfolio_node::{
-    Address, Block, ConsistencyProof, EditName, InclusionProof, Receipt, Status as NodeStatus,
+    Address, Block, ConsistencyProof, Edit, EditName, InclusionProof, Receipt, Status as NodeStatus,
 };
 use kinfolio_replication::scrub;
 
@@ -177,7 +177,7 @@ pub async fn consistent(library: &Library, timeout: Duration) -> Result<()> {
     waited.await.unwrap_or(Err(HouseholdError::NoQuorum.into()))
 }
 
-/// Proves that an edit is in the chain up to the current tip.
+/// Proves that an edit is in the chain up to the current tip. Also returns the edit, which the proof contains.
 ///
 /// # Errors
 /// The chain cannot be read.
@@ -185,7 +185,7 @@ pub async fn prove_inclusion(
     library: &Library,
     edit: EditName,
     height: Option<u64>,
-) -> Result<Option<InclusionProof>> {
+) -> Result<Option<(InclusionProof, Edit)>> {
     let node = library.node().clone();
     let prove = move || {
         node.prove_inclusion(edit, height)

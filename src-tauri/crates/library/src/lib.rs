@@ -36,6 +36,7 @@ pub mod suggest;
 pub mod undo;
 pub mod verify;
 pub mod videos;
+pub mod withheld;
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -76,17 +77,23 @@ pub use kinfolio_vision as vision;
 #[derive(Clone)]
 pub struct Library {
     inner: Arc<Inner>,
+    shows_hidden: bool,
+}
+
+/// The features whose answers depend on whether the caller may see hidden photos. The others always work on all photos.
+struct Readers {
+    exporter: export::Exporter,
+    recognizer: recognition::Recognizer,
+    searcher: query::Searcher,
 }
 
 struct Inner {
-    core: Core,
+    /// Without hidden photos, and with them.
+    readers: [Readers; 2],
     access: access::Access,
     backup: backup::Backup,
-    exporter: export::Exporter,
     ingest: kinfolio_ingest::Ingest,
-    recognizer: recognition::Recognizer,
     replication: kinfolio_replication::Replication,
-    searcher: query::Searcher,
     events: broadcast::Sender<Event>,
     albums: albums::Cache,
     conversions: videos::Conversions,
@@ -96,6 +103,28 @@ struct Inner {
 }
 
 impl Library {
+    /// The same library, in which hidden photos are unknown to browsing, searching, editing and exporting.
+    #[must_use]
+    pub fn without_hidden(&self) -> Self {
+        Self {
+            shows_hidden: false,
+            ..self.clone()
+        }
+    }
+
+    /// The same library with all photos.
+    #[must_use]
+    pub fn with_hidden(&self) -> Self {
+        Self {
+            shows_hidden: true,
+            ..self.clone()
+        }
+    }
+
+    fn readers(&self) -> &Readers {
+        &self.inner.readers[usize::from(self.shows_hidden)]
+    }
+
     /// Who may use it.
     pub fn access(&self) -> &access::Access {
         &self.inner.access
@@ -108,7 +137,7 @@ impl Library {
 
     /// The ways out.
     pub fn exporter(&self) -> &export::Exporter {
-        &self.inner.exporter
+        &self.readers().exporter
     }
 
     /// The ways in.
@@ -118,7 +147,7 @@ impl Library {
 
     /// What is recognised in its photos.
     pub fn recognizer(&self) -> &recognition::Recognizer {
-        &self.inner.recognizer
+        &self.readers().recognizer
     }
 
     /// The copies of its files.
@@ -128,7 +157,7 @@ impl Library {
 
     /// Its search.
     pub fn searcher(&self) -> &query::Searcher {
-        &self.inner.searcher
+        &self.readers().searcher
     }
 
     /// Events from now on.
@@ -141,7 +170,7 @@ impl Deref for Library {
     type Target = Core;
 
     fn deref(&self) -> &Core {
-        &self.inner.core
+        self.searcher()
     }
 }
 

@@ -73,7 +73,7 @@ impl Library {
     pub async fn close(&self) {
         self.stop_tasks().await;
         kinfolio_backup::finish(self.backup()).await;
-        self.inner.core.close().await;
+        kinfolio_core::Core::close(self).await;
     }
 }
 
@@ -160,14 +160,15 @@ impl Opened {
             listener(&events, |job| Event::Export(Box::new(job))),
         );
         let inner = Arc::new(Inner {
-            core,
+            readers: [false, true].map(|shows_hidden| crate::Readers {
+                exporter: exporter.showing_hidden(shows_hidden),
+                recognizer: recognizer.showing_hidden(shows_hidden),
+                searcher: searcher.showing_hidden(shows_hidden),
+            }),
             access,
             backup,
-            exporter,
             ingest,
-            recognizer,
             replication,
-            searcher,
             events,
             albums: Default::default(),
             conversions: Default::default(),
@@ -175,9 +176,16 @@ impl Opened {
             network: self.network.into(),
             redo: Default::default(),
         });
-        let library = Library { inner };
+        let library = Library {
+            inner,
+            shows_hidden: true,
+        };
         background::start(&library, videos::Converting::default());
         background::start(&library, crate::purge::held::ReleasingPurges);
+        // A short command reaches no other device, so it would take all of them for lost.
+        if is_node {
+            background::start(&library, crate::household::removal::FinishingRemovals);
+        }
         Ok(library)
     }
 }

@@ -113,11 +113,11 @@ pub async fn preview(
     adjustments: Adjustments,
 ) -> Result<Bytes> {
     if adjustments.is_none() {
-        return reading::preview(library.replication(), id, size).await;
+        return stored_preview(library, id, size).await;
     }
     let is_whole = adjustments.tilt == 0 && adjustments.crop == Crop::default();
-    let stored = reading::preview(
-        library.replication(),
+    let stored = stored_preview(
+        library,
         id,
         if is_whole { size } else { PreviewSize::Large },
     )
@@ -132,10 +132,18 @@ pub async fn preview(
 /// # Errors
 /// Those of [`browse::preview`].
 pub async fn improvement(library: &Library, id: PhotoId) -> Result<Tone> {
-    let stored = reading::preview(library.replication(), id, PreviewSize::Small).await?;
+    let stored = stored_preview(library, id, PreviewSize::Small).await?;
     library
         .blocking(move || preview::improvement(&stored).map_err(|why| undrawn(id, &why)))
         .await
+}
+
+/// Previews are read without the photo's record, so hidden ones are refused here.
+async fn stored_preview(library: &Library, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
+    if library.view().withholds(&id)? {
+        return Err(LibraryError::PhotoUnknown { id });
+    }
+    reading::preview(library.replication(), id, size).await
 }
 
 fn undrawn(id: PhotoId, why: &Message) -> LibraryError {

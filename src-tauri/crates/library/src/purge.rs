@@ -49,7 +49,7 @@ pub async fn purge(
     }
     let done = match held::older_members(library)?.is_empty() {
         true => record(library, &files).await?,
-        false => held::hold(library, files).await?,
+        false => held::hold(&library.with_hidden(), files).await?,
     };
     Ok(Done {
         photos: count,

@@ -57,11 +57,9 @@ pub async fn undo(library: &Library) -> Result<Undone> {
         let Some(action) = view.last_action(device)? else {
             return Ok(None);
         };
-        Ok(Some((
-            view.to_undo(device)?.0,
-            view.repetition(action.name)?,
-            action,
-        )))
+        let edits = view.repetition(action.name)?;
+        expect_shown(view, &edits)?;
+        Ok(Some((view.to_undo(device)?.0, edits, action)))
     });
     let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
     let _changing = changing::begin(library, action.photos);
@@ -88,6 +86,19 @@ pub async fn undo(library: &Library) -> Result<Undone> {
         settled: sent.settled,
         height: sent.height,
     })
+}
+
+/// Refuses an action whose edits changed photos that the view leaves out. Undoing it could show them again, and its
+/// description says what was recorded about them.
+fn expect_shown(view: &View, edits: &[LibraryEdit]) -> Result<()> {
+    let photos = edits.iter().flat_map(|edit| match edit {
+        LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.as_slice(),
+        _ => &[],
+    });
+    match crate::withheld::is_among(view, photos.copied())? {
+        true => Err(EditError::OfHiddenPhotos.into()),
+        false => Ok(()),
+    }
 }
 
 /// A preview of an undo.
@@ -119,6 +130,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
         let Some(action) = view.last_action(device)? else {
             return Ok(None);
         };
+        expect_shown(view, &view.repetition(action.name)?)?;
         let mut foreseen = Consequences {
             gone: 0,
             gone_names: Vec::new(),

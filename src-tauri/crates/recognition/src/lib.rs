@@ -102,6 +102,15 @@ impl Recognizer {
         }
     }
 
+    /// The same recognition, with or without hidden photos. They are never analysed, and their faces are in no group.
+    #[must_use]
+    pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
+        Self {
+            core: self.core.showing_hidden(shows_hidden),
+            ..self.clone()
+        }
+    }
+
     /// Starts the background work of a device.
     pub fn start(&self) {
         background::start(self, analysing::Analysing::default());

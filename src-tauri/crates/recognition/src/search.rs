@@ -46,6 +46,9 @@ impl Findings for Recognizer {
                 Asked::Text(pattern) => {
                     matching(state, Job::Text, |record| pattern.is_in(&record.text))
                 }
+                Asked::Like(photo) if here.view().is_hidden(&photo)? => {
+                    Err(RecognitionError::NotCompared(photo).into())
+                }
                 Asked::Like(photo) => like(state, photo),
                 Asked::About(text) => about(state, text),
                 Asked::AboutAll if state.store.contents()?.current(Job::Scenes).is_none() => {

@@ -3,13 +3,14 @@
 use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::change::{ChangeBody, EditsBody, EditsDone};
+use kinfolio_http::dto::ledger::LedgerStatus;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
 use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, grouped};
-use crate::progress;
+use crate::sharing;
 use crate::usage::{OnOff, query};
 
 #[derive(Debug, Args)]
@@ -44,6 +45,12 @@ pub(crate) struct EditArgs {
     /// Move to the trash, or restore from it
     #[arg(long, value_name = "on|off")]
     pub(crate) trash: Option<OnOff>,
+    /// Hide from the app, phones, links and tokens, or show again. This does not encrypt
+    #[arg(long, value_name = "on|off")]
+    pub(crate) hide: Option<OnOff>,
+    /// Leave out of the timeline, or put back
+    #[arg(long, value_name = "on|off")]
+    pub(crate) archive: Option<OnOff>,
     /// Set the caption; an empty one removes it
     #[arg(long, value_name = "S", allow_hyphen_values = true)]
     pub(crate) caption: Option<String>,
@@ -56,7 +63,7 @@ pub(crate) struct EditArgs {
     /// Set the position in degrees, for example 48.8583,2.2945
     #[arg(long, value_name = "LAT,LON", allow_hyphen_values = true, value_parser = position)]
     pub(crate) position: Option<[f64; 2]>,
-    /// Do not ask for confirmation if search words select several photos
+    /// Do not ask for confirmation if search words select several photos, or if a link will show more photos
     #[arg(long)]
     pub(crate) yes: bool,
 }
@@ -95,6 +102,15 @@ fn position(text: &str) -> Result<[f64; 2], NotAPosition> {
 }
 
 pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<()> {
+    if args.hide.is_some_and(Into::into) {
+        let status: LedgerStatus = api.get("/api/v1/ledger").await?;
+        for member in status.members.iter().filter(|one| one.shows_hidden) {
+            crate::output::print_error(&format!(
+                "{:?} runs an older version, and shows hidden photos until you update it.",
+                member.name
+            ));
+        }
+    }
     output.print(&apply(api, args, output).await?, describe)
 }
 
@@ -113,6 +129,8 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone>
         position: args.position.map(Some),
         fields: args.fields.iter().cloned().collect(),
         trash: args.trash.map(Into::into),
+        hidden: args.hide.map(Into::into),
+        archived: args.archive.map(Into::into),
         separate: None,
         faces: Vec::new(),
         adjustments: None,
@@ -136,7 +154,9 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone>
         change,
     };
     let query = body.query.clone().unwrap_or_default();
-    let done = progress::waiting(api, api.post("/api/v1/edits", &body)).await;
+    // A script has chosen these photos itself, so it gets only the warning.
+    let route = (hyper::Method::POST, "/api/v1/edits");
+    let done = sharing::send(api, route, &body, output, !output.asks(args.yes)).await;
     done.map_err(|failure| with_query(failure, &query))
 }
 

@@ -99,6 +99,8 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         taken_at,
         position,
         trash,
+        hidden,
+        archived,
         separate,
         adjustments,
         faces,
@@ -143,6 +145,8 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         }
         .to_owned()
     }));
+    parts.extend(hidden.map(|on| if on { "hidden" } else { "not hidden" }.to_owned()));
+    parts.extend(archived.map(|on| if on { "archived" } else { "not archived" }.to_owned()));
     parts.extend(separate.map(|on| {
         if on {
             "shown on its own"

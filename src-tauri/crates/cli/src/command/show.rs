@@ -105,6 +105,8 @@ fn marks(photo: &PhotoRecord) -> String {
     let marks = [
         (photo.favorite, "favourite"),
         (photo.trashed, "in the trash"),
+        (photo.hidden, "hidden"),
+        (photo.archived, "archived"),
         (!photo.conflicts.is_empty(), "has a conflict"),
         (photo.state == State::Pending, "has pending edits"),
     ];

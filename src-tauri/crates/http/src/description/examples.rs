@@ -94,6 +94,7 @@ fn body(schema: &str) -> Option<Value> {
         "BackupLocation" => json!({ "bucket": "/media/usb/Family backup" }),
         "SettingChoice" => json!({ "edit": format!("{DEVICE}-1-7") }),
         "LateChangesAnswer" => json!({ "accept": true }),
+        "SavedKey" => json!({ "recovery_key": "kinfolio-key1…" }),
         "RecoveryKeyFile" => json!({ "path": "/media/usb/recovery-key.txt" }),
         "ImportBody" => json!({ "paths": ["/media/card/DCIM"], "albums": ["Holidays"] }),
         "InvitationBody" => json!({ "for_minutes": 15 }),
@@ -108,7 +109,8 @@ fn body(schema: &str) -> Option<Value> {
         "UploadPaths" => json!({ "paths": ["2019/IMG_0001.JPG", "2019/IMG_0001.JPG.xmp"] }),
         "UploadForm" => json!({ "file": "the bytes of a file" }),
         "NewToken" => json!({ "name": "Photo frame", "scope": "read", "expires": "90d" }),
-        "NewPassword" => json!({ "password": "four words are enough" }),
+        "HiddenKey" => json!({ "key": PHOTO }),
+        "NewPassword" | "UnlockBody" => json!({ "password": "four words are enough" }),
         "NewSignInCode" => json!({ "address": "https://192.168.1.5:8787" }),
         "NewWebhook" => {
             json!({ "name": "home-assistant", "url": "http://localhost:8123/api/webhook/photos" })

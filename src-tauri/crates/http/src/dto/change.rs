@@ -68,6 +68,12 @@ pub struct ChangeBody {
     /// `true` moves it to the trash, `false` restores it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trash: Option<bool>,
+    /// Whether it is hidden. With this or `archived`, the change applies to all files of a photo.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hidden: Option<bool>,
+    /// Whether it is left out of the timeline.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub archived: Option<bool>,
     /// `true`: the file does not belong to another one, though it seems so, and is shown on its own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub separate: Option<bool>,
@@ -131,6 +137,8 @@ impl TryFrom<ChangeBody> for Change {
             caption: body.caption,
             rating: body.rating,
             favorite: body.favorite,
+            hidden: body.hidden,
+            archived: body.archived,
             taken_at: body.taken_at.as_deref().map(parse_taken).transpose()?,
             position: body
                 .position

@@ -180,6 +180,8 @@ impl From<&Change> for ChangeBody {
             caption: change.caption.clone(),
             rating: change.rating,
             favorite: change.favorite,
+            hidden: change.hidden,
+            archived: change.archived,
             taken_at: change.taken_at.map(|at| at.to_string()),
             position: change
                 .position

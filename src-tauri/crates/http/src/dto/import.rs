@@ -1,5 +1,6 @@
 //! Imports: their sources and progress.
 
+use kinfolio_library::catalog::View;
 use kinfolio_library::file_list::FileList;
 use kinfolio_library::import::{Job, JobState, path_text};
 use kinfolio_library::messages::{Message, united};
@@ -166,12 +167,24 @@ pub struct Rejected {
 }
 
 impl ImportJob {
-    /// Hides the paths of files that were left out from all but admins: they can name anything on the disk.
-    pub(crate) fn shown_to(mut self, is_admin: bool) -> Self {
-        if !is_admin {
-            self.left_out.clear();
+    /// Converts what a caller may know of a job. Only admins get the paths of files that were left out, which can name
+    /// anything on the disk, and the paths that may be those of hidden photos.
+    pub(crate) fn shown_to(job: &Job, view: &View, is_admin: bool) -> Self {
+        let mut body = Self::new(job);
+        let ids = view
+            .shown_among(job.ids.iter().copied())
+            .unwrap_or_default();
+        body.ids = ids.iter().map(ToString::to_string).collect();
+        if is_admin {
+            return body;
         }
-        self
+        body.left_out.clear();
+        // Nobody knows yet whether a running import brings hidden photos.
+        if !body.state.is_over() || view.withholds_any().unwrap_or(true) {
+            (body.differing, body.rejected, body.warned) = Default::default();
+            (body.current, body.paths, body.waiting_for, body.notes) = Default::default();
+        }
+        body
     }
 
     /// Converts the whole job.

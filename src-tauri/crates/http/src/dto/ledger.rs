@@ -194,6 +194,9 @@ pub struct MemberBody {
     /// version on all devices.
     #[serde(default)]
     pub outdated: bool,
+    /// Whether it may show hidden photos like any other, because its version is not known to hide them.
+    #[serde(default)]
+    pub shows_hidden: bool,
     /// Why it does not have everything, unless `trouble` or `disk_full` explains that.
     pub behind: Option<BehindBody>,
     /// The address that a person has entered for it on the responding device.
@@ -325,7 +328,8 @@ pub struct EditBody {
     pub seq: u64,
     /// `founding`, `opaque`, `membership` or `task`.
     pub kind: String,
-    /// The payload: opaque payloads in base64, others as text.
+    /// The payload: opaque payloads in base64, others as text. `null` if it is about a hidden photo, and, without the
+    /// scope `admin`, if it is about tokens or links.
     pub payload: Option<String>,
 }
 
@@ -458,6 +462,7 @@ impl MemberBody {
             clock_ahead_seconds: member.clock_ahead_ms.map(|ms| ms / 1000),
             clock_wrong: device.clock_wrong,
             outdated: device.outdated,
+            shows_hidden: device.shows_hidden,
             behind: device.behind.map(Into::into),
             address: device.address.clone(),
         }

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use kinfolio_library::catalog::Photo;
-use kinfolio_library::links::{FILE_BYTES_MAX, Listed};
+use kinfolio_library::links::Listed;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -139,7 +139,7 @@ impl From<&Listed> for VisitBody {
     fn from(listed: &Listed) -> Self {
         Self {
             link: listed.into(),
-            upload_bytes_max: FILE_BYTES_MAX,
+            upload_bytes_max: kinfolio_common::limits::GUEST_FILE_BYTES_MAX,
         }
     }
 }

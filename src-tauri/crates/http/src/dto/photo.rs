@@ -195,6 +195,12 @@ pub struct PhotoRecord {
     pub favorite: bool,
     /// Whether it is in the trash.
     pub trashed: bool,
+    /// Whether it is hidden.
+    #[serde(default)]
+    pub hidden: bool,
+    /// Whether it is left out of the timeline.
+    #[serde(default)]
+    pub archived: bool,
     /// Whether its original was deleted on all devices. Lists and searches no longer include it.
     pub purged: bool,
     /// Whether everything shown here is in the chain.
@@ -347,6 +353,8 @@ impl PhotoRecord {
             rating: photo.rating,
             favorite: photo.favorite,
             trashed: photo.trashed,
+            hidden: photo.hidden,
+            archived: photo.archived,
             purged: photo.purged,
             state: card.state,
             kind: card.kind,

@@ -63,4 +63,8 @@ pub struct RemoveQuery {
     /// waiting for one.
     #[serde(default)]
     pub gone: bool,
+    /// The device is in other hands. This includes `gone`. Its links and webhooks end too, all browsers are signed out,
+    /// and the root certificate and the secrets of webhooks are replaced. `GET /api/v1/household/theft` has the rest.
+    #[serde(default)]
+    pub stolen: bool,
 }

@@ -59,7 +59,12 @@ pub(crate) async fn stream(
     let last = headers
         .get("last-event-id")
         .and_then(|id| id.to_str().ok()?.parse().ok());
-    let (library, is_local, is_admin) = (app.library.clone(), caller.is_local(), caller.is_admin());
+    // A stream outlasts a key to the hidden photos, so that does not count here.
+    let library = match app.is_for_commands {
+        true => app.library.with_hidden(),
+        false => app.library.clone(),
+    };
+    let (shown, is_local, is_admin) = (library.clone(), caller.is_local(), caller.is_admin());
     // Before the replay, so that nothing falls between the two.
     let events = BroadcastStream::new(library.events());
     let (since, mut announced) = (last.or(params.since), library.height());
@@ -83,9 +88,9 @@ pub(crate) async fn stream(
             Event::Core(CoreEvent::Block { height, .. }) => {
                 let complete =
                     std::mem::replace(&mut announced, height).min(height.saturating_sub(1));
-                encoded(&event, is_admin).id(complete.to_string())
+                encoded(&event, &shown, is_admin).id(complete.to_string())
             }
-            _ => encoded(&event, is_admin),
+            _ => encoded(&event, &shown, is_admin),
         });
     let (library, watched) = (app.library.clone(), caller.clone());
     let ended = async move {
@@ -105,18 +110,26 @@ fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event
         let Ok(page) = changes::since(&library, since?, PHOTOS_NAMED_MAX).await else {
             let (height, ids) = (library.height(), None);
             return Some((
-                encoded(&Event::Core(CoreEvent::Photos { height, ids }), false),
+                encoded(
+                    &Event::Core(CoreEvent::Photos { height, ids }),
+                    &library,
+                    false,
+                ),
                 (library, None),
             ));
         };
         let (height, ids) = (page.height, Some(page.ids));
-        let event =
-            encoded(&Event::Core(CoreEvent::Photos { height, ids }), false).id(height.to_string());
+        let event = encoded(
+            &Event::Core(CoreEvent::Photos { height, ids }),
+            &library,
+            false,
+        )
+        .id(height.to_string());
         Some((event, (library, page.more.then_some(height))))
     })
 }
 
-fn encoded(event: &Event, is_admin: bool) -> sse::Event {
-    let (name, value) = named(event, is_admin);
+fn encoded(event: &Event, library: &Library, is_admin: bool) -> sse::Event {
+    let (name, value) = named(event, library, is_admin);
     sse::Event::default().event(name).data(value.to_string())
 }

@@ -30,7 +30,7 @@ pub(crate) async fn list(
     jobs.extend(import::list(library.ingest()));
     let imports = jobs
         .iter()
-        .map(|job| ImportJob::new(job).shown_to(caller.is_admin()))
+        .map(|job| ImportJob::shown_to(job, &library.view(), caller.is_admin()))
         .collect();
     Ok(Json(Imports { imports }))
 }
@@ -97,7 +97,11 @@ pub(crate) async fn get(
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<ImportJob>, Problem> {
     let job = import::get(library.ingest(), id)?;
-    Ok(Json(ImportJob::new(&job).shown_to(caller.is_admin())))
+    Ok(Json(ImportJob::shown_to(
+        &job,
+        &library.view(),
+        caller.is_admin(),
+    )))
 }
 
 /// Cancels an import; photos already added stay

@@ -1,11 +1,14 @@
 //! Read access to the chain, and appending entries.
 
-use axum::Json;
 use axum::extract::State;
+use axum::http::StatusCode;
+use axum::{Extension, Json};
 use bytes::Bytes;
+use kinfolio_library::withheld::is_withheld;
 use kinfolio_library::{Library, ledger};
 use serde_json::Value;
 
+use crate::access::Caller;
 use crate::dto::ledger::{
     BlockBody, BlockDetail, BlocksParams, EntryBody, EntryParams, LedgerStatus, ProofParams,
 };
@@ -84,13 +87,20 @@ pub(crate) async fn append(
 )]
 pub(crate) async fn proof(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Query(params): Query<ProofParams>,
 ) -> Result<Json<Value>, Problem> {
     let proof = match (params.edit, params.height, params.from, params.to) {
         (Some(edit), height, None, None) => {
             let edit = edit.parse().map_err(|detail: String| bad(&detail))?;
             let proof = ledger::prove_inclusion(&library, edit, height).await?;
-            proof.map(serde_json::to_value)
+            if let Some((_, edit)) = &proof
+                && is_withheld(&library.view(), &edit.payload, caller.is_admin())?
+            {
+                let detail = "the proof contains an edit that you may not read: ask for it on the library's own PC";
+                return Err(Problem::new(StatusCode::FORBIDDEN, "edit_withheld", detail));
+            }
+            proof.map(|(proof, _)| serde_json::to_value(proof))
         }
         (None, None, Some(from), to) => {
             let proof = ledger::prove_consistency(&library, from, to).await?;
@@ -127,10 +137,22 @@ fn bad(detail: &str) -> Problem {
 )]
 pub(crate) async fn block(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Segment(height): Segment<u64>,
 ) -> Result<Json<BlockDetail>, Problem> {
     match ledger::block(&library, height).await? {
-        Some(block) => Ok(Json(BlockDetail::new(&block))),
+        Some(block) => {
+            let detail = library.read(move |view| {
+                let mut detail = BlockDetail::new(&block);
+                for (body, edit) in detail.edits.iter_mut().zip(block.edits()) {
+                    if is_withheld(view, &edit.payload, caller.is_admin())? {
+                        body.payload = None;
+                    }
+                }
+                Ok(detail)
+            });
+            Ok(Json(detail.await?))
+        }
         None => {
             let detail = format!("the ledger has no block {height} yet: ask for a lower height");
             Err(Problem::not_found("block_unknown", detail))

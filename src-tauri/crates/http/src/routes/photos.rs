@@ -7,13 +7,15 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use kinfolio_library::catalog::{Photo, PhotoId};
+use kinfolio_library::catalog::{Change, Photo, PhotoId};
 use kinfolio_library::edit::{self, Selection};
+use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::{Library, browse};
 use kinfolio_library::{export, items};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::conditions::{expect_match, not_modified, record_tag};
+use super::sharing::ShareParams;
 use crate::dto::change::{ChangeBody, PhotoEdited};
 use crate::dto::history::{History, HistoryItem, Names};
 use crate::dto::items::GroupParams;
@@ -72,6 +74,7 @@ async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem>
     params(
         ("id" = String, Path, description = "SHA-256 of the original, hex"),
         GroupParams,
+        ShareParams,
         ("If-Match" = Option<String>, Header, description = "The `ETag` that the record must still have"),
     ),
     responses((status = 200, body = PhotoEdited), (status = 412, response = Problem))
@@ -81,6 +84,7 @@ pub(crate) async fn change(
     Segment(id): Segment<PhotoId>,
     Query(params): Query<GroupParams>,
     headers: HeaderMap,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<ChangeBody>,
 ) -> Result<Response, Problem> {
     /// Of two changes with the same `If-Match`, only one may pass.
@@ -94,8 +98,12 @@ pub(crate) async fn change(
         true => Selection::Items(vec![id]),
         false => Selection::Ids(vec![id]),
     };
-    let done = edit::apply(&library, selection, body.try_into()?).await?;
-    let photo = current(&library, id).await?;
+    let change = Change::try_from(body)?;
+    let planned = Planned::Edit(selection.clone(), Box::new(change.clone()));
+    share.check(&library, planned).await?;
+    let done = edit::apply(&library, selection, change).await?;
+    // The change may have hidden it.
+    let photo = current(&library.with_hidden(), id).await?;
     let tag = [(header::ETAG, record_tag(&photo))];
     let edited = PhotoEdited {
         state: done.settled.into(),

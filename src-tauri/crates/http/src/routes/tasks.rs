@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::{Library, backup, household_tasks};
+use kinfolio_library::{Library, backup, household_tasks, withheld};
 
 use crate::dto::tasks::{BucketBody, TaskBody, Tasks};
 use crate::problem::Problem;
@@ -26,8 +26,10 @@ pub(crate) async fn claimed(State(library): State<Library>) -> Result<Json<Tasks
             ..status.into()
         }
     };
+    let (view, tasks) = (library.view(), held.iter().map(TaskBody::new));
+    let is_shown = |one: &TaskBody| matches!(withheld::is_in_text(&view, &one.task), Ok(false));
     Ok(Json(Tasks {
-        tasks: held.iter().map(TaskBody::new).collect(),
+        tasks: tasks.filter(is_shown).collect(),
         bucket: backup::status(library.backup()).map(described),
     }))
 }

@@ -1,12 +1,14 @@
 //! Undo: takes back this device's last action in the whole household.
 
-use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
+use axum::{Extension, Json};
 use kinfolio_library::{Library, undo};
 
+use crate::access::Caller;
 use crate::dto::change::UndoDone;
 use crate::dto::foreseen::UndoForeseen;
+use crate::hidden::unless_locked;
 use crate::problem::Problem;
 
 /// Undoes this device's last action
@@ -22,7 +24,11 @@ use crate::problem::Problem;
         (status = 200, body = UndoDone),
     )
 )]
-pub(crate) async fn undo(State(library): State<Library>) -> Result<Json<UndoDone>, Problem> {
+pub(crate) async fn undo(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<UndoDone>, Problem> {
+    let library = unless_locked(library, &caller);
     Ok(Json(undo::undo(&library).await?.into()))
 }
 
@@ -31,7 +37,11 @@ pub(crate) async fn undo(State(library): State<Library>) -> Result<Json<UndoDone
 /// `undone` counts the photos on which it was repeated. Photos that other devices have changed since stay as they are.
 /// `nothing_to_redo` (409) after any other action of this device, and after a restart.
 #[utoipa::path(post, path = "/api/v1/redo", tag = "photos", responses((status = 200, body = UndoDone)))]
-pub(crate) async fn redo(State(library): State<Library>) -> Result<Json<UndoDone>, Problem> {
+pub(crate) async fn redo(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<UndoDone>, Problem> {
+    let library = unless_locked(library, &caller);
     let detail =
         "there is nothing to redo: only undos since this device's last change can be redone";
     let redone = undo::redo(&library).await?.map(|done| Json(done.into()));
@@ -53,7 +63,9 @@ pub(crate) async fn redo(State(library): State<Library>) -> Result<Json<UndoDone
 )]
 pub(crate) async fn preview_changes(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
 ) -> Result<Json<UndoForeseen>, Problem> {
+    let library = unless_locked(library, &caller);
     Ok(Json(undo::consequences(&library).await?.into()))
 }
 

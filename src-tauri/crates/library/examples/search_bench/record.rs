@@ -255,6 +255,7 @@ impl World {
         PhotoAdded {
             id: PhotoId(id),
             import: ImportId((n / 5_000).to_be_bytes()),
+            uploader: None,
             name: self.name(n, at, &mut prng, kind),
             folder: format!("{}/{}", at.month().year, n / OCCASION_PHOTOS),
             size: 4_000_000,
@@ -272,6 +273,8 @@ impl World {
                 0
             },
             favorite: prng.roll(20) == 0,
+            hidden: false,
+            archived: false,
             fields: BTreeMap::new(),
             sidecar: Vec::new(),
             metadata: Metadata {

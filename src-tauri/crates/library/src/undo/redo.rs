@@ -56,6 +56,7 @@ impl RedoStack {
 impl Entry {
     /// The edits for the photos that nobody else has changed since, with the numbers of those and of the others.
     fn repeated(self, view: &View, context: EditContext) -> Result<(Vec<Bytes>, u64, u64)> {
+        super::expect_shown(view, &self.edits)?;
         let (mut edits, mut redone, mut skipped) = (Vec::new(), 0, 0);
         for mut edit in self.edits {
             let (LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. }) =

@@ -1,0 +1,58 @@
+//! What a caller may not read of the ledger's raw edits: anything about a photo that is hidden from them, and how
+//! others get access.
+
+use kinfolio_catalog::album::AlbumSetting;
+use kinfolio_catalog::{LibraryEdit, PhotoId, View};
+use kinfolio_core::error::Result;
+use kinfolio_node::Payload;
+
+/// The length of an id, which is also the byte before it in protobuf.
+const ID_BYTES: u8 = 32;
+
+/// Whether somebody who has this view of the library must not get a payload.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<bool> {
+    let bytes = match payload {
+        Payload::Opaque(bytes) if LibraryEdit::is_library_edit(bytes) => bytes,
+        Payload::Task(task) => return is_in_text(view, &task.to_string()),
+        _ => return Ok(false),
+    };
+    let is_secret = match LibraryEdit::decode(bytes) {
+        Ok(LibraryEdit::Settings(change)) => {
+            let mut albums = change.albums.iter();
+            let has_link = albums.any(|(_, setting)| matches!(setting, AlbumSetting::Link(..)));
+            !is_admin && (has_link || !change.tokens.is_empty())
+        }
+        // A file that has left an inbox is named without its id.
+        Ok(LibraryEdit::Uploads(_)) => view.withholds_any()?,
+        Ok(_) => false,
+        Err(_) => !is_admin,
+    };
+    // The ids are found without knowing the kind of edit, so this also holds for kinds that are added later.
+    let fields = bytes.windows(usize::from(ID_BYTES) + 1);
+    let ids = fields.filter_map(|field| field.strip_prefix(&[ID_BYTES])?.try_into().ok());
+    Ok(is_secret || is_among(view, ids.map(PhotoId))?)
+}
+
+/// Whether a text has the id of a photo that the view leaves out.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn is_in_text(view: &View, text: &str) -> Result<bool> {
+    let words = text.split(|letter: char| !letter.is_ascii_hexdigit());
+    is_among(view, words.filter_map(|word| word.parse().ok()))
+}
+
+/// Whether the view leaves out one of these photos.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn is_among(view: &View, ids: impl Iterator<Item = PhotoId>) -> Result<bool> {
+    if !view.withholds_any()? {
+        return Ok(false);
+    }
+    let ids: Vec<_> = ids.collect();
+    Ok(ids.len() > view.shown_among(ids)?.len())
+}

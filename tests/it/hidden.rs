@@ -1,0 +1,157 @@
+//! Hidden and archived photos with the real program: imports, commands, the backup and older devices.
+
+use std::path::{Path, PathBuf};
+
+use harness::library::{Household, Node, eventually, ran};
+use harness::pictures::{put, small, with_raw_and_video};
+use harness::prng::Prng;
+use harness::program::Program;
+use serde_json::{Value, json};
+
+use crate::access::add_token;
+use crate::adjustments::upload;
+
+/// A Takeout with a photo from the Locked Folder, an archived one and an ordinary one.
+fn takeout(home: &Household) -> PathBuf {
+    let folder = home.folder("Takeout");
+    for (seed, flag) in (1..).zip(["inLockedFolder", "archived", "favorited"]) {
+        let details = json!({ "title": format!("{flag}.png"), "photoTakenTime": { "timestamp": "1563000000" }, flag: true });
+        put(
+            &folder.join(format!("{flag}.png")),
+            &small(&mut Prng::new(seed)),
+        );
+        put(
+            &folder.join(format!("{flag}.png.json")),
+            details.to_string().as_bytes(),
+        );
+    }
+    folder
+}
+
+fn import(home: &Household, folder: &Path) -> Value {
+    ran(home.command(["import", "--json"]).arg(folder))
+        .succeeded()
+        .json()
+}
+
+fn on_timeline(node: &Node) -> Value {
+    node.client().get("/api/v1/timeline").is(200).json()["total"].clone()
+}
+
+#[test]
+fn an_import_hides_and_archives_and_an_export_keeps_that() {
+    let home = Household::found();
+    let node = home.serve();
+    import(&home, &takeout(&home));
+    home.finds("is:hidden tag:Hidden", 1);
+    home.finds("is:archived tag:Archived", 1);
+    home.finds("", 3);
+    assert_eq!(on_timeline(&node), 1);
+    assert_eq!(node.client().get("/api/v1/search?q=").json()["total"], 2);
+    let reader = harness::http::Client::new(node.api(), Some(&add_token(&home, "Frame", "read")));
+    let receipt = &reader.get("/api/v1/imports").json()["imports"][0];
+    assert_eq!(receipt["ids"].as_array().unwrap().len(), 2);
+    assert!(!receipt.to_string().contains("inLockedFolder"), "{receipt}");
+    home.run(["phones", "on"]).succeeded();
+    let month = reader.ask(
+        "PROPFIND",
+        "/dav/Years/2019/2019-07/",
+        &[("depth", "1")],
+        b"",
+    );
+    let month = String::from_utf8(month.is(207).body).unwrap();
+    assert!(
+        month.contains("archived.png") && !month.contains("inLockedFolder"),
+        "{month}"
+    );
+
+    let (exported, other) = (home.folder("exported"), Household::found());
+    ran(home
+        .command(["export", "", "--sidecars", "--to"])
+        .arg(&exported))
+    .succeeded();
+    assert_eq!(import(&other, &exported)["added"], 3);
+    other.finds("is:hidden", 1);
+    other.finds("is:archived", 1);
+}
+
+#[test]
+fn a_takeout_hides_a_known_photo_unless_somebody_has_decided_otherwise() {
+    let home = Household::found();
+    let node = home.serve();
+    let id = upload(&node.client(), "a.png", &small(&mut Prng::new(1)));
+    import(&home, &takeout(&home));
+    assert_eq!(home.json(["show", &id])["hidden"], true);
+    home.run(["edit", &id, "--hide", "off"]).succeeded();
+    import(&home, &takeout(&home));
+    assert_eq!(home.json(["show", &id])["hidden"], false);
+}
+
+#[test]
+fn the_json_of_a_locked_photo_is_hidden_while_it_waits_for_the_photo() {
+    let home = Household::found();
+    let folder = takeout(&home);
+    std::fs::remove_file(folder.join("inLockedFolder.png")).unwrap();
+    import(&home, &folder);
+    home.finds("is:hidden type:file", 1);
+}
+
+#[test]
+fn all_files_of_a_hidden_photo_are_backed_up_and_restored_as_hidden() {
+    let home = Household::found();
+    let (card, backup) = (
+        home.folder("card"),
+        tempfile::tempdir_in("/dev/shm").unwrap(),
+    );
+    for (extension, bytes) in with_raw_and_video(&mut Prng::new(1), 2) {
+        put(&card.join(format!("IMG_1.{extension}")), &bytes);
+    }
+    import(&home, &card);
+    home.run(["edit", "IMG_1.png", "--hide", "on"]).succeeded();
+    ran(home.command(["household", "--bucket"]).arg(backup.path())).succeeded();
+    let node = home.serve();
+    home.finds("is:hidden is:safe", 3);
+    ran(home.command(["check"]).arg(&card)).succeeded();
+    node.terminate();
+
+    let new = Household::nowhere();
+    let mut restore = new.command(["restore"]);
+    restore.arg(backup.path()).args(["--json", "--key"]);
+    assert_eq!(
+        ran(restore.arg(home.recovery_key())).succeeded().json()["originals"],
+        3
+    );
+    new.finds("is:hidden", 3);
+}
+
+#[test]
+fn a_released_device_is_named_and_hides_the_photo_after_its_update() {
+    let Some(released) = Program::released("088a1b0") else {
+        return;
+    };
+    let home = Household::found();
+    let node = home.serve();
+    let mut laptop = home.joined_with("Laptop", &released);
+    let old = laptop.serve();
+    let id = upload(&node.client(), "a.png", &small(&mut Prng::new(1)));
+    let warning = home.run(["edit", &id, "--hide", "on"]).succeeded().stderr;
+    assert!(
+        warning.contains("\"Laptop\" runs an older version"),
+        "{warning}"
+    );
+    home.run(["edit", &id, "--add-tag", "Later"]).succeeded();
+    laptop.finds("tag:Later", 1);
+    assert_eq!(
+        (on_timeline(&node), on_timeline(&old)),
+        (json!(0), json!(1))
+    );
+
+    let updated = laptop.updated(old, &Program::built());
+    assert_eq!(on_timeline(&updated), 0);
+    eventually("the warning ends", || {
+        home.run(["edit", &id, "--hide", "on"])
+            .stderr
+            .is_empty()
+            .then_some(())
+    });
+}
