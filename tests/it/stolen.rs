@@ -31,7 +31,7 @@ fn start_backup(home: &Household, name: &str, encrypted: &str) -> PathBuf {
     home.json([
         "household",
         "--bucket",
-        folder.to_str().unwrap(),
+        &format!("file://{}", folder.display()),
         "--encrypt-bucket",
         encrypted,
     ]);
@@ -252,6 +252,9 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     copy(&backup, &older_disk);
 
     until(&home, "/api/v1/ledger", "quorum", false);
+    let _ = home.run(STOLEN).exited(3);
+    assert!(!accepts(&node, &theirs) && !opens_link(&node));
+    home.json(["devices", "recover"]);
     let done = home.json(STOLEN);
     let new = done["new_key"]["recovery_key"].as_str().unwrap();
     assert_eq!(
@@ -310,6 +313,27 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     backed_up(&home, 3);
     is_refused(&later, &old);
     assert!(key_ids(&later).iter().all(|(_, id)| *id != old_id));
+}
+
+#[test]
+fn the_removal_waits_for_a_device_that_has_the_last_photo_of_the_stolen_one() {
+    let mut three = Three::found();
+    three.kill(0);
+    import(&three.homes[1], 1);
+    three.homes[2].finds("-is:pending", 1);
+    three.kill(1);
+    three.kill(2);
+    three.start(0);
+    assert!(
+        three.homes[0]
+            .run(STOLEN)
+            .exited(3)
+            .stdout
+            .contains("NOT removed")
+    );
+    three.start(2);
+    until(&three.homes[0], THEFT, "removing", false);
+    three.homes[0].finds("", 1);
 }
 
 /// Each file shows that another step has begun or ended. The node is killed as soon as it has this text.
@@ -450,6 +474,7 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
     nodes.into_iter().flatten().for_each(Node::kill);
     nas.json(["devices", "recover"]);
     let node = home.serve();
+    home.json(["devices", "recover"]);
     home.json(STOLEN);
     add(&home, 1);
     node.kill();
@@ -486,6 +511,7 @@ fn secrets_that_only_a_device_that_was_off_shares_with_the_laptop_are_replaced_w
         .is(204);
     three.kill(1);
     three.kill(2);
+    three.homes[0].json(["devices", "recover"]);
     assert_eq!(three.homes[0].json(STOLEN)["needs_password"], false);
     three.start(0);
     three.start(2);

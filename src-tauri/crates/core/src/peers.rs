@@ -21,8 +21,8 @@ pub enum FileKind {
     Preview256 = 2,
     /// A preview whose longest edge has 1080 pixels.
     Preview1080 = 3,
-    /// A version of a video that every browser plays.
-    Video = 4,
+    /// [`FileKind::Video`] for earlier versions. Their own have pale colours, so this version does not ask for it.
+    EarlierVideo = 4,
     /// The household's secrets, which belong to no photo.
     Secrets = 5,
     /// What was recognised in all photos.
@@ -31,6 +31,8 @@ pub enum FileKind {
     BundleList = 7,
     /// Pending edits. The id is their author, and the offset is the number of the first.
     Bundle = 8,
+    /// A version of a video that every browser plays.
+    Video = 9,
 }
 
 impl FileKind {
@@ -40,6 +42,7 @@ impl FileKind {
             Self::Original,
             Self::Preview256,
             Self::Preview1080,
+            Self::EarlierVideo,
             Self::Video,
             Self::Secrets,
             Self::Findings,

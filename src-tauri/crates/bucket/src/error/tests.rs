@@ -1,3 +1,5 @@
+//! Errors of a store never repeat what it has answered.
+
 use super::*;
 
 #[test]

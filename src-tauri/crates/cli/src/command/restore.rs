@@ -232,7 +232,9 @@ fn describe(body: &RestoredBody) -> String {
     if body.restored {
         text.push_str(
             "The first change here makes this device the household's only member and removes the earlier \
-            devices.\nIf one of them still works, join it instead: run kinfolio invite there.\n",
+            devices.\nIf one of them still works, join it instead: run kinfolio invite there.\n\
+            Their tokens and links still work, and the page Hidden has no password until you set one.\n\
+            If one was stolen, begin with: kinfolio devices remove NAME --stolen\n",
         );
     }
     text

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
-use kinfolio_node::{DeviceId, Recovered, SubmitError};
+use kinfolio_node::{DeviceId, Recovered, Role, SubmitError};
 use tokio::time::timeout;
 
 use super::{member, remove, status};
@@ -70,6 +70,25 @@ pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<C
         }
     }
     remove(library, device).await
+}
+
+/// Removes a stolen device. If the other devices can decide that, it waits for them: one that is off may have decided
+/// photos with the stolen one, which a new epoch would leave behind.
+///
+/// # Errors
+/// As [`remove`].
+pub(super) async fn remove_stolen(library: &Library, device: DeviceId) -> Result<CommitState> {
+    let now = status(library);
+    let voters = || {
+        now.members
+            .iter()
+            .filter(|one| matches!(one.role, Role::Voter | Role::Bucket))
+    };
+    let others = voters().filter(|one| one.id != device).count();
+    match !now.quorum && others * 2 > voters().count() {
+        true => Ok(CommitState::Pending),
+        false => remove_gone(library, device).await,
+    }
 }
 
 /// Makes this device follow `device`, if the two are in different epochs. Changes that exist only

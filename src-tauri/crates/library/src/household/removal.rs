@@ -134,7 +134,7 @@ async fn finish(
     revoke(library, device, &mut removal).await?;
     if removal.is_stolen && is_member(library, device) {
         let removed = match removal.is_waiting {
-            false => remove_gone(library, device).await,
+            false => super::recovery::remove_stolen(library, device).await,
             true if status(library).quorum => remove(library, device).await,
             true => Ok(CommitState::Pending),
         };

@@ -111,7 +111,8 @@ fn describe(Stolen { steps, new_key }: &Stolen) -> String {
     if steps.removing {
         push_line!(
             text,
-            "{name:?} is NOT removed yet. Start the other devices, then run this command again."
+            "{name:?} is NOT removed yet. Start the other devices, then run this command again.\n\
+             If they are lost too, connect the backup and run `kinfolio devices recover` first."
         );
         return text;
     }
@@ -131,7 +132,7 @@ fn describe(Stolen { steps, new_key }: &Stolen) -> String {
             "The recovery key is replaced. `kinfolio recovery-key` prints it."
         ),
     }
-    text += "Left for you to do:\n  Start the other devices, so that they learn of this.\n";
+    text += "Left for you to do:\n  Start any devices that are off, so that they learn of this.\n";
     if steps.needs_password {
         text += "  Set a new password: kinfolio password set\n";
     }
