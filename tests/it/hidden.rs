@@ -155,3 +155,24 @@ fn a_released_device_is_named_and_hides_the_photo_after_its_update() {
             .then_some(())
     });
 }
+
+#[test]
+fn a_takeout_in_parts_shows_nothing_of_a_hidden_photo() {
+    use harness::pictures::{put, small};
+    let (home, mut prng) = (Household::found(), harness::prng::Prng::new(1));
+    let about = br#"{ "title": "a.png", "photoTakenTime": { "timestamp": "1593604800" } }"#;
+    for (part, path, bytes) in [
+        ("1", "Photos from 2020/a.png.json", about.to_vec()),
+        ("2", "Photos from 2020/a.png", small(&mut prng)),
+        ("3", "Locked Folder/without-json.png", small(&mut prng)),
+    ] {
+        put(
+            &home.folder(&format!("{part}/Takeout/Google Photos/{path}")),
+            &bytes,
+        );
+        home.run(["import", home.folder(part).to_str().unwrap()])
+            .succeeded();
+    }
+    home.run(["edit", "a.png", "--hide", "on"]).succeeded();
+    home.finds("is:hidden", 3);
+}

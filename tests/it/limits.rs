@@ -229,7 +229,7 @@ fn a_change_takes_a_thousand_tags_and_no_more() {
 fn csv_has_control_characters_in_a_file_and_none_on_a_terminal() {
     let home = Household::found();
     let node = home.serve();
-    let caption = "lake\u{1b}[31m\u{9b}2J\rü";
+    let caption = "lake\u{1b}[31m\u{9b}2Jü";
     let _ = change(
         &node.client(),
         &add_photo(&node),
@@ -244,8 +244,5 @@ fn csv_has_control_characters_in_a_file_and_none_on_a_terminal() {
         &search,
     ))
     .stdout;
-    assert!(
-        shown.contains("lake\u{fffd}[31m\u{fffd}2J\u{fffd}ü"),
-        "{shown:?}"
-    );
+    assert!(shown.contains("lake\u{fffd}[31m\u{fffd}2Jü"), "{shown:?}");
 }

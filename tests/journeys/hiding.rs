@@ -51,6 +51,7 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
     let released = Program::released("088a1b0").filter(|_| !is_window);
     let laptop = released.map(|program| home.joined_with("Laptop", &program));
     choose("to-archive")?;
+    until_gone(page, "bulk-more")?;
     until_tiles(2)?;
     choose("hide")?;
     until_said(page, "hide-dialog", "not encryption")?;
@@ -59,6 +60,7 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
     }
     look("hide")?;
     click(page, "hide-go")?;
+    until_gone(page, "hide-dialog")?;
     until_tiles(1)?;
 
     open_page(page, "hidden")?;

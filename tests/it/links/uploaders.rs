@@ -39,6 +39,7 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
             shown.any(|photo| photo["id"] == private),
         )
     };
+    home.finds("IMG_0013", 1);
     let before = state();
     // The same camera and time, in another file.
     let other = |mark: u8| [&bytes[..], &[mark]].concat();
@@ -96,7 +97,9 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
     assert_eq!(client.send("POST", "/api/v1/edits", &trash).status, 200);
     assert_eq!(state(), before);
     upload(&client, "IMG_E0013.jpg", &other(7));
-    assert!(!state().1, "the household's own edit is shown in its place");
+    harness::library::eventually("the household's own edit is shown in its place", || {
+        (!state().1).then_some(())
+    });
 
     // The photo of an undone import is kept for the guest, but not shown.
     let file = home.folder("undone.jpg");

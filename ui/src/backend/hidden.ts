@@ -2,7 +2,8 @@
 import type { Middleware } from 'openapi-fetch';
 
 /** Lists such as tags and albums outlast the page Hidden, so they never get the key. */
-const ABOUT_PHOTOS = /^\/api\/v1\/(photos|photo-list|edits|shift|rotate|purge|undo|redo|exports|search)\b/;
+const ABOUT_PHOTOS =
+  /^\/api\/v1\/(photos|photo-list|edits|shift|rotate|purge|undo|redo|exports|downloads|search)\b/;
 
 export const unlocked: { key?: string } = {};
 

@@ -17,6 +17,7 @@
 
   let isOpen = $state(false);
   let needsPassword = $state(false);
+  let isRefused = $state(false);
   let password = $state('');
   let isLeft = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -54,7 +55,10 @@
 
   onMount(() => {
     access.session().then(
-      ({ has_password }) => (needsPassword = has_password),
+      ({ has_password, scope }) => {
+        needsPassword = has_password;
+        isRefused = scope !== 'admin' && scope !== 'edit';
+      },
       (error: unknown) => app.trouble(error),
     );
     return () => {
@@ -66,6 +70,12 @@
 
 {#if isOpen}
   <HiddenPhotos lock={close} />
+{:else if isRefused}
+  <Page testid="hidden" title={t('page.hidden')}>
+    <Empty testid="hidden-refused" icon="hidden" title={t('hidden.locked')}
+      ><p>{t('hidden.refused')}</p></Empty
+    >
+  </Page>
 {:else}
   <Page testid="hidden" title={t('page.hidden')}>
     <Empty testid="hidden-locked" icon="hidden" title={t('hidden.locked')}>

@@ -208,7 +208,8 @@ export class HouseholdState {
       this.fault = null;
       this.tell(this.given.filter((one) => one.state === 'asking'));
     } catch (error) {
-      this.fault = messageOf(error);
+      // Only admins have invitations.
+      this.fault = codeOf(error) === 'insufficient_scope' ? null : messageOf(error);
       this.trouble(error);
     }
   }

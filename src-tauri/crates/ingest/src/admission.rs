@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, EditContext, ImportId, LabelKind, Photo, PhotoId};
+use kinfolio_catalog::{ActionId, Change, EditContext, ImportId, LabelKind, Photo, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::photo::is_stored;
@@ -17,6 +17,7 @@ use kinfolio_messages::Message;
 use kinfolio_photos::{Described, Pipeline, PipelineOptions, Prepared};
 
 use crate::Ingest;
+use crate::arrangements::Arrangements;
 use crate::batch::Batch;
 use crate::delivered::is_import_undone;
 use crate::merge::{MetadataMerger, change_of, together};
@@ -91,6 +92,7 @@ pub(crate) struct Admission {
     pub(crate) albums: Vec<String>,
     batch: Batch,
     merger: MetadataMerger,
+    arrangements: Arrangements,
     /// Existing photos whose files this source has brought too, until that is written.
     delivered: Vec<PhotoId>,
     pub(crate) written: Written,
@@ -120,6 +122,7 @@ impl Admission {
             },
             batch: Batch::default(),
             merger: MetadataMerger::default(),
+            arrangements: Arrangements::default(),
             delivered: Vec::new(),
             written: Written::default(),
         }
@@ -199,6 +202,13 @@ impl Admission {
             false => Described::default(),
         };
         self.note_undefined(&described);
+        self.arrangements.note(id, true, &described.album_places);
+        // The record of a new photo has no adjustments.
+        let adjusted = Change {
+            adjustments: described.adjustments,
+            ..Change::default()
+        };
+        self.merger.note(id, String::new(), adjusted, &[]);
         let source = ImportSource {
             import: self.import,
             uploader: self.origin.uploader(),
@@ -251,6 +261,7 @@ impl Admission {
         let duplicate = look.await?;
         if duplicate.may_change {
             let described = self.allowed(described)?;
+            self.arrangements.note(id, false, &described.album_places);
             self.note_undefined(&described);
             self.merger
                 .note(id, path, change_of(&self.ingest, described), &self.albums);
@@ -288,17 +299,18 @@ impl Admission {
             self.batch.attach(note);
         }
         self.write_merged().await?;
-        if self.rights.has_labels {
-            let added = self.written.added.clone();
-            for (id, change) in self
-                .ingest
-                .read(move |view| missing_labels(view, &added))
-                .await?
-            {
-                self.merger.note(id, String::new(), change, &[]);
-            }
-            self.write_merged().await?;
+        let added = self.written.added.clone();
+        for (id, change) in self
+            .ingest
+            .read(move |view| missing_labels(view, &added))
+            .await?
+        {
+            self.merger.note(id, String::new(), change, &[]);
         }
+        self.write_merged().await?;
+        std::mem::take(&mut self.arrangements)
+            .write(&self.ingest)
+            .await?;
         if let Some(note) = note {
             self.send(vec![note]).await?;
         }
@@ -354,11 +366,14 @@ impl Admission {
         }
     }
 
-    /// The description without the albums that are closed to the origin.
+    /// The description without the albums that are closed to the origin. An uploader arranges no album.
     fn allowed(&self, mut described: Described) -> Result<Described> {
         let albums = record::united(LabelKind::Albums, &[], &described.albums);
         let view = self.ingest.shown().view();
         described.albums = self.origin.allowed_albums(&view, albums)?;
+        if self.origin.uploader().is_some() {
+            described.album_places.clear();
+        }
         Ok(described)
     }
 

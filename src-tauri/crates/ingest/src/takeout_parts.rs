@@ -62,6 +62,27 @@ impl EarlierParts for TakeoutParts {
     }
 }
 
+/// These files, and the JSON files about them that were kept because they came first. Those have the name and the place
+/// of their photo, so they are hidden with it.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn with_takeout_jsons(ingest: &Ingest, mut files: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
+    let parts = TakeoutParts::new(ingest.clone());
+    let read = move |view: &View| {
+        for id in files.clone() {
+            files.extend(
+                view.photo(&id)?
+                    .and_then(|photo| parts.json(&photo.folder, &photo.name)),
+            );
+        }
+        files.sort_unstable();
+        files.dedup();
+        Ok(files)
+    };
+    ingest.read(read).await
+}
+
 fn described(photo: Photo) -> DescribedPhoto {
     DescribedPhoto {
         id: photo.id,

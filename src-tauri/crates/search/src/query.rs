@@ -251,6 +251,15 @@ impl Query {
         self.root.as_ref().is_some_and(|root| root.any(&is_part))
     }
 
+    /// Whether it has an `album:` with this name, or with a part of it.
+    pub fn names_album(&self, name: &str) -> bool {
+        let path = crate::fold::path(name);
+        let is_part = |words: &Vec<String>| words.iter().all(|word| path.contains(word));
+        let fits = |label: &Label| label.path == path || label.part.iter().any(is_part);
+        let names = |node: &Node| matches!(node, Node::Album(label) if fits(label));
+        self.root.as_ref().is_some_and(|root| root.any(&names))
+    }
+
     /// The empty query: every photo that is not in the trash.
     pub(crate) fn all() -> Query {
         Query {

@@ -158,7 +158,14 @@ async fn revealing(home: &Household, caller: &Sender, methods: &[&str]) -> BTree
         } else {
             String::new()
         };
-        for address in addresses(home, route, operation) {
+        let mut addresses = addresses(home, route, operation);
+        if route == "/api/v1/downloads/{id}" {
+            let prepared = caller
+                .api("POST", "downloads", &json!({ "query": "" }))
+                .await;
+            addresses.extend(prepared.json()["url"].as_str().map(str::to_owned));
+        }
+        for address in addresses {
             let answer = caller.ask(method, &address, body.clone()).await;
             let (request, all) = (format!("{address}{body}"), readable(&answer));
             let is_new = |(said, trace): &(String, Vec<u8>)| {
@@ -184,7 +191,8 @@ async fn the_search_for_traces_finds_a_photo_that_is_not_hidden() {
         found.extend(revealing(&home, &home.caller(kind).await, &METHODS[..4]).await);
     }
     let reads = "search map places tags suggestions albums changes events ledger/proof ledger/blocks/{height} \
-        timeline/{month} photos/{id}/thumbnail photos/{id}/face phone/uploads visits/{link}/photos/{id}";
+        timeline/{month} photos/{id}/thumbnail photos/{id}/face phone/uploads visits/{link}/photos/{id} \
+        downloads/{id} visits/{link}/download";
     let reads = reads.split(' ').map(|route| format!("GET /api/v1/{route}"));
     let others = [
         "POST /api/v1/names",
@@ -219,9 +227,12 @@ async fn no_route_tells_any_caller_of_a_hidden_photo() {
             callers.push((kind, home.caller(kind).await));
         }
         home.change(json!({ "hidden": true })).await;
-        for (kind, caller) in callers {
-            let routes = revealing(&home, &caller, &METHODS).await;
-            found.extend(routes.iter().map(|route| format!("{kind}: {route}")));
+        // `PUT` adds another file with the photo's name, which a later search would find.
+        for methods in [&METHODS[..5], &METHODS[5..]] {
+            for (kind, caller) in &callers {
+                let routes = revealing(&home, caller, methods).await;
+                found.extend(routes.iter().map(|route| format!("{kind}: {route}")));
+            }
         }
         let photo = home
             .command("GET", &format!("photos/{}", home.id), Value::Null)

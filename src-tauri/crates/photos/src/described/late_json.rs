@@ -96,6 +96,11 @@ pub(crate) fn album_title(path: &Path) -> Option<String> {
     takeout::album(&read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?, true)
 }
 
+/// Whether a folder is Google's Locked Folder. The JSON of a photo in it may be missing, or in another archive.
+pub(crate) fn is_locked_folder(folder: &str) -> bool {
+    ["locked folder", "gesperrter ordner"].contains(&folder_name(folder).as_str())
+}
+
 /// Whether a file is the JSON of a photo in the Locked Folder. It has that photo's name and place.
 pub(crate) fn is_hidden(path: &Path) -> bool {
     let details =

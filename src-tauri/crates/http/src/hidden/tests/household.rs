@@ -124,13 +124,13 @@ impl Household {
         let mut home = Self {
             folder,
             network: crate::router(
-                library.clone(),
+                &library,
                 Access::Network {
                     trusted_proxies: Vec::new(),
                 },
             ),
             description: crate::openapi(),
-            commands: Sender(crate::router(library.clone(), Access::Local), None),
+            commands: Sender(crate::router(&library, Access::Local), None),
             library,
             names: Names::default(),
         };
@@ -296,7 +296,7 @@ impl Household {
             "stranger" => return stranger.clone(),
             "window" => {
                 return Sender(
-                    crate::router(self.library.without_hidden(), Access::Local),
+                    crate::router(&self.library.without_hidden(), Access::Local),
                     None,
                 );
             }
