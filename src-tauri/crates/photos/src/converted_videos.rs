@@ -1,10 +1,9 @@
-//! Versions of videos that every browser plays, in `ROOT/thumbs/videos/<hex>.mp4`: H.264 and AAC, 1080p at most.
+//! Versions of videos that every browser plays, in `ROOT/thumbs/videos-2/<hex>.mp4`: H.264 and AAC, 1080p at most.
 //!
 //! They are made of originals that browsers do not play, such as HEVC, AVI or WMV, and can be deleted at any time. A
 //! video can be watched while it is converted: first it is written as a fragmented MP4, which players read from the
 //! start. The finished file has an index, so that players can jump.
 
-use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -18,20 +17,13 @@ use kinfolio_common::files::ignore_missing;
 use kinfolio_metadata::{EmbeddedVideo, PhotoId};
 use tempfile::{NamedTempFile, TempPath};
 use tokio::io::{AsyncWriteExt, sink};
-use tokio::process::Command;
 
+use crate::ffmpeg::video::{Quality, Video, url};
 use crate::ffmpeg::{self, FfmpegError};
 
 /// How long `ffmpeg` may make no progress on a video that somebody watches, and on others.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
 const BACKGROUND_STALL_TIMEOUT: Duration = Duration::from_secs(300);
-
-/// Removes the lines of interlaced pictures, makes pixels square, and fits the picture into 1920 × 1080 pixels, or
-/// upright into 1080 × 1920. Both sizes must be even.
-const FILTERS: &str = "yadif=deint=interlaced,scale=w=iw*sar:h=ih,setsar=1,\
-    scale=w='if(gt(iw,ih),min(1920,iw),min(1080,iw))':h='if(gt(iw,ih),min(1080,ih),min(1920,ih))'\
-    :force_original_aspect_ratio=decrease,\
-    crop=w='max(2,trunc(iw/2)*2)':h='max(2,trunc(ih/2)*2)',format=yuv420p";
 
 /// The converted videos of a library; clones share them.
 #[derive(Debug, Clone)]
@@ -61,7 +53,9 @@ impl ConvertedVideos {
     /// Opens or creates the folder in the library at `root`.
     pub fn open(root: &Path) -> io::Result<Self> {
         let drafts = root.join("thumbs");
-        let dir = drafts.join("videos");
+        // Those of earlier versions have pale colours if they are HDR. The next start tries this again.
+        let _ = fs::remove_dir_all(drafts.join("videos"));
+        let dir = drafts.join("videos-2");
         fs::create_dir_all(&dir)?;
         Ok(Self { drafts, dir })
     }
@@ -172,7 +166,7 @@ impl ConvertedVideos {
     pub async fn convert(
         &self,
         id: &PhotoId,
-        original: (&Path, Option<EmbeddedVideo>),
+        (original, within): (&Path, Option<EmbeddedVideo>),
         draft: &Draft,
         gently: bool,
         written: impl Fn(u64) + Send,
@@ -184,54 +178,26 @@ impl ConvertedVideos {
         };
         let store = FfmpegError::Store;
         let mut file = draft.write().map_err(store)?;
-        let conversion = conversion(&program, original, gently);
+        let mut video = Video::open(original, within, timeout).await?;
+        let mut conversion = video.encoding(Quality::Playing, &self.drafts, gently)?;
+        conversion.args(["-c:a", "aac", "-b:a", "160k", "-ac", "2"]);
+        // A fragment begins every two seconds.
+        conversion.args(["-force_key_frames", "expr:gte(t,n_forced*2)"]);
+        let fragments = "frag_keyframe+empty_moov+default_base_moof";
+        conversion.args(["-movflags", fragments, "-f", "mp4", "pipe:1"]);
         let bytes = ffmpeg::run(conversion, timeout, &mut file, written).await?;
         if bytes == 0 {
             return Err(FfmpegError::Damaged);
         }
         let done = self.part().map_err(store)?;
         let mut indexed = ffmpeg::command(&program, gently);
-        indexed.arg("-y").arg("-i").arg(input(&draft.0));
+        indexed.arg("-y").arg("-i").arg(url(&draft.0));
         indexed.args(["-c", "copy", "-movflags", "+faststart", "-f", "mp4"]);
-        indexed.arg(input(done.path()));
+        indexed.arg(url(done.path()));
         ffmpeg::run(indexed, BACKGROUND_STALL_TIMEOUT, &mut sink(), |_| ()).await?;
         let kept = done.persist(self.path(id));
         kept.map_err(|error| store(error.error)).map(drop)
     }
-}
-
-/// The command that converts `original` to a fragmented MP4 on its standard output, with a fragment every two seconds.
-fn conversion(
-    program: &Path,
-    (original, within): (&Path, Option<EmbeddedVideo>),
-    gently: bool,
-) -> Command {
-    let mut command = ffmpeg::command(program, gently);
-    let mut source = OsString::new();
-    if let Some(EmbeddedVideo { start, length }) = within {
-        source.push(format!("subfile,,start,{start},end,{},,:", start + length));
-    }
-    source.push(input(original));
-    command.arg("-i").arg(source);
-    command.args(["-map", "0:v:0", "-map", "0:a:0?", "-sn", "-dn"]);
-    // Visitors of a shared album get this version, so it must not tell the place.
-    command.args(["-map_metadata", "-1"]);
-    command.args(["-vf", FILTERS, "-c:v", "libx264", "-preset", "veryfast"]);
-    command.args(["-crf", "23", "-force_key_frames", "expr:gte(t,n_forced*2)"]);
-    command.args(["-c:a", "aac", "-b:a", "160k", "-ac", "2"]);
-    if gently {
-        command.args(["-threads", "1"]);
-    }
-    let fragments = "frag_keyframe+empty_moov+default_base_moof";
-    command.args(["-movflags", fragments, "-f", "mp4", "pipe:1"]);
-    command
-}
-
-/// A path in a form that cannot be taken for an option or another protocol.
-fn input(path: &Path) -> OsString {
-    let mut input = OsString::from("file:");
-    input.push(path);
-    input
 }
 
 #[cfg(test)]

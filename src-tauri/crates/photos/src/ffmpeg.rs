@@ -1,5 +1,7 @@
 //! Runs the `ffmpeg` program for as long as it makes progress. Its output is passed on while it is written.
 
+pub(crate) mod video;
+
 use std::collections::VecDeque;
 use std::env;
 use std::io;
@@ -69,6 +71,7 @@ pub fn find() -> Result<PathBuf, FfmpegError> {
     let mut paths = env::split_paths(&folders).map(|folder| folder.join(&name));
     paths
         .find(|path| path.is_file())
+        .and_then(|path| std::path::absolute(path).ok())
         .ok_or(FfmpegError::Missing)
 }
 

@@ -170,7 +170,10 @@ impl Movie {
             Some(said) if said.is_exact() => 3,
             Some(_) => 1,
         };
-        if rank(said) > rank(self.created) {
+        // A copy from Kinfolio has noon in its header if only the day is known.
+        let is_noon = matches!((said, self.created), (Some(Evidence::Local(at)), Some(Evidence::Instant(ms)))
+            if at.unix_ms() == ms);
+        if is_noon || rank(said) > rank(self.created) {
             self.created = said;
         }
     }

@@ -226,7 +226,7 @@ fn lacks_decoder(line: &str) -> bool {
 }
 
 /// Code points from a line such as `Stream #0:0: Video: hevc (Main 10), yuv420p10le(tv, bt2020nc/bt2020/arib-std-b67)`.
-fn colours_in(line: &str) -> Option<Coded> {
+pub(super) fn colours_in(line: &str) -> Option<Coded> {
     let (_, stream) = line.split_once(" Video: ")?;
     let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let says = |word: &str| stream.split(|c| !is_part(c)).any(|part| part == word);
