@@ -38,6 +38,26 @@ pub enum AlbumOrder {
     Manual,
 }
 
+impl AlbumOrder {
+    /// Its name in exported sidecars.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Oldest => "oldest",
+            Self::Newest => "newest",
+            Self::Name => "name",
+            Self::Manual => "manual",
+        }
+    }
+
+    /// The order with this name, or the default one.
+    pub fn named(name: &str) -> Self {
+        [Self::Newest, Self::Name, Self::Manual]
+            .into_iter()
+            .find(|order| order.name() == name)
+            .unwrap_or_default()
+    }
+}
+
 /// A link with which visitors see an album. Its secret and its password are never recorded, only their hashes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Link {

@@ -78,6 +78,8 @@ pub(crate) struct Clues {
     content: u64,
     /// The capture time, if the camera recorded it.
     taken: Option<(i64, Option<i16>)>,
+    /// The start of its day, month or year, if a sidecar has replaced that time by one.
+    period_ms: Option<i64>,
     /// Whether it is too long to be the video of a Live Photo.
     is_long: bool,
     /// Whether an editor has put it aside as the original of a photo in the folder above. `place` is that folder then.
@@ -111,6 +113,7 @@ impl Clues {
             camera: 0,
             content: 0,
             taken: None,
+            period_ms: None,
             is_long: photo
                 .metadata
                 .duration_ms
@@ -137,6 +140,9 @@ impl Clues {
         self.camera = hash_if(!model.is_empty(), &[&make, &model]);
         self.content = hash_if(!content.is_empty(), &["content", &content]);
         self.taken = by_camera(metadata.taken);
+        let Taken { at, source } = metadata.taken;
+        self.period_ms =
+            (source == TakenSource::Xmp && at.precision != Precision::Time).then_some(at.wall_ms);
     }
 
     /// The number of a camera for bursts, which also have the photos of only one uploader.
@@ -176,8 +182,10 @@ impl Clues {
         {
             return None;
         }
-        let apart_ms = self.apart_ms(head);
         let is_beside = self.place == head.place;
+        let is_dated_together =
+            is_beside && self.period_ms.is_some() && self.period_ms == head.period_ms;
+        let apart_ms = self.apart_ms(head).or(is_dated_together.then_some(0));
         let near = |tolerance| apart_ms.filter(|apart| *apart <= tolerance);
         let is_same_camera = self.camera != 0 && self.camera == head.camera;
         match (self.role, head.role) {

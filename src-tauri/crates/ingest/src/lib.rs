@@ -3,6 +3,7 @@
 //! An original is durable before its record is submitted to the ledger.
 
 mod admission;
+mod arrangements;
 mod batch;
 pub mod check;
 pub mod delivered;
@@ -28,6 +29,7 @@ use kinfolio_core::{Core, background};
 
 pub use error::IngestError;
 pub use origin::{Guest, Origin};
+pub use takeout_parts::with_takeout_jsons;
 
 /// The ways into an open library; clones share them.
 #[derive(Clone, derive_more::Deref)]

@@ -64,6 +64,7 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> Change {
         archived: described.archived.then_some(true),
         taken_at: described.taken.map(|taken| taken.at.clamped()),
         position: position.map(Some),
+        adjustments: described.adjustments,
         fields: fields.map(|(name, value)| (name, Some(value))).collect(),
         // Kinfolio's own sidecars say nothing that the ledger does not know.
         sidecar: described
@@ -158,7 +159,8 @@ impl MetadataMerger {
     pub(crate) fn edits(self, view: &View, context: EditContext) -> Result<MergedEdits> {
         let mut united = MergedEdits::default();
         // Older devices cannot store differing values, so those are only reported.
-        let keeps_all = view.snapshot().levels()?.level() >= FeatureLevel::FOUND_VALUES;
+        let level = view.snapshot().levels()?.level();
+        let keeps_all = level >= FeatureLevel::FOUND_VALUES;
         let edit = |photos, change| match keeps_all {
             true => LibraryEdit::Found { photos, change },
             false => LibraryEdit::Change { photos, change },
@@ -175,7 +177,23 @@ impl MetadataMerger {
                 asked,
             } in told
             {
-                let (change, visibility) = split_visibility(view, &id, change)?;
+                let (mut change, visibility) = split_visibility(view, &id, change)?;
+                if let adjustments @ Some(_) = change.adjustments.take()
+                    && photo.is_picture()
+                    && level >= FeatureLevel::ADJUSTMENTS
+                    && !Past::of(view, &id)?.said(|by| by.adjustments.is_some())
+                {
+                    let (photos, change) = (
+                        vec![id],
+                        Change {
+                            adjustments,
+                            ..Change::default()
+                        },
+                    );
+                    united
+                        .edits
+                        .push(LibraryEdit::Change { photos, change }.encode_on(context));
+                }
                 if visibility.sets_visibility() {
                     let (photos, change) = (view.item(&id)?, visibility);
                     united
@@ -242,6 +260,7 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
     to.caption = to.caption.take().or(other.caption);
     to.rating = to.rating.or(other.rating);
     to.favorite = to.favorite.or(other.favorite);
+    to.adjustments = to.adjustments.or(other.adjustments);
     to.hidden = to.hidden.or(other.hidden);
     to.archived = to.archived.or(other.archived);
     to.taken_at = to.taken_at.or(other.taken_at);

@@ -21,6 +21,17 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         }
         met.extend(item.iter().copied());
         let mut photos = view.photos(&item)?;
+        // So that a file stays hidden when it leaves its item.
+        let hidden = Change {
+            hidden: Some(true),
+            ..Change::default()
+        };
+        changes.extend(
+            photos
+                .iter()
+                .filter(|photo| photo.hidden)
+                .map(|photo| (photo.id, hidden.clone())),
+        );
         // 088a1b0 recorded no uploader. Its guests' files must not take the household's into a shared album.
         photos.retain(|photo| photo.folder != Guest::FOLDER);
         let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
@@ -49,8 +60,6 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
                 caption: caption.filter(|_| photo.caption.is_empty()).cloned(),
                 rating: rating.filter(|_| photo.rating == 0),
                 favorite: (is_favorite && !photo.favorite).then_some(true),
-                // So that a file stays hidden when it leaves its item.
-                hidden: photo.hidden.then_some(true),
                 ..Change::default()
             };
             if change != Change::default() {

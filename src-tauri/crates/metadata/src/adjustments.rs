@@ -7,6 +7,8 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Area;
+
 /// The adjustments of a photo, in the order in which they apply. The default changes nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Adjustments {
@@ -176,6 +178,44 @@ impl Adjustments {
         let ((width, height), (across, down)) = (self.frame(size), self.crop.shares());
         let pixels = |length: f64| (length / self.zoom(size)).round() as u32;
         (pixels(width * across), pixels(height * down))
+    }
+
+    /// Where an area of an upright picture of this size is afterwards. `None` if its centre is cropped away.
+    pub fn area(&self, area: Area, size: (u32, u32)) -> Option<Area> {
+        let [left, top, right, bottom] = area.upright(self.orientation()).shares().map(f64::from);
+        let ((width, height), zoom) = (self.frame(size), self.zoom(size));
+        let (x, y) = (
+            (left.midpoint(right) - 0.5) * width,
+            (top.midpoint(bottom) - 0.5) * height,
+        );
+        let (sin, cos) = self.angle().sin_cos();
+        let edges = |from_centre: f64, length: f64, cut: u16, share: f64| {
+            let centre =
+                (from_centre * zoom + 0.5 - f64::from(cut) / f64::from(Crop::FULL)) / share;
+            let half = length * zoom / share / 2.0;
+            (0.0..=1.0)
+                .contains(&centre)
+                .then_some(((centre - half) as f32, (centre + half) as f32))
+        };
+        let (across, down) = self.crop.shares();
+        let (left, right) = edges(
+            (x * cos - y * sin) / width,
+            right - left,
+            self.crop.left,
+            across,
+        )?;
+        let (top, bottom) = edges(
+            (x * sin + y * cos) / height,
+            bottom - top,
+            self.crop.top,
+            down,
+        )?;
+        Area::from_shares([left, top, right, bottom])
+    }
+
+    /// The turns as an EXIF orientation.
+    pub fn orientation(&self) -> u8 {
+        [1, 6, 3, 8][usize::from(self.turns % 4)]
     }
 
     /// The aspect ratio of a picture that has `ratio` without them. Only exact operations are used, because all devices

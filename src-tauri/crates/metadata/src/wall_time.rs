@@ -107,6 +107,15 @@ impl WallTime {
         text.get(..length).unwrap_or(&text).to_owned()
     }
 
+    /// The moment in Unix milliseconds. A time without an offset counts as UTC, and a period as noon of its first day,
+    /// which is the same day in nearly all time zones.
+    pub fn unix_ms(self) -> i64 {
+        match self.precision {
+            Precision::Time => self.wall_ms - i64::from(self.offset_minutes.unwrap_or(0)) * 60_000,
+            Precision::Day | Precision::Month | Precision::Year => self.wall_ms + 12 * 3_600_000,
+        }
+    }
+
     /// The month in local time.
     pub fn month(self) -> YearMonth {
         let date = self.civil().date();

@@ -11,6 +11,8 @@
 //! All values are limited, because files can contain anything. This module does not depend on the catalogue or on how
 //! the details are used.
 
+mod album_place;
+pub mod checksum;
 pub mod embed;
 pub(crate) mod embedded;
 mod faces;
@@ -31,10 +33,12 @@ mod xmp;
 use crate::taken::Evidence;
 use bytes::Bytes;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Position, Taken};
+use kinfolio_metadata::{Adjustments, Position, Taken};
 
+pub use album_place::AlbumPlace;
 pub use removed::Removed;
 pub use sidecar_finder::{MOVIES, PICTURES};
+pub use sidecar_writer::drawn::for_drawn_copy;
 pub use sidecar_writer::regions::FaceRegions;
 pub use sidecar_writer::{
     CurrentDetails, is_mergeable, is_of_other, is_own_sidecar, merged_sidecar, new_sidecar,
@@ -69,6 +73,10 @@ pub struct Described {
     pub taken: Option<Taken>,
     /// `key=value` pairs from a sidecar that Kinfolio wrote.
     pub fields: Vec<(String, String)>,
+    /// How it is rotated and cropped, from such a sidecar.
+    pub adjustments: Option<Adjustments>,
+    /// How its albums are arranged, from such a sidecar.
+    pub album_places: Vec<AlbumPlace>,
     /// Why sidecars could not be read, for a photo that is known already.
     pub warnings: Vec<Message>,
     /// The whole XMP sidecar, also if it is damaged, or else the face regions in the file's own XMP; packed as in
@@ -104,6 +112,8 @@ pub(crate) struct Account {
     pub(crate) camera_make: Option<String>,
     pub(crate) camera_model: Option<String>,
     pub(crate) fields: Vec<(String, String)>,
+    pub(crate) adjustments: Option<Adjustments>,
+    pub(crate) album_places: Vec<AlbumPlace>,
     /// Whether a person corrected `original` in Kinfolio, even if it differs from the camera's only by whole hours.
     pub(crate) is_date_corrected: bool,
     /// What people removed in Kinfolio.
@@ -147,6 +157,10 @@ impl Account {
         self.albums.extend(weaker.albums);
         self.people.extend(weaker.people);
         self.fields.extend(weaker.fields);
+        self.adjustments = self.adjustments.or(weaker.adjustments);
+        if self.album_places.is_empty() {
+            self.album_places = weaker.album_places;
+        }
         self.caption = self.caption.or(weaker.caption);
         self.rating = self.rating.or(weaker.rating);
         self.favorite |= weaker.favorite;
@@ -186,6 +200,8 @@ impl DetailSources {
             altitude_m: all.altitude_m,
             taken: None,
             fields: words::distinct(all.fields),
+            adjustments: all.adjustments.filter(|adjustments| !adjustments.is_none()),
+            album_places: all.album_places,
             warnings: Vec::new(),
             sidecar: None,
         }

@@ -1,6 +1,7 @@
 //! Reads EXIF metadata. If it is damaged, the readable part is used with a warning; this never fails an import.
 
 mod apple;
+pub(crate) mod update;
 mod words;
 mod writer;
 

@@ -13,7 +13,7 @@ const BYTES_MAX: u64 = 256 << 20;
 #[must_use]
 pub fn may_have_several(path: &Path, mime: &str) -> bool {
     let has_several: fn(&[u8]) -> bool = match mime {
-        "image/gif" => return true,
+        "image/gif" => |bytes| gif_has_several(bytes).unwrap_or(true),
         "image/png" => |bytes| chunks::png(bytes).any(|(name, _)| &name == b"acTL"),
         "image/webp" => |bytes| chunks::webp(bytes).any(|(name, _)| &name == b"ANIM"),
         "image/avif" => {
@@ -23,6 +23,35 @@ pub fn may_have_several(path: &Path, mime: &str) -> bool {
         _ => return false,
     };
     read(path).map_or(true, |bytes| has_several(&bytes))
+}
+
+/// `None` if the file is damaged.
+fn gif_has_several(bytes: &[u8]) -> Option<bool> {
+    let palette = |flags: u8| {
+        if flags < 0x80 {
+            0_usize
+        } else {
+            6 << (flags & 7)
+        }
+    };
+    let (mut at, mut has_one) = (13 + palette(*bytes.get(10)?), false);
+    loop {
+        at += match bytes.get(at)? {
+            b';' => return Some(false),
+            b',' if has_one => return Some(true),
+            b',' => {
+                has_one = true;
+                11 + palette(*bytes.get(at + 9)?)
+            }
+            b'!' => 2,
+            _ => return None,
+        };
+        // The data is in pieces that begin with their length.
+        while let length @ 1.. = *bytes.get(at)? {
+            at += 1 + usize::from(length);
+        }
+        at += 1;
+    }
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {

@@ -7,6 +7,7 @@
 pub mod alike;
 pub mod arriving;
 pub mod cancel;
+pub mod clean_video;
 pub mod converted_videos;
 pub mod described;
 pub mod exif;

@@ -21,9 +21,11 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+pub use jpeg::scalable_size as jpeg_size;
 pub(crate) use jpeg::{encode_rgb, is_adobe_rgb};
 pub(crate) use jxl::exif as jxl_exif;
 pub(crate) use raw::raf_jpeg;
+pub(crate) use video::tone_table;
 
 use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;
@@ -59,10 +61,36 @@ pub struct Rendering {
     pub orientation: u8,
     /// What people changed.
     pub adjustments: Adjustments,
-    /// The longest edge at most, in pixels.
-    pub edge: u32,
+    /// How many pixels it has.
+    pub size: Size,
     /// The JPEG quality, 1 to 100.
     pub quality: u8,
+}
+
+/// The size of a drawn picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Size {
+    /// Every pixel. A picture that does not fit into the memory is not drawn.
+    Full,
+    /// Every pixel, except that very large pictures are reduced.
+    Zoom,
+    /// At most this many pixels on the longest edge.
+    Edge(u32),
+}
+
+impl Rendering {
+    /// The pixels that the decoder must keep on the longest edge.
+    fn kept_px(self) -> u32 {
+        match self.size {
+            Size::Full => u32::MAX,
+            Size::Zoom => ZOOM_PX,
+            Size::Edge(_) if self.adjustments.tilt != 0 => u32::MAX,
+            Size::Edge(edge) => {
+                let (across, down) = self.adjustments.crop.shares();
+                ZOOM_PX.max((f64::from(edge) / across.min(down)).ceil() as u32)
+            }
+        }
+    }
 }
 
 /// The previews of one file, never larger than the original.
@@ -96,17 +124,13 @@ type Reason = Message;
 #[derive(Debug)]
 pub(crate) struct Renderer {
     budget: Budget,
-    /// The same memory, for pictures at full size.
-    zoom: Budget,
     ffmpeg: Option<std::path::PathBuf>,
 }
 
 impl Renderer {
     pub(crate) fn new() -> Self {
-        let budget = Budget::new(BUDGET_BYTES, LARGE_PX);
         Self {
-            zoom: budget.keeping(ZOOM_PX),
-            budget,
+            budget: Budget::new(BUDGET_BYTES, LARGE_PX),
             ffmpeg: crate::ffmpeg::find().ok(),
         }
     }
@@ -127,7 +151,7 @@ impl Renderer {
         )
     }
 
-    /// Draws a picture for zooming or for an export, as JPEG. Very large ones are reduced.
+    /// Draws a picture for the viewer or for a copy, as JPEG.
     pub(crate) fn whole(
         &self,
         source: &mut Source,
@@ -135,14 +159,17 @@ impl Renderer {
         how: Rendering,
     ) -> Result<Vec<u8>, Reason> {
         caught(|| {
-            let pixels = self.decode(source, sniffed.format, None, &self.zoom)?;
+            let budget = self.budget.keeping(how.kept_px());
+            let pixels = self.decode(source, sniffed.format, None, &budget)?;
             let pixels = pixels.ok_or(messages::NO_PIXELS)?;
             let orientation = pixels.orientation.unwrap_or(how.orientation);
             let upright = pixels.flatten().into_srgb().turned(orientation);
             let adjusted = upright.adjusted(how.adjustments);
-            match adjusted.width.max(adjusted.height) > how.edge {
-                true => jpeg::encode_with(&adjusted.fit(how.edge)?, how.quality),
-                false => jpeg::encode_with(&adjusted, how.quality),
+            match how.size {
+                Size::Edge(edge) if adjusted.width.max(adjusted.height) > edge => {
+                    jpeg::encode_with(&adjusted.fit(edge)?, how.quality)
+                }
+                _ => jpeg::encode_with(&adjusted, how.quality),
             }
         })
     }

@@ -200,7 +200,7 @@ impl PreviewStore {
     pub fn remove(&self, id: &PhotoId) -> Result<(), PreviewError> {
         let sizes = [PreviewSize::Small, PreviewSize::Large];
         let paths = sizes.map(|size| self.path(id, size));
-        for path in paths.into_iter().chain([self.whole_path(id)]) {
+        for path in paths.into_iter().chain(self.whole_paths(id)) {
             ignore_missing(fs::remove_file(&path))
                 .map_err(|error| PreviewError::io(&path, error))?;
         }

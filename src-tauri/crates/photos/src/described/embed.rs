@@ -1,4 +1,4 @@
-//! Writes an XMP packet into a copy of a picture. The pixels and all other metadata stay as they are.
+//! Writes an XMP packet into a copy of a picture. The pixels stay as they are.
 //!
 //! JPEG, PNG and WebP have a place for a packet that can be changed without touching the rest. In HEIC, TIFF and raw
 //! files, other data has fixed positions, so they get a sidecar instead.
@@ -6,12 +6,15 @@
 //! Sources: XMP specification part 3 (storage in files); RIFF Container of the WebP specification; CIPA DC-007
 //! (Multi-Picture Format).
 
+mod older;
+
 use std::ops::Range;
 
 use flate2::Crc;
+use memchr::memmem::find;
 
+use super::checksum::{is_unchanged, with_checksum};
 use super::embedded::XMP_PREFIX;
-use super::is_own_sidecar;
 use super::sidecar_writer::{CurrentDetails, is_mergeable, merged};
 use crate::original_check::Hash;
 use kinfolio_metadata::PhotoId;
@@ -22,8 +25,6 @@ pub const FILE_BYTES_MAX: u64 = 256 << 20;
 /// The media types of pictures that have a place for a packet.
 pub const FORMATS: [&str; 3] = ["image/jpeg", "image/png", "image/webp"];
 
-/// Maximum length of a JPEG segment without its marker.
-const SEGMENT_MAX: usize = 65_535;
 const PNG_HEAD: &[u8] = b"\x89PNG\r\n\x1a\n";
 const PNG_XMP: &[u8] = b"XML:com.adobe.xmp\0\0\0\0\0";
 /// The property that tells an unchanged copy from one that another program has edited.
@@ -40,7 +41,7 @@ pub fn with_details(
     let parts = Parts::of(file)?;
     let now = CurrentDetails {
         copy_of: Some(format!("{id} {}", parts.hash_without_packet(file))),
-        // EXIF stays as it is and would take precedence otherwise.
+        // EXIF would take precedence otherwise.
         is_date_corrected: now.facts.taken.is_some(),
         is_position_corrected: now.facts.position.is_some(),
         ..now.clone()
@@ -49,19 +50,74 @@ pub fn with_details(
     let sidecar = sidecar.filter(|bytes| is_mergeable(bytes));
     let packets: Vec<&[u8]> = own.into_iter().chain(sidecar).collect();
     // A damaged packet in the picture is not replaced, because nothing else may have its content.
-    let packet = merged(&packets, &now).ok()?;
+    let packet = with_checksum(merged(&packets, &now).ok()?);
     parts.with_packet(file, packet.as_bytes())
 }
 
-/// Whether a file is a copy of this photo that [`with_details`] made, and that no other program has changed since.
-pub fn is_unchanged_copy(file: &[u8], id: &PhotoId) -> bool {
-    let Some(parts) = Parts::of(file) else {
-        return false;
+/// As [`with_details`], and also corrects or removes date, place and caption in EXIF and IPTC.
+pub fn with_corrected_exif(
+    file: &[u8],
+    id: &PhotoId,
+    sidecar: Option<&[u8]>,
+    now: &CurrentDetails,
+) -> Option<Vec<u8>> {
+    let (file, drops_place_names) = older::updated(file, now)?;
+    with_details(
+        &file,
+        id,
+        sidecar,
+        &CurrentDetails {
+            drops_place_names,
+            drops_other_dates: now.is_date_corrected,
+            ..now.clone()
+        },
+    )
+}
+
+/// Whether all but the packet of a copy is as it was exported.
+pub(super) fn has_exported_picture(file: &[u8]) -> bool {
+    Parts::of(file).is_some_and(|parts| {
+        find(file, parts.hash_without_packet(file).to_string().as_bytes()).is_some()
+    })
+}
+
+/// Whether two JPEG copies have the same pixels, and both or neither have a place and people.
+pub fn are_alike(one: &[u8], other: &[u8]) -> bool {
+    let has =
+        |file| ["GPSLatitude", "PersonInImage"].map(|name| find(file, name.as_bytes()).is_some());
+    let start = |file| {
+        2 + crate::containers::jpeg::segments(file)
+            .map(|(_, body)| 4 + body.len())
+            .sum::<usize>()
     };
+    has(one) == has(other) && one.get(start(one)..) == other.get(start(other)..)
+}
+
+/// The [`CurrentDetails::copy_kind`] of a copy of this photo that [`with_details`] made. `None` for other files, and if
+/// another program has changed it since.
+pub fn unchanged_copy(file: &[u8], id: &PhotoId) -> Option<String> {
+    let parts = Parts::of(file)?;
     let packet = parts.packet.clone().and_then(|range| file.get(range));
     let packet = String::from_utf8_lossy(packet.unwrap_or_default());
     let mark = format!(":{COPY_OF}>{id} {}<", parts.hash_without_packet(file));
-    is_own_sidecar(&packet) && packet.contains(&mark)
+    let kind = packet
+        .split_once(":CopyKind>")
+        .and_then(|(_, rest)| rest.split('<').next());
+    (is_unchanged(&packet) && packet.contains(&mark)).then(|| kind.unwrap_or_default().to_owned())
+}
+
+/// `None` if the body is too long.
+fn jpeg_segment(marker: u8, body: &[u8]) -> Option<Vec<u8>> {
+    let length = u16::try_from(body.len() + 2).ok()?.to_be_bytes();
+    Some([&[0xFF, marker], &length, body].concat())
+}
+
+fn png_chunk(name: &[u8; 4], body: &[u8]) -> Option<Vec<u8>> {
+    let length = u32::try_from(body.len()).ok()?.to_be_bytes();
+    let mut sum = Crc::new();
+    sum.update(name);
+    sum.update(body);
+    Some([&length, name, body, &sum.sum().to_be_bytes()].concat())
 }
 
 /// Where a picture has its packet.
@@ -140,21 +196,9 @@ impl Parts {
                     }
                     body.resize(length, b' ');
                 }
-                let length = body.len() + 2;
-                if length > SEGMENT_MAX {
-                    return None;
-                }
-                let length = u16::try_from(length).ok()?.to_be_bytes();
-                [&[0xFF, 0xE1], &length[..], &body].concat()
+                jpeg_segment(0xE1, &body)?
             }
-            Kind::Png => {
-                let body = [PNG_XMP, packet].concat();
-                let length = u32::try_from(body.len()).ok()?.to_be_bytes();
-                let mut sum = Crc::new();
-                sum.update(b"iTXt");
-                sum.update(&body);
-                [&length, &b"iTXt"[..], &body, &sum.sum().to_be_bytes()].concat()
-            }
+            Kind::Png => png_chunk(b"iTXt", &[PNG_XMP, packet].concat())?,
             Kind::Webp => return webp_with(file, packet),
         };
         let (before, behind) = (&file[..self.around.start], &file[self.around.end..]);

@@ -20,7 +20,7 @@ use crate::sniff::Format;
 use crate::{exif, messages};
 
 /// The Photoshop resource with IPTC-IIM data.
-const IPTC_RESOURCE: u16 = 0x0404;
+pub(super) const IPTC_RESOURCE: u16 = 0x0404;
 /// What comes before XMP in a segment of a JPEG.
 pub(super) const XMP_PREFIX: &[u8] = b"http://ns.adobe.com/xap/1.0/\0";
 /// Maximum number of packets that are read from one file.
@@ -43,10 +43,15 @@ pub(crate) fn read(bytes: &[u8], format: Format, exif: Account) -> (Account, Opt
         Format::Png => png::exif_profile(bytes).map(|block| exif::read(&block, Format::Tiff).words),
         _ => None,
     };
-    said(
+    let (mut account, warning) = said(
         || packets(bytes, format),
         exif.or(texts.unwrap_or_default()),
-    )
+    );
+    // An editor that keeps the packet may have rotated or cropped the picture itself.
+    account
+        .adjustments
+        .take_if(|_| !super::embed::has_exported_picture(bytes));
+    (account, warning)
 }
 
 /// The face regions in a file's own XMP, as a packet of their own. Programs that read a sidecar may not look into the
@@ -57,6 +62,11 @@ pub(crate) fn faces(bytes: &[u8], format: Format) -> Option<String> {
         packets.iter().find_map(|packet| with_faces_only(packet))
     });
     catch_unwind(finding).ok().flatten()
+}
+
+/// The XMP packets in a file, the main one first.
+pub(super) fn xmp_packets(bytes: &[u8]) -> Vec<Cow<'_, [u8]>> {
+    catch_unwind(|| packets(bytes, crate::sniff::sniff(bytes).format).xmp).unwrap_or_default()
 }
 
 /// Parses an XMP packet that was already found, for example in a video.
@@ -147,7 +157,7 @@ fn of_jpeg(bytes: &[u8]) -> Packets<'_> {
     if !extension.is_empty() {
         packets.xmp.push(Cow::Owned(extension));
     }
-    packets.iptc = resource(&photoshop, IPTC_RESOURCE).map(|body| Cow::Owned(body.to_vec()));
+    packets.iptc = iptc_resource(&photoshop).map(|body| Cow::Owned(body.to_vec()));
     packets
 }
 
@@ -173,9 +183,24 @@ fn extend(extension: &mut Vec<u8>, part: &[u8]) {
     extension[begin..end].copy_from_slice(body);
 }
 
-/// The content of a Photoshop image resource: signature, number, padded name, padded data.
-fn resource(mut bytes: &[u8], wanted: u16) -> Option<&[u8]> {
-    loop {
+fn iptc_resource(bytes: &[u8]) -> Option<&[u8]> {
+    Some(
+        resources(bytes)
+            .find(|resource| resource.number == IPTC_RESOURCE)?
+            .body,
+    )
+}
+
+/// A Photoshop image resource.
+pub(super) struct Resource<'a> {
+    pub(super) number: u16,
+    pub(super) body: &'a [u8],
+    /// Signature, number, padded name and padded body.
+    pub(super) whole: &'a [u8],
+}
+
+pub(super) fn resources(mut bytes: &[u8]) -> impl Iterator<Item = Resource<'_>> {
+    std::iter::from_fn(move || {
         let rest = bytes.strip_prefix(b"8BIM")?;
         let [high, low, name, ..] = *rest else {
             return None;
@@ -185,11 +210,15 @@ fn resource(mut bytes: &[u8], wanted: u16) -> Option<&[u8]> {
         let (size, rest) = rest.split_first_chunk::<4>()?;
         let size = u32::from_be_bytes(*size) as usize;
         let body = rest.get(..size)?;
-        if u16::from_be_bytes([high, low]) == wanted {
-            return Some(body);
-        }
-        bytes = rest.get(size.next_multiple_of(2)..)?;
-    }
+        let rest = rest.get(size.next_multiple_of(2)..).unwrap_or_default();
+        let whole = &bytes[..bytes.len() - rest.len()];
+        bytes = rest;
+        Some(Resource {
+            number: u16::from_be_bytes([high, low]),
+            body,
+            whole,
+        })
+    })
 }
 
 /// Finds packets by their start and end markers, for containers that are hard to parse. An iPhone's HEIC has a packet

@@ -24,6 +24,7 @@ pub fn containers(bytes: &[u8]) {
         isobmff::is_video(&isobmff::whole_boxes(bytes)),
         jpeg::without_stray_bytes(bytes),
         embed::with_details(bytes, &PhotoId([1; 32]), None, &details()),
+        embed::with_corrected_exif(bytes, &PhotoId([1; 32]), None, &details()),
     ));
 }
 

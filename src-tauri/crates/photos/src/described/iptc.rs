@@ -1,10 +1,11 @@
-//! Reads IPTC-IIM data: keywords and captions of older programs, news agencies and scanners.
+//! Reads and corrects IPTC-IIM data: keywords and captions of older programs, news agencies and scanners.
 //!
 //! Source: IPTC-NAA Information Interchange Model 4.2. This module does not know where the data is in a file.
 
 use kinfolio_common::limits::FILE_LABELS_MAX;
 
 use super::{Account, words};
+use crate::exif::update::Corrections;
 use crate::taken;
 
 /// Record 2 describes the image; record 1 contains the character set.
@@ -44,6 +45,50 @@ pub(super) fn read(bytes: &[u8]) -> Account {
         caption: caption(CAPTION).or_else(|| caption(TITLE)),
         ..Account::default()
     }
+}
+
+/// The data sets with these corrections, in UTF-8. A corrected position removes the names of places.
+pub(super) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
+    let sets = data_sets(bytes);
+    let is_utf8 = sets.contains(&(CHARSET, b"\x1b%G"));
+    let kept = sets.into_iter().filter_map(|(name, value)| match name {
+        CHARSET => None,
+        CAPTION if corrections.caption.is_some() => None,
+        (2, 26 | 27 | 90 | 92 | 95 | 100 | 101) if corrections.position.is_some() => None,
+        _ if CREATED.contains(&name) && corrections.taken.is_some() => None,
+        // The others are not text.
+        (2, 3..=122) => Some((name, words::decoded(value, is_utf8).into_bytes())),
+        _ => Some((name, value.to_vec())),
+    });
+    let mut sets: Vec<_> = kept.chain([(CHARSET, b"\x1b%G".to_vec())]).collect();
+    sets.extend(
+        corrections
+            .caption
+            .flatten()
+            .map(|caption| (CAPTION, caption.into())),
+    );
+    if let Some(taken) = corrections.taken {
+        let text = kinfolio_metadata::WallTime {
+            wall_ms: taken.wall_ms.div_euclid(1000) * 1000,
+            ..taken
+        }
+        .known_part();
+        let (date, time) = text.split_once('T').unwrap_or((&text, ""));
+        // Zeros stand for an unknown month or day.
+        sets.push((CREATED[0], format!("{:0<8}", date.replace('-', "")).into()));
+        sets.extend((!time.is_empty()).then(|| {
+            (
+                CREATED[1],
+                time.trim_end_matches("-00:00").replace(':', "").into(),
+            )
+        }));
+    }
+    sets.sort_by_key(|set| set.0);
+    let written = sets.into_iter().filter_map(|((record, number), value)| {
+        let length = i16::try_from(value.len()).ok()?.to_be_bytes();
+        Some([&[0x1C, record, number], &length[..], &value].concat())
+    });
+    written.flatten().collect()
 }
 
 /// The number and content of each data set.

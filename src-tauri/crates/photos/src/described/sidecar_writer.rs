@@ -4,6 +4,7 @@
 //! as they are: titles, colour labels, develop settings, face regions. This module does not know where packets are
 //! stored.
 
+pub(super) mod drawn;
 pub(super) mod regions;
 
 use quick_xml::escape::escape;
@@ -69,6 +70,12 @@ pub struct CurrentDetails {
     pub original: Option<PhotoId>,
     /// For metadata inside a copied picture: the photo and the rest of the copy, see [`super::embed`].
     pub copy_of: Option<String>,
+    /// What kind of copy that is, or empty. A later export replaces only copies of its own kind.
+    pub copy_kind: String,
+    /// Whether to remove what other programs wrote about the place.
+    pub drops_place_names: bool,
+    /// Whether to remove the dates that some programs take for the capture date.
+    pub drops_other_dates: bool,
 }
 
 /// A well-formed XMP packet with these details.
@@ -158,7 +165,18 @@ fn update(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
         // Other programs understand a rating of 0 as none.
         simple(packet, "xmp:Rating", &facts.rating.unwrap_or(0).to_string());
     }
-    if !is_same_place(said.position, facts.position) {
+    if now.drops_place_names {
+        packet.remove(|namespace, local| {
+            matches!(
+                (namespace, local),
+                (PHOTOSHOP, "City" | "State" | "Country")
+                    | (_, "CountryCode" | "Latitude" | "Longitude")
+            ) || ["GPS", "Gps", "Location"]
+                .iter()
+                .any(|start| local.starts_with(start))
+        });
+    }
+    if now.drops_place_names || !is_same_place(said.position, facts.position) {
         position(packet, facts);
     }
     if let Some(taken) = facts.taken
@@ -172,6 +190,9 @@ fn update(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
             simple(packet, "exif:DateTimeOriginal", &date);
             simple(packet, "photoshop:DateCreated", &date);
         }
+    }
+    if now.drops_other_dates {
+        packet.remove(|_, local| matches!(local, "CreateDate" | "DateTimeDigitized"));
     }
     now.faces.write(packet);
     own(packet, account, now);
@@ -199,6 +220,15 @@ fn own(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
             simple(packet, name, "True");
         }
     }
+    if let Some(adjustments) = facts.adjustments {
+        simple(packet, "kinfolio:Adjustments", &adjustments.to_string());
+    }
+    let places: Vec<String> = facts
+        .album_places
+        .iter()
+        .flat_map(serde_json::to_string)
+        .collect();
+    list(packet, "kinfolio:AlbumPlaces", "Bag", &places);
     let removed = still_removed(account.removed.clone().and(now.removed.clone()), facts);
     list(packet, "kinfolio:Removed", "Bag", &removed.entries());
     let corrected = [
@@ -219,6 +249,9 @@ fn own(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
     }
     if let Some(copy_of) = &now.copy_of {
         simple(packet, "kinfolio:CopyOf", copy_of);
+        if !now.copy_kind.is_empty() {
+            simple(packet, "kinfolio:CopyKind", &now.copy_kind);
+        }
     }
 }
 
@@ -351,7 +384,7 @@ fn is_same_set(one: &[String], other: &[String]) -> bool {
     one.len() == other.len() && one.iter().all(|label| other.contains(label))
 }
 
-fn is_same_place(one: Option<Position>, other: Option<Position>) -> bool {
+pub(super) fn is_same_place(one: Option<Position>, other: Option<Position>) -> bool {
     match (one, other) {
         (Some(one), Some(other)) => {
             (one.lat - other.lat).abs() < SAME_PLACE && (one.lon - other.lon).abs() < SAME_PLACE
@@ -363,6 +396,7 @@ fn is_same_place(one: Option<Position>, other: Option<Position>) -> bool {
 /// Whether a packet already has this date. A time in UTC was converted to local time by the import.
 fn is_same_time(said: Option<Evidence>, taken: Taken, is_corrected: bool) -> bool {
     match said {
+        Some(Evidence::Local(at)) if is_corrected => at == taken.at,
         Some(Evidence::Local(at)) => {
             (at.wall_ms, at.precision) == (taken.at.wall_ms, taken.at.precision)
         }

@@ -12,7 +12,7 @@ use std::collections::HashSet;
 use super::{Account, Removed, words};
 use crate::position::measured;
 use crate::taken::{self, Evidence};
-use kinfolio_common::limits::SIDECAR_BYTES_MAX;
+use kinfolio_common::limits::{FILE_LABELS_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_metadata::Position;
 use tree::{Namespace, Node};
 
@@ -303,6 +303,14 @@ fn account(xmp: &Properties) -> Account {
         created: xmp.date(Namespace::Xmp, "CreateDate"),
         orientation: xmp.orientation(),
         fields: words::distinct(fields.collect()),
+        adjustments: xmp
+            .text(Namespace::Kinfolio, "Adjustments")
+            .and_then(|text| text.parse().ok()),
+        album_places: xmp
+            .list(Namespace::Kinfolio, "AlbumPlaces")
+            .take(FILE_LABELS_MAX)
+            .filter_map(|text| serde_json::from_str(text).ok())
+            .collect(),
         is_date_corrected: corrected.contains(&CORRECTED_DATE),
         people_tags,
         program_tags: words::distinct(notes),

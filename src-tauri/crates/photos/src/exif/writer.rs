@@ -4,7 +4,7 @@ use std::io::Cursor;
 
 use exif::experimental::Writer;
 use exif::{Field, In, Rational, Tag, Value};
-use kinfolio_metadata::{Metadata, Position, WallTime};
+use kinfolio_metadata::{Metadata, Position, Precision, TakenSource, WallTime};
 
 /// Longest text of a field in characters, so that all fit into one segment.
 const TEXT_CHARS_MAX: usize = 200;
@@ -44,7 +44,18 @@ pub fn with_exif(
     );
     let iso = exposure.iso.and_then(|iso| u16::try_from(iso).ok());
     values.extend(iso.map(|iso| (Tag::PhotographicSensitivity, Value::Short(vec![iso]))));
-    values.extend(taken.into_iter().flat_map(time));
+    match taken {
+        Some(taken) => values.extend(time(taken)),
+        None if file.taken.source == TakenSource::ExifModified => {
+            values.extend(
+                time(file.taken.at)
+                    .into_iter()
+                    .next()
+                    .map(|(_, value)| (Tag::DateTime, value)),
+            );
+        }
+        None => {}
+    }
     values.extend(position.into_iter().flat_map(place));
 
     let fields: Vec<_> = values
@@ -71,7 +82,11 @@ pub fn with_exif(
     [start, &segment.unwrap_or_default(), rest].concat()
 }
 
-fn time(taken: WallTime) -> Vec<(Tag, Value)> {
+/// The time, then its offset. Nothing for a year or a month, which EXIF cannot say.
+pub(super) fn time(taken: WallTime) -> Vec<(Tag, Value)> {
+    if taken.precision > Precision::Day {
+        return Vec::new();
+    }
     // For example 2019-07-12T10:20:30+02:00.
     let written = taken.to_string();
     let (Some(time), Some(offset)) = (
@@ -92,7 +107,7 @@ fn time(taken: WallTime) -> Vec<(Tag, Value)> {
     values
 }
 
-fn place(Position { lat, lon }: Position) -> [(Tag, Value); 5] {
+pub(super) fn place(Position { lat, lon }: Position) -> [(Tag, Value); 5] {
     let angle = |degrees: f64| {
         let (degrees, minutes) = (degrees.abs(), degrees.abs().fract() * 60.0);
         Value::Rational(

@@ -299,6 +299,7 @@ impl Job<'_> {
             )?;
             let advice = super::advice(source, &name, &folder, &metadata);
             described.hidden |= advice.is_some() && crate::described::late_json::is_hidden(source);
+            described.hidden |= crate::described::late_json::is_locked_folder(&folder);
             (Some((name, folder, metadata, advice)), described)
         } else {
             self.duplicate(&path, copy, duplicate_details(&staged), false);

@@ -17,8 +17,7 @@ impl Pixels<'_> {
     /// Adjusts an upright RGB image.
     pub(super) fn adjusted(self, adjustments: Adjustments) -> Self {
         let size = (self.width, self.height);
-        let orientation = [1, 6, 3, 8][usize::from(adjustments.turns % 4)];
-        let mut pixels = self.turned(orientation);
+        let mut pixels = self.turned(adjustments.orientation());
         if adjustments.tilt != 0 || adjustments.crop != Crop::default() {
             pixels = pixels.sampled(adjustments, size);
         }
@@ -181,6 +180,33 @@ mod tests {
                 .iter()
                 .all(|value| *value == 0)
         );
+    }
+
+    #[test]
+    fn an_area_follows_its_pixels() {
+        let area = [6000, 2000, 7000, 3000].try_into().unwrap();
+        for text in [
+            "1_0_0_0_10000_10000",
+            "3_150_500_1000_7000_9000",
+            "2_-100_1000_5000_6000_10000",
+        ] {
+            let adjustments: Adjustments = format!("{text}_0_255_100").parse().unwrap();
+            let spot = |x, y| u8::from((257..263).contains(&x) && (72..78).contains(&y)) * 200;
+            let drawn = grey(400, 300, spot).adjusted(adjustments);
+            let [left, top, right, bottom] = adjustments
+                .area(area, (400, 300))
+                .unwrap()
+                .shares()
+                .map(f64::from);
+            let (x, y) = (left.midpoint(right), top.midpoint(bottom));
+            assert_eq!(
+                drawn.at(x * f64::from(drawn.width), y * f64::from(drawn.height)),
+                [200; 3],
+                "{text}"
+            );
+        }
+        let left_half: Adjustments = "0_0_0_0_5000_10000_0_255_100".parse().unwrap();
+        assert_eq!(left_half.area(area, (400, 300)), None);
     }
 
     #[test]

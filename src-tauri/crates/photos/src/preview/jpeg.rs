@@ -141,7 +141,7 @@ fn is_about_stray_bytes(error: &Error) -> bool {
 }
 
 /// The dimensions of a JPEG that this decoder can scale; `None` for others.
-pub(super) fn scalable_size(bytes: &[u8]) -> Option<(usize, usize)> {
+pub fn scalable_size(bytes: &[u8]) -> Option<(usize, usize)> {
     let header = Decompressor::new().ok()?.read_header(bytes).ok()?;
     (!header.is_lossless).then_some((header.width, header.height))
 }

@@ -71,6 +71,6 @@ fn damaged(error: impl Display) -> Reason {
 /// Dimensions whose longest edge has this many pixels.
 fn target(full: (u32, u32), px: u32) -> (u32, u32) {
     let longest = u64::from(full.0.max(full.1).max(1));
-    let scaled = |edge: u32| (u64::from(edge) * u64::from(px)).div_ceil(longest) as u32;
+    let scaled = |edge: u32| (u64::from(edge) * longest.min(px.into())).div_ceil(longest) as u32;
     (scaled(full.0).max(1), scaled(full.1).max(1))
 }

@@ -1,5 +1,5 @@
-//! Pictures for zooming, in `ROOT/thumbs/whole/<hex>.jpg`: originals that browsers do not show, such as HEIC, as JPEG
-//! at full size. They can be deleted at any time.
+//! Pictures for the viewer, in `ROOT/thumbs/whole`: originals that browsers do not show, such as HEIC, as JPEG for a
+//! screen or for zooming. They can be deleted at any time.
 
 use std::fs::{self, File};
 use std::io;
@@ -12,33 +12,38 @@ use kinfolio_common::files::ignore_missing;
 use super::{PreviewError, PreviewStore, is_whole, sealed};
 use crate::metadata;
 use crate::original_store::{OriginalError, OriginalStore};
-use crate::preview::{QUALITY, Rendering};
+use crate::preview::{QUALITY, Rendering, Size};
 use crate::source::Source;
 use kinfolio_metadata::{Adjustments, PhotoId};
 
 /// Maximum size of all these pictures on the disk. Those that were not opened for the longest time are deleted first.
 const BYTES_MAX: u64 = 1 << 30;
 
+/// The longest edges of pictures for screens. There are few, so that windows of different sizes share them.
+const SCREENS_PX: [u32; 4] = [1600, 2048, 2880, 3840];
+
 impl PreviewStore {
-    /// A photo as JPEG at full size. Draws it if it was not opened lately, which can take seconds. Adjusted
-    /// photos are drawn each time.
+    /// A photo as JPEG with at least `edge` pixels on its longest edge, if it has them, or else for zooming. Draws it
+    /// if it was not opened lately, which can take seconds. Adjusted photos are drawn each time.
     pub fn whole(
         &self,
         id: &PhotoId,
         originals: &OriginalStore,
         orientation: u8,
         adjustments: Adjustments,
+        edge: Option<u32>,
     ) -> Result<Bytes, PreviewError> {
+        let screen = edge.and_then(|edge| SCREENS_PX.into_iter().find(|px| *px >= edge));
         let how = Rendering {
             orientation,
             adjustments,
-            edge: u32::MAX,
+            size: screen.map_or(Size::Zoom, Size::Edge),
             quality: QUALITY,
         };
         if !adjustments.is_none() {
             return Ok(self.render(id, originals, how)?.into());
         }
-        let path = self.whole_path(id);
+        let path = self.whole_path(id, screen);
         let failed = |source| PreviewError::io(&path, source);
         match fs::read(&path) {
             Ok(jpeg) if is_whole(&jpeg) => {
@@ -75,8 +80,14 @@ impl PreviewStore {
         })
     }
 
-    pub(super) fn whole_path(&self, id: &PhotoId) -> PathBuf {
-        self.dir.join("whole").join(format!("{id}.jpg"))
+    pub(super) fn whole_paths(&self, id: &PhotoId) -> impl Iterator<Item = PathBuf> {
+        let screens = SCREENS_PX.map(Some).into_iter().chain([None]);
+        screens.map(move |screen| self.whole_path(id, screen))
+    }
+
+    fn whole_path(&self, id: &PhotoId, screen: Option<u32>) -> PathBuf {
+        let size = screen.map(|px| format!("-{px}")).unwrap_or_default();
+        self.dir.join("whole").join(format!("{id}{size}.jpg"))
     }
 
     /// Deletes pictures until there is room for a new one.

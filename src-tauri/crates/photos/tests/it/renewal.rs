@@ -263,26 +263,26 @@ fn a_sidecar_turns_the_photo_and_its_later_previews() {
 }
 
 #[test]
-fn a_picture_for_zooming_has_all_pixels() {
-    let house = House::new();
-    let original = jpeg(&quarters(3000, 2000), 3000, 2000);
-    let id = house.import_one("a.jpg", &original).id;
-    for _ in 0..2 {
-        let whole = house
-            .previews
-            .whole(&id, &house.originals, 6, Default::default())
-            .unwrap();
-        let picture = image::load_from_memory(&whole).unwrap().into_rgb8();
-        assert_eq!(picture.dimensions(), (2000, 3000));
-        assert_eq!(corners(&picture), "brwg");
-        // The second time it comes from the disk.
-        let _ = house.originals.remove(&id);
+fn pictures_for_zooming_and_for_screens_are_kept_until_the_photo_is_deleted() {
+    for (edge, size) in [(None, (2000, 3000)), (Some(2500), (1920, 2880))] {
+        let house = House::new();
+        let original = jpeg(&quarters(3000, 2000), 3000, 2000);
+        let id = house.import_one("a.jpg", &original).id;
+        let whole = || {
+            house
+                .previews
+                .whole(&id, &house.originals, 6, Default::default(), edge)
+        };
+        for _ in 0..2 {
+            let picture = image::load_from_memory(&whole().unwrap())
+                .unwrap()
+                .into_rgb8();
+            assert_eq!(picture.dimensions(), size);
+            assert_eq!(corners(&picture), "brwg");
+            // The second time it comes from the disk.
+            let _ = house.originals.remove(&id);
+        }
+        house.previews.remove(&id).unwrap();
+        assert!(whole().is_err());
     }
-    house.previews.remove(&id).unwrap();
-    assert!(
-        house
-            .previews
-            .whole(&id, &house.originals, 1, Default::default())
-            .is_err()
-    );
 }

@@ -95,16 +95,16 @@ fn pixels_stay_and_details_change() {
         assert_eq!(read(&again).tags, ["c"]);
         assert_eq!(exiftool(&again)["XMP-dc:Title"], "Kept");
         for own in [&copy, &again] {
-            assert!(is_unchanged_copy(own, &ID), "{format:?}");
-            assert!(!is_unchanged_copy(own, &PhotoId([8; 32])));
+            assert!(unchanged_copy(own, &ID).is_some(), "{format:?}");
+            assert!(unchanged_copy(own, &PhotoId([8; 32])).is_none());
         }
-        assert!(!is_unchanged_copy(&original, &ID));
+        assert!(unchanged_copy(&original, &ID).is_none());
         let mut edited = copy.clone();
         let at = edited
             .windows(4)
             .rposition(|part| *part == original[60..64]);
         edited[at.unwrap()] ^= 1;
-        assert!(!is_unchanged_copy(&edited, &ID), "{format:?}");
+        assert!(unchanged_copy(&edited, &ID).is_none(), "{format:?}");
     }
 }
 
@@ -145,7 +145,7 @@ fn offsets_of_additional_pictures_in_a_jpeg_stay_correct() {
     let copy = with_details(&file, &ID, None, &details("a")).unwrap();
     assert_eq!(copy.len(), file.len());
     assert_eq!(read(&copy).tags, ["a"]);
-    assert!(is_unchanged_copy(&copy, &ID));
+    assert!(unchanged_copy(&copy, &ID).is_some());
     let file = with(&[&pictures, &packet(0)]);
     assert_eq!(with_details(&file, &ID, None, &details("a")), None);
     let file = with(&[&packet(0), &pictures]);

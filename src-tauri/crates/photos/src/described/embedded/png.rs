@@ -9,7 +9,7 @@ use std::io::Read;
 use flate2::read::ZlibDecoder;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 
-use super::{IPTC_RESOURCE, Packets, XMP_PREFIX, resource};
+use super::{Packets, XMP_PREFIX, iptc_resource};
 use crate::containers::chunks;
 
 const EXIF_PREFIX: &[u8] = b"Exif\0\0";
@@ -101,6 +101,6 @@ fn iptc_in(profile: &[u8]) -> Option<Vec<u8>> {
     let inner = profile.strip_prefix(b"Photoshop 3.0\0").unwrap_or(profile);
     match inner.first()? {
         0x1C => Some(inner.to_vec()),
-        _ => resource(inner, IPTC_RESOURCE).map(<[u8]>::to_vec),
+        _ => iptc_resource(inner).map(<[u8]>::to_vec),
     }
 }

@@ -119,10 +119,8 @@ fn facts() -> impl Strategy<Value = Described> {
             rating,
             favorite,
             position,
-            altitude_m: None,
             taken,
-            warnings: Vec::new(),
-            sidecar: None,
+            ..Described::default()
         }
     })
 }
@@ -297,6 +295,8 @@ fn exiftool_reads_the_same_values() {
             .collect::<Vec<_>>()
     };
     let facts = Described {
+        adjustments: None,
+        album_places: Vec::new(),
         hidden: false,
         archived: false,
         tags: list(&["holiday/greece & co", "מִשְׁפָּחָה", "\"quoted\" <tag>", "a|b/🌞"]),
