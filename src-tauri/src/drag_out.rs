@@ -10,7 +10,7 @@ use axum::{Json, Router};
 use kinfolio_http::Problem;
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::edit::Selection;
-use kinfolio_library::export::{self, Format, Request, TEMPLATE};
+use kinfolio_library::export::{self, Purpose, Request, Template};
 use serde::{Deserialize, Serialize};
 use tauri::WebviewWindow;
 use tokio::sync::Mutex;
@@ -69,11 +69,15 @@ async fn begin(
     let request = Request {
         photos: Selection::Ids(photos.ids),
         to: folder.clone(),
-        format: Format::Shown,
-        template: TEMPLATE.parse().map_err(failed)?,
+        purpose: Purpose::Export,
+        template: Template::default(),
         sidecars: false,
         adobe_names: false,
         embed: false,
+        update_exif: false,
+        file_times: true,
+        album: None,
+        every_album: false,
     };
     let job = export::start(library.exporter(), request).await?;
     let job = export::ended(library.exporter(), job.id).await?;

@@ -219,8 +219,8 @@ impl LibraryHost {
     /// Opens the library to the page and to the `kinfolio` command.
     fn enter(&self, library: Library) {
         tracing::info!(device = %library.device(), "open in a window");
-        let router = kinfolio_http::router(library.without_hidden(), Access::Local);
-        let for_commands = kinfolio_http::router(library.clone(), Access::Local);
+        let router = kinfolio_http::router(&library.without_hidden(), Access::Local);
+        let for_commands = kinfolio_http::router(&library, Access::Local);
         tokio::spawn(serve_commands(library.clone(), for_commands));
         tokio::spawn(resume_imports(library.clone()));
         tokio::spawn(kinfolio_http::webhooks::deliver(library.clone()));

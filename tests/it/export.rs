@@ -1,6 +1,12 @@
 //! What goes in comes out: originals byte for byte, words as other programs read them, files that
 //! are no pictures, and what a Google Takeout says beside its photos. What cannot come out is named.
 
+mod bad_input;
+mod folders;
+mod round_trip;
+mod videos;
+mod ways_out;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -46,6 +52,78 @@ fn exiftool(path: &Path) -> Value {
         .expect("exiftool is installed for the tests");
     let read: Value = serde_json::from_slice(&read.stdout).unwrap();
     read[0].clone()
+}
+
+/// Writes tags into a file with exiftool. They are separated by spaces.
+fn tag(path: &Path, tags: &str) {
+    ran(Command::new("exiftool")
+        .args(["-q", "-m", "-overwrite_original"])
+        .args(tags.split(' '))
+        .arg(path))
+    .succeeded();
+}
+
+/// Makes a file with ffmpeg, of a second of moving picture and a tone.
+fn make(path: &Path, options: &str) {
+    fs::create_dir_all(path.parent().unwrap()).unwrap();
+    let sources = "-nostdin -v error -f lavfi -i testsrc=size=96x64:rate=5:duration=1 -f lavfi -i sine=duration=1";
+    harness::generated::copy((sources, options, path.file_name()), path, |to| {
+        ran(Command::new("ffmpeg")
+            .args(sources.split(' '))
+            .args(options.split(' '))
+            .arg(to))
+        .succeeded();
+    });
+}
+
+/// Exports into a folder of the household, and returns the receipt. The words are separated by spaces.
+fn export(home: &Household, to: &str, words: &str) -> Value {
+    let to = home.folder(to);
+    let ran = home.run(
+        ["--json", "export", "--to", to.to_str().unwrap()]
+            .into_iter()
+            .chain(words.split_whitespace()),
+    );
+    assert!(matches!(ran.code, Some(0 | 3)), "{}", ran.stderr);
+    ran.json()
+}
+
+fn import(home: &Household, folder: &Path) {
+    home.run(["import", folder.to_str().unwrap()]).succeeded();
+}
+
+/// Checks and unpacks a ZIP with Info-ZIP's program.
+fn unzip(zip: &[u8], to: &Path) -> BTreeMap<String, Vec<u8>> {
+    let file = to.with_extension("zip");
+    fs::write(&file, zip).unwrap();
+    ran(Command::new("unzip")
+        .env("LC_ALL", "C.UTF-8")
+        .arg("-q")
+        .arg(file)
+        .arg("-d")
+        .arg(to))
+    .succeeded();
+    files(to)
+}
+
+fn download(client: &Client, body: &Value) -> Vec<u8> {
+    let prepared = client
+        .send("POST", "/api/v1/downloads", body)
+        .is(201)
+        .json();
+    client.get(prepared["url"].as_str().unwrap()).is(200).body
+}
+
+/// Changes the photo of this name in a library that is served.
+fn edit(home: &Household, name: &str, values: &Value) {
+    let all = home.at_socket().get("/api/v1/search").json();
+    let id = &all["photos"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|photo| photo["name"] == name)
+        .unwrap()["id"];
+    let _ = crate::adjustments::change(&home.at_socket(), id.as_str().unwrap(), values).is(200);
 }
 
 fn ids(home: &Household, query: &str) -> Vec<String> {

@@ -87,7 +87,7 @@ impl Api {
             }
             match open().await {
                 Ok(library) => {
-                    let router = router(library.clone(), Access::Local);
+                    let router = router(&library, Access::Local);
                     return Ok(Self {
                         way: Connection::Here { library, router },
                     });

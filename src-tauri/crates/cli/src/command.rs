@@ -90,7 +90,7 @@ pub(crate) enum Command {
     Search(search::SearchArgs),
     /// Show a photo's details, or its edit history
     Show(show::ShowArgs),
-    /// Export originals, byte for byte
+    /// Export originals byte for byte, and edited photos as JPEG
     Export(export::ExportArgs),
     /// Change photos
     Edit(edit::EditArgs),

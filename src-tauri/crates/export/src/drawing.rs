@@ -1,14 +1,17 @@
 //! Draws JPEG copies of photos from their originals.
 
 use bytes::Bytes;
-use kinfolio_catalog::{Adjustments, Photo, Precision};
-use kinfolio_core::error::{LibraryError, Result, preview_error};
-use kinfolio_photos::described::{CurrentDetails, Described, embed};
-use kinfolio_photos::exif;
-use kinfolio_photos::preview::Rendering;
+use kinfolio_catalog::{Adjustments, Kind, Photo};
+use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
+use kinfolio_photos::described::{embed, for_drawn_copy};
+use kinfolio_photos::preview::{Rendering, Size, jpeg_size};
+use kinfolio_photos::{exif, frames};
 use tokio::sync::Semaphore;
 
 use crate::Exporter;
+use crate::details::{Details, taken};
+use crate::error::ExportError;
+use crate::purpose::{Keeps, Purpose};
 
 /// The JPEG quality of copies.
 const QUALITY: u8 = 90;
@@ -16,113 +19,107 @@ const QUALITY: u8 = 90;
 /// Each drawing needs a processor, and memory for several copies of a whole photo.
 static DRAWING: Semaphore = Semaphore::const_new(2);
 
-/// What a JPEG copy has. It always has the date, the camera and the caption.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Jpeg {
-    /// The longest edge at most, in pixels; `None` for the full size.
-    pub edge: Option<u32>,
-    /// Whether it has the position.
-    pub place: bool,
-    /// Whether it has the names of people.
-    pub people: bool,
-    /// Whether it has tags, albums, rating and fields, which can name places and people too.
-    pub labels: bool,
+/// A picture as it is shown.
+pub struct Drawn {
+    /// The JPEG.
+    pub bytes: Bytes,
+    /// What a sidecar beside it says.
+    pub(crate) details: Details,
+    /// Whether all of that is in the JPEG too.
+    pub(crate) has_details: bool,
+    /// Whether the original has further frames or pages.
+    has_more: bool,
 }
 
-impl Jpeg {
-    /// The copy that stands for an edited photo.
-    pub const COMPLETE: Self = Self {
-        edge: None,
-        place: true,
-        people: true,
-        labels: true,
-    };
+impl Drawn {
+    /// A raw file is drawn from the JPEG in it, which some cameras keep small. All leave out the sensor's margin.
+    pub(crate) fn warning(&self, photo: &Photo, keeps: Keeps) -> Option<ExportError> {
+        let (width, height) = self.details.now.faces.pixels;
+        let full = photo
+            .adjustments
+            .size((photo.metadata.width, photo.metadata.height));
+        // The record of a Fujifilm file has only the size of its JPEG.
+        let full = if photo.metadata.mime.contains("fuji") {
+            u32::MAX
+        } else {
+            full.0.max(full.1)
+        };
+        let wanted = full.min(keeps.edge.unwrap_or(u32::MAX));
+        let is_smaller =
+            photo.metadata.kind == Kind::Raw && width.max(height) < wanted - wanted / 20;
+        is_smaller
+            .then_some(ExportError::Smaller { width, height })
+            .or(self.has_more.then_some(ExportError::FirstFrame))
+    }
 }
 
-/// A photo as an upright JPEG at full size, for programs that cannot show the original. Very large photos are reduced.
+/// A photo as an upright JPEG without metadata, for a screen that needs `edge` pixels, or else for zooming. Very large
+/// photos are reduced.
 ///
 /// # Errors
 /// [`LibraryError::NoPreview`] for files that cannot be displayed; [`LibraryError::OriginalMissing`].
-pub async fn whole(exporter: &Exporter, photo: &Photo, adjustments: Adjustments) -> Result<Bytes> {
+pub async fn whole(
+    exporter: &Exporter,
+    photo: &Photo,
+    adjustments: Adjustments,
+    edge: Option<u32>,
+) -> Result<Bytes> {
     let (id, orientation) = (photo.id, photo.metadata.orientation);
     draw(exporter, photo, move |here| {
-        here.previews()
-            .whole(&id, here.originals(), orientation, adjustments)
+        let drawn = here
+            .previews()
+            .whole(&id, here.originals(), orientation, adjustments, edge);
+        drawn.map_err(|error| preview_error(here.layout().root(), error))
     })
     .await
 }
 
-/// A copy of a picture as it is shown, for other people and programs. It has no metadata of the original but those
-/// that `wanted` names.
-///
-/// # Errors
-/// The same as [`whole`].
-pub async fn jpeg(exporter: &Exporter, photo: &Photo, wanted: Jpeg) -> Result<Bytes> {
+/// Draws a picture. It has no metadata of the original but those that the purpose keeps.
+pub(crate) async fn jpeg(exporter: &Exporter, photo: &Photo, purpose: Purpose) -> Result<Drawn> {
+    let keeps = purpose.keeps();
     let how = Rendering {
         orientation: photo.metadata.orientation,
         adjustments: photo.adjustments,
-        edge: wanted.edge.unwrap_or(u32::MAX),
+        size: keeps.edge.map_or(Size::Full, Size::Edge),
         quality: QUALITY,
     };
-    let (id, file, facts) = (photo.id, photo.metadata.clone(), described(photo, wanted));
-    // EXIF cannot say that only the year is known.
-    let taken = Some(photo.taken_at)
-        .filter(|taken| matches!(taken.precision, Precision::Time | Precision::Day));
+    let mut details = Details::read(exporter, photo).await?.of_drawn(photo, keeps);
+    let (id, file, taken) = (photo.id, photo.metadata.clone(), taken(photo));
     let copy = move |here: &Exporter| {
-        let drawn = here.previews().render(&id, here.originals(), how)?;
-        let drawn = exif::with_exif(&drawn, &file, taken, facts.position);
-        let details = CurrentDetails {
-            facts,
-            ..CurrentDetails::default()
-        };
-        Ok(embed::with_details(&drawn, &id, None, &details)
-            .unwrap_or(drawn)
-            .into())
+        let drawn = here.previews().render(&id, here.originals(), how);
+        let drawn = drawn.map_err(|error| match preview_error(here.layout().root(), error) {
+            LibraryError::NoPreview { reason, .. } => ExportError::NotDrawn(reason).into(),
+            error => error,
+        })?;
+        let path = here.originals().path(&id);
+        if keeps.details {
+            let original = std::fs::read(&path).doing("read", &path)?;
+            details.sidecar = Some(for_drawn_copy(&original, details.sidecar.as_deref()));
+        }
+        let (width, height) = jpeg_size(&drawn).unwrap_or_default();
+        details.now.faces.pixels = (width as u32, height as u32);
+        details.now.copy_kind = purpose.drawn_kind();
+        let drawn = exif::with_exif(&drawn, &file, taken, details.now.facts.position);
+        let with = |sidecar| embed::with_details(&drawn, &id, sidecar, &details.now);
+        let complete = with(details.sidecar.as_deref());
+        let has_details = complete.is_some();
+        let bytes = complete.or_else(|| with(None)).unwrap_or(drawn).into();
+        Ok(Drawn {
+            bytes,
+            details,
+            has_details,
+            has_more: frames::may_have_several(&path, &file.mime),
+        })
     };
     draw(exporter, photo, copy).await
 }
 
-/// The name of a photo's JPEG copy.
-pub fn jpeg_name(name: &str) -> String {
-    match name.rsplit_once('.').filter(|(stem, _)| !stem.is_empty()) {
-        Some((_, ending)) if matches!(ending.to_lowercase().as_str(), "jpg" | "jpeg") => {
-            name.to_owned()
-        }
-        Some((stem, _)) => format!("{stem}.jpg"),
-        None => format!("{name}.jpg"),
-    }
-}
-
-fn described(photo: &Photo, wanted: Jpeg) -> Described {
-    let mut facts = Described {
-        caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
-        position: photo.position.filter(|_| wanted.place),
-        ..Described::default()
-    };
-    if wanted.people {
-        facts.people.clone_from(&photo.people);
-    }
-    if wanted.labels {
-        (facts.tags, facts.albums, facts.fields) = (
-            photo.tags.clone(),
-            photo.albums.clone(),
-            photo.fields.clone(),
-        );
-        (facts.hidden, facts.archived) = (photo.hidden, photo.archived);
-        (facts.rating, facts.favorite) = (
-            Some(photo.rating).filter(|rating| *rating > 0),
-            photo.favorite,
-        );
-    }
-    facts
-}
-
 /// Runs work that reads the original, which is downloaded if it is not here.
-pub async fn draw(
+async fn draw<T: Send + 'static>(
     exporter: &Exporter,
     photo: &Photo,
-    work: impl FnOnce(&Exporter) -> Result<Bytes, kinfolio_photos::PreviewError> + Send + 'static,
-) -> Result<Bytes> {
+    work: impl FnOnce(&Exporter) -> Result<T> + Send + 'static,
+) -> Result<T> {
     if photo.purged {
         return Err(LibraryError::Purged { id: photo.id });
     }
@@ -131,7 +128,7 @@ pub async fn draw(
     let drawing = move || {
         // The caller may be gone before this ends.
         let _turn = turn;
-        work(&here).map_err(|error| preview_error(here.layout().root(), error))
+        work(&here)
     };
     exporter.blocking(drawing).await
 }

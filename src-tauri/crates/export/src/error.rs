@@ -1,4 +1,4 @@
-//! Why an export cannot start, or a photo cannot be exported.
+//! Why an export cannot start, why a photo cannot be exported, and what its copy lacks.
 
 use std::io;
 use std::path::PathBuf;
@@ -33,11 +33,78 @@ pub enum ExportError {
         /// The folder.
         path: PathBuf,
     },
-    /// A video cannot leave the library without its place.
+    /// A video has its place, and nobody has asked to remove it.
     #[error(
-        "this video contains its place, which cannot be removed: export it with the place, or leave it out"
+        "this video contains its place: add --clean-videos to remove it, or export it with the place"
     )]
     VideoHasPlace,
+    /// Nothing can be removed from a video.
+    #[error(
+        "this video may contain its place, and ffmpeg is needed to remove it: install ffmpeg, or export the original"
+    )]
+    NoFfmpeg,
+    /// ffmpeg has failed, for this reason.
+    #[error(
+        "no copy of this video can be made ({0}): export the original, which may contain its place"
+    )]
+    VideoNotCopied(String),
+    /// A picture cannot be drawn, for this reason.
+    #[error("no JPEG copy of this photo can be made ({0}): export the original")]
+    NotDrawn(String),
+    /// Nothing can be removed from a file of this kind.
+    #[error(
+        "this file is not a photo or a video, and may contain a place or names: export the original if you need it"
+    )]
+    UnknownContent,
+    /// The file system takes no file of this size.
+    #[error(
+        "this file is too large for the disk, as files above 4 GB are for FAT: use a disk with exFAT or NTFS"
+    )]
+    TooLargeForDisk,
+    /// The right to a download has ended.
+    #[error("your access ended during the download: ask the person who shared the photos")]
+    AccessEnded,
+    /// A warning: a copy has fewer pixels than were asked for.
+    #[error(
+        "this raw file's copy has only {width} × {height} pixels, like the JPEG in it: use the original for more"
+    )]
+    Smaller {
+        /// The copy's width.
+        width: u32,
+        /// Its height.
+        height: u32,
+    },
+    /// A warning: a JPEG cannot move.
+    #[error("the copy has only the first frame or page: use the original for the others")]
+    FirstFrame,
+    /// A warning: a copy for other people shows what was cropped from another file.
+    #[error(
+        "this file belongs to a cropped photo, and shows all of it: delete it before you pass the folder on"
+    )]
+    Uncropped,
+    /// A warning: a copy for other people is of a hidden photo.
+    #[error("this photo is hidden: delete its copy if other people must not see it")]
+    Hidden,
+    /// A warning: a sidecar was not written.
+    #[error(
+        "its XMP file was changed or is from another program, and stays: delete it to get a new one"
+    )]
+    SidecarLeft,
+    /// A warning: a copy got this name instead of its own.
+    #[error(
+        "its original, a changed copy or another file has this name there, and stays: look for the copy under {0}"
+    )]
+    NameTaken(String),
+    /// A warning: a copy has another time than the photo.
+    #[error(
+        "the disk cannot give a file this date, as FAT cannot before 1980: use another disk to sort by file time"
+    )]
+    TimeNotSet,
+    /// A warning: a copy still has the old values.
+    #[error(
+        "the corrected date, place or caption is only in the XMP file beside it: use Share or --jpeg for other people"
+    )]
+    ExifNotUpdated,
     /// The template for the paths is not valid.
     #[error("the template is not valid: {0}")]
     Template(#[from] ParseTemplateError),
@@ -49,6 +116,20 @@ impl FeatureError for ExportError {
             Self::Unknown { .. } => Code::NotFound("export_unknown"),
             Self::Folder { .. } | Self::OtherDisk { .. } => Code::Conflict("export_folder"),
             Self::VideoHasPlace => Code::Conflict("video_has_place"),
+            Self::NoFfmpeg => Code::Conflict("copy_needs_ffmpeg"),
+            Self::VideoNotCopied(_) => Code::Conflict("video_not_copied"),
+            Self::NotDrawn(_) => Code::NotFound("no_preview"),
+            Self::UnknownContent => Code::Conflict("unknown_content"),
+            Self::TooLargeForDisk => Code::Conflict("too_large_for_disk"),
+            Self::AccessEnded => Code::Conflict("access_ended"),
+            Self::Smaller { .. } => Code::Conflict("copy_smaller"),
+            Self::NameTaken(_) => Code::Conflict("copy_renamed"),
+            Self::FirstFrame => Code::Conflict("copy_first_frame"),
+            Self::Uncropped => Code::Conflict("copy_uncropped"),
+            Self::Hidden => Code::Conflict("copy_hidden"),
+            Self::SidecarLeft => Code::Conflict("sidecar_left"),
+            Self::TimeNotSet => Code::Conflict("time_not_set"),
+            Self::ExifNotUpdated => Code::Conflict("exif_not_updated"),
             Self::Template(_) => Code::BadInput("bad_template"),
         }
     }

@@ -1,28 +1,31 @@
-//! Exports originals from the library, byte for byte, with their metadata in sidecar files.
-//! Optionally the metadata goes into the copies instead. Edited photos are drawn as JPEG. An export is a job that
-//! writes to a folder on this machine.
+//! The ways out of a library. [`copy::make`] makes every copy, and its [`Purpose`] says what the copy keeps. An export
+//! is a job that writes copies to a folder on this machine, and [`zip()`] streams them as one file.
 //!
-//! It never overwrites existing files, except its own sidecars and copies. If a photo cannot be read or
+//! An export never overwrites existing files, except its own sidecars and copies. If a photo cannot be read or
 //! written, the export reports that for the photo and continues. An export ends with its process.
 //! If it is repeated, it skips the files that are already there.
 
+pub mod copy;
+mod details;
 mod disk;
-pub mod drawing;
+mod drawing;
 mod error;
+mod existing;
 mod list;
 mod names;
 mod part;
-mod rendered;
+mod progress;
+mod purpose;
 mod run;
-mod sidecar;
+mod selecting;
 mod template;
+mod zip;
 
-use std::collections::HashSet;
 use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_common::{hex_id, random};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
@@ -33,30 +36,20 @@ use kinfolio_core::services::PhotoFiles;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
 use tokio_util::sync::CancellationToken;
 
-use drawing::Jpeg;
-
+pub use details::xmp;
+pub use drawing::whole;
 pub use error::ExportError;
 pub use list::{ListRequest, Separators, photo_list, write_photo_list};
-pub use rendered::{Exported, one};
-pub use sidecar::xmp;
+pub use purpose::{Choices, Purpose};
+pub use selecting::check;
 pub use template::{ParseTemplateError, TEMPLATE, Template};
+pub use zip::{Permit, zip};
 
 /// Largest number of failed photos that a job lists.
 pub const FAILED_MAX: usize = 10_000;
 
 /// Exports that write at the same time. Others wait for them.
 const AT_ONCE: usize = 2;
-
-/// The form of exported photos.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
-    /// Edited photos as JPEG, and the originals of all others.
-    Shown,
-    /// The originals, even of edited photos.
-    Originals,
-    /// All pictures as JPEG, without the files that belong to them.
-    Jpeg(Jpeg),
-}
 
 /// What to export.
 #[derive(Clone, Debug)]
@@ -65,8 +58,8 @@ pub struct Request {
     pub photos: Selection,
     /// The absolute path of the target folder. It is created if it is missing.
     pub to: PathBuf,
-    /// Their form.
-    pub format: Format,
+    /// What the copies are for.
+    pub purpose: Purpose,
     /// The path of each photo below that folder.
     pub template: Template,
     /// Whether each photo's metadata is written to an XMP sidecar beside it.
@@ -76,6 +69,14 @@ pub struct Request {
     /// Whether the metadata is written into the copies, where their format has a place for it.
     /// Others get a sidecar.
     pub embed: bool,
+    /// Whether that also corrects date, place and caption in their EXIF and IPTC.
+    pub update_exif: bool,
+    /// Whether each file gets the time of its photo.
+    pub file_times: bool,
+    /// The album that is exported, for `{album}`. By default it is one that the query names, or else a photo's first.
+    pub album: Option<String>,
+    /// Whether a photo is written once for each of its albums.
+    pub every_album: bool,
 }
 
 /// The status of an export. Once it is done, `exported + present + failed_count = found`.
@@ -106,6 +107,8 @@ pub struct Job {
     pub failed_count: u64,
     /// The first [`FAILED_MAX`] of those. Events list only the last 100 of these.
     pub failed: Vec<Failed>,
+    /// Photos whose copies are not quite as asked for, with the same limits.
+    pub warned: Vec<Failed>,
     /// Bytes of originals written.
     pub bytes: u64,
     /// Its duration so far, in seconds.
@@ -120,7 +123,7 @@ pub struct Job {
     pub to: PathBuf,
 }
 
-/// A photo that was not exported.
+/// A photo that was not exported, or not as asked for.
 #[derive(Clone, Debug)]
 pub struct Failed {
     /// Its id.
@@ -171,6 +174,7 @@ impl Job {
             sidecars_damaged: 0,
             failed_count: 0,
             failed: Vec::new(),
+            warned: Vec::new(),
             bytes: 0,
             seconds: 0.0,
             current: None,
@@ -224,8 +228,9 @@ impl Exporter {
         }
     }
 
-    fn tell(&self, job: Job) {
-        (self.listener)(job);
+    async fn record(&self, id: PhotoId) -> Result<Photo> {
+        self.read(move |view| view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id }))
+            .await
     }
 }
 
@@ -234,12 +239,14 @@ impl Exporter {
 pub(crate) struct Exports {
     jobs: Jobs<Job, CancellationToken>,
     turns: Semaphore,
+    albums: details::AlbumCache,
 }
 
 impl Default for Exports {
     fn default() -> Self {
         Self {
             jobs: Jobs::default(),
+            albums: details::AlbumCache::default(),
             turns: Semaphore::new(AT_ONCE),
         }
     }
@@ -262,13 +269,9 @@ impl Exports {
 ///
 /// # Errors
 /// The query is invalid, or the folder cannot be created.
-pub async fn start(exporter: &Exporter, mut request: Request) -> Result<Job> {
-    match &mut request.photos {
-        Selection::Query { query, .. } => drop(query::parse(exporter, query)?),
-        Selection::Ids(ids) | Selection::Items(ids) => {
-            let mut seen = HashSet::with_capacity(ids.len());
-            ids.retain(|id| seen.insert(*id));
-        }
+pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
+    if let Selection::Query { query, .. } = &request.photos {
+        query::parse(exporter, query)?;
     }
     let to = request.to.clone();
     let make = move || {

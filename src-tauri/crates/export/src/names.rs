@@ -1,21 +1,10 @@
-//! Assigns a path to each photo of an export and to its sidecar, without collisions between them or
-//! with existing files.
+//! Assigns paths to the files of an export or a ZIP, without collisions. The files of one photo get the same number.
 
 use std::collections::HashSet;
-use std::fs::{self, File};
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use kinfolio_catalog::{Kind, Photo, PhotoId};
-use kinfolio_common::limits::SIDECAR_BYTES_MAX;
-use kinfolio_photos::described::{embed, is_of_other};
-use kinfolio_photos::original_check;
-
-use crate::Request;
-use crate::sidecar::beside;
-
-/// The paths that photos of one export use.
+/// The paths that are used.
 #[derive(Debug, Default)]
 pub(crate) struct Names {
     /// Hashes of the paths, so that a million of them need little memory. If two paths have the
@@ -23,96 +12,44 @@ pub(crate) struct Names {
     taken: HashSet<u64>,
 }
 
-/// The target of a photo.
-#[derive(Debug)]
-pub(crate) struct Place {
-    /// The path of its original.
-    pub(crate) path: PathBuf,
-    /// What is already there.
-    pub(crate) existing: Existing,
-    /// The path of its sidecar.
-    pub(crate) sidecar: PathBuf,
-}
-
-/// What an earlier export left at a photo's path.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Existing {
-    Nothing,
-    /// Its original.
-    Original,
-    /// A copy with metadata, which nobody has changed since.
-    Copy,
-}
-
 impl Names {
-    /// The path of a photo: from the template, with a number if that path is taken.
-    /// `rendered` is what is written instead of its original.
-    pub(crate) fn place(
+    /// A path for each file of one photo, with what `look` has found there. `path` builds one with a number, and `look`
+    /// refuses one with `None`.
+    pub(crate) fn assign<F, T>(
         &mut self,
-        request: &Request,
-        photo: &Photo,
-        rendered: Option<&[u8]>,
-    ) -> Place {
+        files: &[F],
+        path: impl Fn(&F, u32) -> PathBuf,
+        mut look: impl FnMut(&F, &Path) -> Option<T>,
+    ) -> Vec<(PathBuf, T)> {
+        // Files of one photo can have one name, such as the JPEG copies of a raw file and of its JPEG.
+        let plain: Vec<u64> = files.iter().map(|file| hashed(&path(file, 1))).collect();
+        let earlier = |at: usize| {
+            plain[..at]
+                .iter()
+                .filter(|other| **other == plain[at])
+                .count() as u32
+        };
         let mut number = 1;
         loop {
-            let relative = request.template.path(photo, number);
-            let name = hashed(&relative);
-            if !self.taken.contains(&name) {
-                let path = request.to.join(&relative);
-                // Files with other bytes stay.
-                if let Some(existing) = existing(&path, photo, rendered, request.embed) {
-                    self.taken.insert(name);
-                    let sidecar = self.sidecar(request, &relative, photo);
-                    return Place {
-                        path,
-                        existing,
-                        sidecar,
-                    };
-                }
+            let mut own = HashSet::new();
+            let places = files.iter().enumerate().map(|(at, file)| {
+                let path = path(file, number + earlier(at));
+                let is_free = !self.taken.contains(&hashed(&path)) && own.insert(hashed(&path));
+                let found = is_free.then(|| look(file, &path))??;
+                Some((path, found))
+            });
+            if let Some(places) = places.collect() {
+                self.taken.extend(own);
+                return places;
             }
             number += 1;
         }
     }
 
-    /// `Nikon.NEF.xmp`, or `Nikon.xmp` if no other photo uses it.
-    fn sidecar(&mut self, request: &Request, relative: &Path, photo: &Photo) -> PathBuf {
-        if request.adobe_names && photo.metadata.kind == Kind::Raw {
-            let short = relative.with_extension("xmp");
-            let path = request.to.join(&short);
-            if !is_taken(&path, &photo.id) && self.taken.insert(hashed(&short)) {
-                return path;
-            }
-        }
-        beside(&request.to.join(relative))
+    /// Takes a path. Returns whether it was free.
+    pub(crate) fn take(&mut self, path: &Path) -> bool {
+        self.taken.insert(hashed(path))
     }
-}
-
-/// What is at this path; `None` if it belongs to something else.
-fn existing(path: &Path, photo: &Photo, rendered: Option<&[u8]>, embed: bool) -> Option<Existing> {
-    if path.symlink_metadata().is_err() {
-        return Some(Existing::Nothing);
-    }
-    if let Some(rendered) = rendered {
-        let is_as_long = fs::metadata(path).is_ok_and(|file| file.len() == rendered.len() as u64);
-        return (is_as_long && fs::read(path).is_ok_and(|bytes| bytes == rendered))
-            .then_some(Existing::Copy);
-    }
-    if is_original(path, photo).unwrap_or(false) {
-        return Some(Existing::Original);
-    }
-    let is_small = fs::metadata(path).is_ok_and(|file| file.len() <= embed::FILE_BYTES_MAX);
-    let is_copy = embed
-        && is_small
-        && fs::read(path).is_ok_and(|bytes| embed::is_unchanged_copy(&bytes, &photo.id));
-    is_copy.then_some(Existing::Copy)
-}
-
-/// Whether an earlier export wrote this sidecar for another photo.
-fn is_taken(sidecar: &Path, photo: &PhotoId) -> bool {
-    let mut text = Vec::new();
-    let read = File::open(sidecar)
-        .and_then(|file| file.take(SIDECAR_BYTES_MAX as u64).read_to_end(&mut text));
-    read.is_ok() && is_of_other(&String::from_utf8_lossy(&text), photo)
 }
 
 /// The hash of a path, ignoring case as some file systems do.
@@ -120,12 +57,4 @@ fn hashed(path: &Path) -> u64 {
     let mut hasher = DefaultHasher::new();
     path.to_string_lossy().to_lowercase().hash(&mut hasher);
     hasher.finish()
-}
-
-/// Whether a file has the same bytes as a photo's original.
-fn is_original(path: &Path, photo: &Photo) -> io::Result<bool> {
-    if fs::metadata(path)?.len() != photo.size {
-        return Ok(false);
-    }
-    Ok(original_check::hash(path)? == photo.id)
 }

@@ -2,7 +2,6 @@
 
 use std::io;
 use std::path::{Path, PathBuf};
-use std::time::SystemTime;
 
 use tokio::fs::{self, File};
 use tokio::io::AsyncWriteExt;
@@ -27,14 +26,6 @@ impl Part {
     /// Writes the next bytes.
     pub(crate) async fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.file.write_all(bytes).await
-    }
-
-    /// Sets when the file was last changed. Not all disks can store that, and some lose the seconds.
-    pub(crate) async fn set_modified(&mut self, time: SystemTime) -> io::Result<()> {
-        self.file.flush().await?;
-        let file = self.file.try_clone().await?.into_std().await;
-        let set = tokio::task::spawn_blocking(move || file.set_modified(time)).await;
-        set.map_err(io::Error::other)?
     }
 
     /// Moves it to its place. No file may exist there.

@@ -1,420 +1,242 @@
-//! A running export. It handles one photo after the other, so that it never holds more than one
-//! open file and one page of records.
+//! A running export. It handles one photo after the other, so that it never holds more than the copies of one.
+
+mod writing;
 
 use std::collections::HashSet;
-use std::path::{Path, PathBuf};
+use std::mem;
+use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
-use std::{fs, io, mem};
 
-use bytes::Bytes;
-use futures_util::StreamExt;
-use kinfolio_catalog::{Photo, PhotoId, Role};
-use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::items;
-use kinfolio_core::query::{Wanted, search};
+use kinfolio_catalog::{Crop, Kind, LabelKind, PhotoId};
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::selection::Selection;
-use kinfolio_photos::described::embed;
+use kinfolio_core::{labels, query};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use crate::disk::{device_of, expect_disk};
-use crate::names::{Existing, Names, Place};
-use crate::part::Part;
-use crate::rendered::{self, Exported};
-use crate::sidecar::{Outgoing, file_time, is_another_programs, with_ending};
-use crate::{Exporter, FAILED_MAX, Failed, Format, Job, JobState, Request};
+use crate::copy::{self, Content, PhotoCopy};
+use crate::details::beside;
+use crate::disk::device_of;
+use crate::error::ExportError;
+use crate::existing::{self, Existing};
+use crate::names::Names;
+use crate::progress::Progress;
+use crate::purpose::Purpose;
+use crate::{Exporter, Job, JobState, Request, selecting};
 
-/// Photos in one page of search results.
-const PAGE: usize = 1_000;
-
-/// Minimum time between progress events.
-const TELL_EVERY: Duration = Duration::from_millis(100);
-
-/// Failed photos listed in an event.
-const FAILED_TOLD: usize = 100;
-
-/// More room than the details in a copy take, in bytes.
-const EMBEDDED_BYTES: u64 = 1 << 20;
-
-/// How long the start of an export waits for the search index.
-const INDEX_PATIENCE: Duration = Duration::from_secs(5);
-
-/// Runs an export to its end and publishes its progress.
+/// Runs an export to its end and publishes its progress. `stop` is cancelled when the user stops the export or the
+/// library closes.
 pub(crate) async fn run(
     exporter: Exporter,
     request: Request,
     publisher: watch::Sender<Job>,
     stop: CancellationToken,
 ) {
-    let begun = Instant::now();
     let mut export = Export {
         exporter: &exporter,
         request: Arc::new(request),
-        publisher,
+        progress: Progress::new(exporter.clone(), publisher),
         stop,
         names: Names::default(),
+        named_albums: Vec::new(),
+        smart_albums: Vec::new(),
         device: 0,
         is_full: false,
-        begun,
-        told: begun,
     };
     let ended = export.all().await;
-    export.end(ended);
+    let by_a_person = export.stop.is_cancelled() && !exporter.closing().is_cancelled();
+    export.progress.change(|job| {
+        job.current = None;
+        job.state = match ended {
+            Ok(()) => JobState::Done,
+            Err(_) if by_a_person => JobState::Cancelled,
+            Err(error) => {
+                tracing::error!(%error, "an export failed");
+                job.error = Some(error.to_string());
+                job.error_code = Some(error.code().name());
+                JobState::Failed
+            }
+        };
+    });
 }
 
 struct Export<'a> {
     exporter: &'a Exporter,
     request: Arc<Request>,
-    publisher: watch::Sender<Job>,
-    /// Cancelled when the user stops the export or the library closes.
+    progress: Progress,
     stop: CancellationToken,
     names: Names,
+    /// The albums that the query asks for, the shortest name first.
+    named_albums: Vec<String>,
+    /// What the searches of albums find, if each album is written.
+    smart_albums: Vec<(String, HashSet<PhotoId>)>,
     /// The device number of the target disk.
     device: u64,
     /// Whether that disk had no space for a photo.
     is_full: bool,
-    begun: Instant,
-    told: Instant,
+}
+
+/// Where a copy goes.
+struct Place {
+    path: PathBuf,
+    existing: Existing,
+    sidecar: PathBuf,
+    /// Whether a file in the folder kept it from an earlier name.
+    is_displaced: bool,
 }
 
 impl Export<'_> {
     async fn all(&mut self) -> Result<()> {
-        let exporter = self.exporter;
+        let (exporter, request) = (self.exporter, Arc::clone(&self.request));
         let _turn = self.unless_stopped(exporter.state.turn()).await?;
-        let to = self.request.to.clone();
+        let to = request.to.clone();
         self.device = exporter.blocking(move || device_of(&to)).await?;
-        match self.request.photos.clone() {
-            Selection::Ids(ids) => self.each(ids).await,
-            Selection::Items(ids) => self.each(self.files_of(ids).await?).await,
-            Selection::Query {
-                query,
-                except,
-                of_items,
-            } => self.found_by(query, &except, of_items).await,
+        if let Selection::Query { query, .. } = &request.photos {
+            let (query, albums) = (
+                query::parse(exporter, query)?,
+                labels::list(exporter, LabelKind::Albums, false).await?,
+            );
+            let names = albums.value.into_iter().map(|album| album.name);
+            self.named_albums = names.filter(|name| query.names_album(name)).collect();
+            self.named_albums.sort_by_key(String::len);
         }
-    }
-
-    /// The files to export of these items.
-    async fn files_of(&self, items: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
-        match self.request.format {
-            Format::Jpeg(_) => Ok(items),
-            Format::Shown | Format::Originals => Ok(items::of(self.exporter, items).await?.files),
+        if request.every_album && request.template.has_album() {
+            for (name, album) in exporter.read(|view| Ok(view.albums()?)).await? {
+                // A search that is no longer valid shows no photos in the app either.
+                if let Some(search) = album
+                    .search
+                    .filter(|search| query::parse(exporter, search).is_ok())
+                {
+                    let found = self
+                        .unless_stopped(query::all(&exporter.searcher, &search, true))
+                        .await?;
+                    self.smart_albums.push((name, found.into_iter().collect()));
+                }
+            }
         }
-    }
-
-    async fn each(&mut self, ids: Vec<PhotoId>) -> Result<()> {
-        self.change(|job| job.found = ids.len() as u64);
-        for id in ids {
-            self.photo(id, id.to_string()).await?;
+        let photos = selecting::photos(exporter, request.photos.clone(), request.purpose);
+        let photos = self.unless_stopped(photos).await?;
+        self.progress
+            .change(|job| job.found = photos.iter().flatten().count() as u64);
+        for files in photos {
+            self.photo(files).await?;
         }
         Ok(())
     }
 
-    /// Exports the results of a search, one page at a time.
-    async fn found_by(
-        &mut self,
-        query: String,
-        except: &HashSet<PhotoId>,
-        of_items: bool,
-    ) -> Result<()> {
-        let finds = async {
-            Ok(tokio::time::timeout(INDEX_PATIENCE, self.exporter.wait_until_indexed()).await)
-        };
-        if !matches!(self.unless_stopped(finds).await?, Ok(Ok(()))) {
-            // If a full disk blocks the index, an export of the photos that it knows is even more
-            // useful.
-            tracing::warn!(
-                "the search index is behind; photos that it does not know yet are not exported"
-            );
+    /// Exports the files of a photo, or lists why they failed. Returns an error only if the export was stopped.
+    async fn photo(&mut self, files: Vec<PhotoId>) -> Result<()> {
+        let mut copies = Vec::new();
+        for id in files {
+            let mut name = id.to_string();
+            match self.copy(id, &mut name).await {
+                Ok(copy) => copies.push(copy),
+                Err(error) => self.fail(id, &name, &error)?,
+            }
         }
-        let mut cursor = None;
-        loop {
-            let wanted = Wanted {
-                query: query.clone(),
-                limit: PAGE,
-                cursor,
-                sort: None,
-                of_items,
-            };
-            let mut page = self
-                .unless_stopped(search(&self.exporter.searcher, wanted))
-                .await?;
-            page.photos.retain(|photo| !except.contains(&photo.id));
-            let all = page.total.saturating_sub(except.len() as u64);
-            // If photos were added or removed since the last page, count those already handled.
-            let mut files: Vec<_> = page.photos.into_iter().map(|photo| photo.id).collect();
-            if of_items {
-                files = self.files_of(files).await?;
+        self.warn_sender(&copies);
+        let (albums, request, mut names) = (
+            self.albums(&copies),
+            Arc::clone(&self.request),
+            mem::take(&mut self.names),
+        );
+        let placing = self.exporter.blocking(move || {
+            let places: Vec<_> = albums
+                .iter()
+                .map(|album| places(&mut names, &request, &copies, album))
+                .collect();
+            Ok((names, copies, places))
+        });
+        let (names, copies, by_album) = self.unless_stopped(placing).await?;
+        self.names = names;
+        for (at, copy) in copies.iter().enumerate() {
+            let places: Vec<_> = by_album.iter().map(|places| &places[at]).collect();
+            let is_new = places
+                .iter()
+                .any(|place| matches!(place.existing, Existing::Nothing | Existing::Outdated));
+            let is_edited = matches!(copy.content, Content::Drawn(_))
+                && self.request.purpose == Purpose::Export;
+            match self.write(copy, &places).await {
+                Ok(()) if is_new => self.progress.change(|job| {
+                    job.exported += 1;
+                    job.edited += u64::from(is_edited);
+                }),
+                Ok(()) => self.progress.change(|job| job.present += 1),
+                Err(error) => self.fail(copy.photo.id, &copy.photo.name, &error)?,
             }
-            let left = files.len() as u64;
-            self.change(|job| {
-                let found = job.processed() + left;
-                job.found = match page.next {
-                    Some(_) => all.max(found),
-                    None => found,
-                };
-            });
-            for id in files {
-                self.photo(id, id.to_string()).await?;
-            }
-            cursor = page.next;
-            if cursor.is_none() {
-                return Ok(());
+        }
+        Ok(())
+    }
+
+    async fn copy(&mut self, id: PhotoId, name: &mut String) -> Result<PhotoCopy> {
+        let photo = self.unless_stopped(self.exporter.record(id)).await?;
+        name.clone_from(&photo.name);
+        self.progress
+            .change(|job| job.current = Some(photo.name.clone()));
+        let mut copy = self
+            .unless_stopped(copy::make(self.exporter, photo, self.request.purpose))
+            .await?;
+        if let Some(warning) = copy.warning.take() {
+            self.progress.warn(id, name, warning);
+        }
+        Ok(copy)
+    }
+
+    /// A command also finds files that the app would not send.
+    fn warn_sender(&mut self, copies: &[PhotoCopy]) {
+        let is_cropped = |copy: &PhotoCopy| copy.photo.adjustments.crop != Crop::default();
+        for copy in copies
+            .iter()
+            .filter(|_| !self.request.purpose.keeps().details)
+        {
+            let photo = &copy.photo;
+            if photo.hidden {
+                self.progress
+                    .warn(photo.id, &photo.name, ExportError::Hidden);
+            } else if photo.metadata.kind != Kind::File
+                && !is_cropped(copy)
+                && copies.iter().any(is_cropped)
+            {
+                self.progress
+                    .warn(photo.id, &photo.name, ExportError::Uncropped);
             }
         }
     }
 
-    /// Exports a photo, or notes why it failed. Returns an error only if the export was stopped.
-    async fn photo(&mut self, id: PhotoId, mut name: String) -> Result<()> {
-        let done = self.one(id, &mut name).await;
-        if self.stop.is_cancelled() && done.is_err() {
+    /// The values of `{album}` for the files of a photo: at least one, which is empty if it is in no album.
+    fn albums(&self, copies: &[PhotoCopy]) -> Vec<String> {
+        let own = copies.iter().flat_map(|copy| &copy.photo.albums);
+        let smart = self
+            .smart_albums
+            .iter()
+            .filter(|(_, found)| copies.iter().any(|copy| found.contains(&copy.photo.id)));
+        let mut all: Vec<String> = own
+            .chain(smart.map(|(name, _)| name))
+            .chain(&self.request.album)
+            .cloned()
+            .collect();
+        all.sort();
+        all.dedup();
+        if self.request.every_album && self.request.template.has_album() && !all.is_empty() {
+            return all;
+        }
+        let named = self
+            .request
+            .album
+            .iter()
+            .chain(&self.named_albums)
+            .find(|name| all.contains(name));
+        vec![named.or(all.first()).cloned().unwrap_or_default()]
+    }
+
+    fn fail(&mut self, id: PhotoId, name: &str, error: &LibraryError) -> Result<()> {
+        if self.stop.is_cancelled() {
             return Err(LibraryError::Closing);
         }
-        match done {
-            Ok(true) => self.change(|job| job.present += 1),
-            Ok(false) => self.change(|job| job.exported += 1),
-            Err(error) => {
-                let full = matches!(&error, LibraryError::DiskFull { path } if path.starts_with(&self.request.to));
-                self.is_full |= full;
-                let (code, reason) = (error.code().name(), error.to_string());
-                self.change(|job| {
-                    job.failed_count += 1;
-                    if job.failed.len() < FAILED_MAX {
-                        job.failed.push(Failed {
-                            id,
-                            name,
-                            reason,
-                            code,
-                        });
-                    }
-                });
-            }
-        }
-        self.tell(false);
+        self.is_full |=
+            matches!(error, LibraryError::DiskFull { path } if path.starts_with(&self.request.to));
+        self.progress.fail(id, name, error);
         Ok(())
-    }
-
-    /// Exports a photo. Returns whether its original was already there.
-    async fn one(&mut self, id: PhotoId, name: &mut String) -> Result<bool> {
-        let needs_details = self.request.sidecars || self.request.embed;
-        let photo = self.exporter.read(move |view| {
-            let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
-            // Sidecars and notes of other programs get no sidecar themselves.
-            let is_notes = Role::of(&photo.name, photo.metadata.kind) == Role::Notes;
-            let outgoing = (needs_details && !is_notes).then(|| Outgoing::of(view, &photo));
-            Ok((photo, outgoing.transpose()?))
-        });
-        let (photo, outgoing) = self.unless_stopped(photo).await?;
-        name.clone_from(&photo.name);
-        self.change(|job| job.current = Some(photo.name.clone()));
-        let exported = rendered::one(self.exporter, &photo, self.request.format);
-        if let Exported::Jpeg { name, bytes } = self.unless_stopped(exported).await? {
-            return self.jpeg(Photo { name, ..photo }, bytes).await;
-        }
-        let photo = Arc::new(photo);
-        let Place {
-            path,
-            existing,
-            sidecar,
-        } = self.place(&photo, None).await?;
-        let Some(outgoing) = outgoing.map(Arc::new) else {
-            if existing == Existing::Nothing {
-                self.original(&photo, &path).await?;
-            }
-            return Ok(existing != Existing::Nothing);
-        };
-        let embedded = self.request.embed && self.copy(&photo, &path, existing, &outgoing).await?;
-        if !embedded && existing == Existing::Nothing {
-            self.original(&photo, &path).await?;
-        }
-        if self.request.sidecars || !embedded {
-            self.sidecar(&photo, &outgoing, sidecar).await?;
-        }
-        let instead = self.request.embed && !embedded;
-        self.change(|job| {
-            job.embedded += u64::from(embedded);
-            job.not_embedded += u64::from(instead);
-        });
-        Ok(existing != Existing::Nothing)
-    }
-
-    /// Writes the JPEG copy of a photo, which has its details in it. Returns whether it was already there.
-    async fn jpeg(&mut self, photo: Photo, bytes: Bytes) -> Result<bool> {
-        let Place { path, existing, .. } =
-            self.place(&Arc::new(photo), Some(bytes.clone())).await?;
-        if existing != Existing::Nothing {
-            return Ok(true);
-        }
-        let failed = |source| LibraryError::io("write", &path, source);
-        let mut part = self.part(&path).await?;
-        part.write(&bytes).await.map_err(failed)?;
-        part.put_new(&path).await.map_err(failed)?;
-        self.change(|job| {
-            job.bytes += bytes.len() as u64;
-            job.edited += u64::from(self.request.format == Format::Shown);
-        });
-        Ok(false)
-    }
-
-    /// The path of a photo in the export. Creates its folder.
-    async fn place(&mut self, photo: &Arc<Photo>, rendered: Option<Bytes>) -> Result<Place> {
-        let mut names = mem::take(&mut self.names);
-        let (request, photo, device) = (Arc::clone(&self.request), Arc::clone(photo), self.device);
-        let place = self.exporter.blocking(move || {
-            let placed = expect_disk(&request.to, device).and_then(|()| {
-                let place = names.place(&request, &photo, rendered.as_deref());
-                if let Some(folder) = place.path.parent() {
-                    fs::create_dir_all(folder).doing("create", folder)?;
-                }
-                Ok(place)
-            });
-            Ok((names, placed))
-        });
-        let (names, placed) = self.unless_stopped(place).await?;
-        self.names = names;
-        placed
-    }
-
-    /// Writes a copy with the details in it. Returns false if its format has no place for them, or if
-    /// the unchanged original is already there.
-    async fn copy(
-        &mut self,
-        photo: &Arc<Photo>,
-        path: &Path,
-        existing: Existing,
-        outgoing: &Arc<Outgoing>,
-    ) -> Result<bool> {
-        let is_possible = photo.size <= embed::FILE_BYTES_MAX
-            && embed::FORMATS.contains(&photo.metadata.mime.as_str());
-        if !is_possible || existing == Existing::Original {
-            return Ok(false);
-        }
-        let room = photo.size + EMBEDDED_BYTES;
-        self.expect_room(room).await?;
-        let opening = self.exporter.files.original(photo, None);
-        let mut pieces = self.unless_stopped(opening).await?;
-        let mut bytes = Vec::new();
-        loop {
-            let next = async { Ok(pieces.next().await) };
-            let Some(piece) = self.unless_stopped(next).await? else {
-                break;
-            };
-            bytes.extend_from_slice(&piece.map_err(|error| LibraryError::NotFetched {
-                id: photo.id,
-                reason: error.to_string(),
-            })?);
-        }
-        let (id, outgoing) = (photo.id, Arc::clone(outgoing));
-        let embedding = move || {
-            let sidecar = outgoing.sidecar.as_deref();
-            Ok(embed::with_details(&bytes, &id, sidecar, &outgoing.now))
-        };
-        let Some(copy) = self
-            .unless_stopped(self.exporter.blocking(embedding))
-            .await?
-        else {
-            return Ok(false);
-        };
-        let failed = |source| LibraryError::io("write", path, source);
-        let mut part = self.part(path).await?;
-        part.write(&copy).await.map_err(failed)?;
-        keep_time(&mut part, photo).await;
-        match existing {
-            Existing::Nothing => part.put_new(path).await.map_err(failed)?,
-            Existing::Copy | Existing::Original => part.put(path).await.map_err(failed)?,
-        }
-        if existing == Existing::Nothing {
-            self.change(|job| job.bytes += copy.len() as u64);
-        }
-        Ok(true)
-    }
-
-    /// Writes an original. Creates the file first: if that fails, the original need not be
-    /// downloaded.
-    async fn original(&mut self, photo: &Photo, path: &Path) -> Result<()> {
-        self.expect_room(photo.size).await?;
-        let failed = |source| LibraryError::io("write", path, source);
-        let mut part = self.part(path).await?;
-        let opening = self.exporter.files.original(photo, None);
-        let mut pieces = self.unless_stopped(opening).await?;
-        loop {
-            let next = async { Ok(pieces.next().await) };
-            let Some(piece) = self.unless_stopped(next).await? else {
-                keep_time(&mut part, photo).await;
-                return part.put_new(path).await.map_err(failed);
-            };
-            let piece = piece.map_err(|error| LibraryError::NotFetched {
-                id: photo.id,
-                reason: error.to_string(),
-            })?;
-            part.write(&piece).await.map_err(failed)?;
-            self.change(|job| job.bytes += piece.len() as u64);
-            self.tell(false);
-        }
-    }
-
-    /// Writes a photo's metadata sidecar. A sidecar from another program is kept.
-    async fn sidecar(
-        &mut self,
-        photo: &Photo,
-        outgoing: &Arc<Outgoing>,
-        path: PathBuf,
-    ) -> Result<()> {
-        let looked = path.clone();
-        let look = move || Ok(is_another_programs(&looked));
-        if self.exporter.blocking(look).await? {
-            self.change(|job| job.sidecars_left += 1);
-            return Ok(());
-        }
-        let failed = |source| LibraryError::io("write", &path, source);
-        let mut part = self.part(&path).await?;
-        let mut outgoing = Outgoing::clone(outgoing);
-        // The name of a raw file's sidecar may not tell which of two photos it belongs to.
-        outgoing.now.original = self.request.adobe_names.then_some(photo.id);
-        let new = outgoing.sidecar();
-        part.write(new.text.as_bytes()).await.map_err(failed)?;
-        part.put(&path).await.map_err(failed)?;
-        match outgoing.sidecar.filter(|_| new.is_without_imported) {
-            Some(imported) => self.damaged(&imported, &path).await,
-            None => Ok(()),
-        }
-    }
-
-    /// Writes a damaged sidecar as it was imported, beside the new one.
-    async fn damaged(&mut self, imported: &[u8], beside: &Path) -> Result<()> {
-        let path = with_ending(beside, ".damaged");
-        let failed = |source| LibraryError::io("write", &path, source);
-        let mut part = self.part(&path).await?;
-        part.write(imported).await.map_err(failed)?;
-        match part.put_new(&path).await {
-            // It is from an earlier export.
-            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
-            written => written.map_err(failed)?,
-        }
-        self.change(|job| job.sidecars_damaged += 1);
-        Ok(())
-    }
-
-    async fn part(&self, path: &Path) -> Result<Part> {
-        let id = self.publisher.borrow().id;
-        let folder = path.parent().unwrap_or(&self.request.to);
-        Part::create(folder, id).await.doing("write", path)
-    }
-
-    /// Once the disk was full, photos that are too large are skipped, while smaller ones may still
-    /// fit.
-    async fn expect_room(&self, bytes: u64) -> Result<()> {
-        if !self.is_full {
-            return Ok(());
-        }
-        let to = self.request.to.clone();
-        let measure = move || match fs4::available_space(&to) {
-            Ok(room) if room < bytes => Err(LibraryError::DiskFull { path: to }),
-            // If the free space cannot be measured, the write itself will fail.
-            _ => Ok(()),
-        };
-        self.exporter.blocking(measure).await
     }
 
     /// Runs `work` unless the export is stopped in the meantime. The work may take long and must
@@ -423,58 +245,42 @@ impl Export<'_> {
         let done = self.stop.run_until_cancelled(work).await;
         done.unwrap_or(Err(LibraryError::Closing))
     }
-
-    fn change(&self, change: impl FnOnce(&mut Job)) {
-        let begun = self.begun;
-        self.publisher.send_modify(|job| {
-            job.seconds = begun.elapsed().as_secs_f64();
-            change(job);
-        });
-    }
-
-    /// Publishes the progress, immediately or when the next event is due.
-    fn tell(&mut self, now: bool) {
-        if !now && self.told.elapsed() < TELL_EVERY {
-            return;
-        }
-        self.told = Instant::now();
-        let job = self.publisher.borrow();
-        let hidden = job.failed.len().saturating_sub(FAILED_TOLD);
-        let told = Job {
-            failed: job.failed[hidden..].to_vec(),
-            current: job.current.clone(),
-            error: job.error.clone(),
-            to: job.to.clone(),
-            ..*job
-        };
-        drop(job);
-        self.exporter.tell(told);
-    }
-
-    fn end(&mut self, ended: Result<()>) {
-        let by_a_person = self.stop.is_cancelled() && !self.exporter.closing().is_cancelled();
-        self.change(|job| {
-            job.current = None;
-            job.state = match ended {
-                Ok(()) => JobState::Done,
-                Err(_) if by_a_person => JobState::Cancelled,
-                Err(error) => {
-                    tracing::error!(%error, "an export failed");
-                    job.error = Some(error.to_string());
-                    job.error_code = Some(error.code().name());
-                    JobState::Failed
-                }
-            };
-        });
-        self.tell(true);
-    }
 }
 
-/// Keeps the date of a photo of which only the file's time is known.
-async fn keep_time(part: &mut Part, photo: &Photo) {
-    if let Some(time) = file_time(photo)
-        && let Err(error) = part.set_modified(time).await
-    {
-        tracing::warn!(%error, name = photo.name, "the time of an exported file cannot be set");
-    }
+/// The places for the files of one photo.
+fn places(names: &mut Names, request: &Request, copies: &[PhotoCopy], album: &str) -> Vec<Place> {
+    let mut displaced = Vec::new();
+    let assigned = names.assign(
+        copies,
+        |copy, number| {
+            request
+                .to
+                .join(request.template.path(&copy.photo, album, number))
+        },
+        |copy, path| {
+            let existing = existing::at(path, copy, request);
+            displaced.extend(existing.is_none().then_some(copy.photo.id));
+            existing
+        },
+    );
+    let places = assigned
+        .into_iter()
+        .zip(copies)
+        .map(|((path, existing), copy)| {
+            // `Nikon.NEF.xmp`, or `Nikon.xmp` if no other photo uses it.
+            let short = path.with_extension("xmp");
+            let is_raw =
+                copy.photo.metadata.kind == Kind::Raw && matches!(copy.content, Content::Original);
+            let is_short = request.adobe_names
+                && is_raw
+                && !existing::is_sidecar_of_other(&short, &copy.photo.id)
+                && names.take(&short);
+            Place {
+                sidecar: if is_short { short } else { beside(&path) },
+                path,
+                existing,
+                is_displaced: displaced.contains(&copy.photo.id),
+            }
+        });
+    places.collect()
 }

@@ -83,17 +83,31 @@ fn pieces(part: &str) -> Result<Vec<Piece>, ParseTemplateError> {
     Ok(pieces)
 }
 
+impl Default for Template {
+    fn default() -> Self {
+        Self {
+            text: TEMPLATE.to_owned(),
+            parts: vec![pieces(TEMPLATE).unwrap_or_default()],
+        }
+    }
+}
+
 impl Template {
+    /// Whether it has the placeholder `{album}`.
+    pub fn has_album(&self) -> bool {
+        self.text.contains("{album}")
+    }
+
     /// The path of a photo relative to the export folder. From the second photo with the same path
     /// on, `number` is part of the name.
-    pub(crate) fn path(&self, photo: &Photo, number: u32) -> PathBuf {
+    pub(crate) fn path(&self, photo: &Photo, album: &str, number: u32) -> PathBuf {
         let mut path = PathBuf::new();
         for (at, part) in (1..).zip(&self.parts) {
             let mut name = String::new();
             for piece in part {
                 match piece {
                     Piece::Text(text) => name.push_str(text),
-                    Piece::Hole(hole) => name.push_str(&filled(hole, photo)),
+                    Piece::Hole(hole) => name.push_str(&filled(hole, photo, album)),
                 }
             }
             let last = at == self.parts.len();
@@ -108,7 +122,7 @@ impl Template {
     }
 }
 
-fn filled(hole: &str, photo: &Photo) -> String {
+fn filled(hole: &str, photo: &Photo, album: &str) -> String {
     let taken = photo.taken_at.to_string();
     let day = |range: std::ops::Range<usize>| taken.get(range).unwrap_or("0").to_owned();
     let (stem, ext) = match photo.name.rsplit_once('.') {
@@ -123,7 +137,7 @@ fn filled(hole: &str, photo: &Photo) -> String {
         "yyyy" => day(0..4),
         "mm" => day(5..7),
         "dd" => day(8..10),
-        "album" => photo.albums.first().cloned().unwrap_or_default(),
+        "album" => album.to_owned(),
         _ => photo.folder.clone(),
     }
 }
@@ -137,6 +151,11 @@ fn name_of(text: &str, number: u32, id: &str) -> String {
     let (stem, ext) = match plain.rsplit_once('.') {
         Some((stem, ext)) if ext.len() <= 16 => (stem, format!(".{ext}")),
         _ => (plain, String::new()),
+    };
+    // The number goes before all that tells the files of one photo apart: `PXL_1.MP.jpg` has the video `PXL_1.MP`.
+    let (stem, ext) = match stem.strip_suffix(".MP") {
+        Some(stem) => (stem, format!(".MP{ext}")),
+        None => (stem, ext),
     };
     let mut stem = stem.to_owned();
     while stem.len() + ext.len() > NAME_BYTES_MAX {
@@ -160,6 +179,7 @@ mod tests {
         check("IMG_1.JPG", 1, "IMG_1.JPG");
         check("IMG_1.JPG", 2, "IMG_1 (2).JPG");
         check("../../etc/passwd", 1, "_.._etc_passwd");
+        check("PXL_1.MP.jpg", 2, "PXL_1 (2).MP.jpg");
         check("..", 1, "1a2b");
         check("", 3, "1a2b (3)");
         check("a:b*c?.jpg", 1, "a_b_c_.jpg");

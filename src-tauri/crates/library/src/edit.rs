@@ -30,7 +30,10 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
         None => selected(library.searcher(), selection).await?,
     };
     let files = match change.sets_visibility() {
-        true => kinfolio_core::items::of(library, files).await?.files,
+        true => {
+            let files = kinfolio_core::items::of(library, files).await?.files;
+            kinfolio_ingest::with_takeout_jsons(library.ingest(), files).await?
+        }
         false => files,
     };
     let files = library

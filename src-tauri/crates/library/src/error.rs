@@ -172,7 +172,9 @@ pub enum EditError {
     )]
     NothingToUndo,
     /// An undo or a redo would change photos that are hidden from the caller.
-    #[error("that change concerns hidden photos: open the page Hidden, and try again there")]
+    #[error(
+        "that change concerns hidden photos: open the page Hidden on a PC, and try again there"
+    )]
     OfHiddenPhotos,
 }
 

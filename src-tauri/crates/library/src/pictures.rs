@@ -1,4 +1,4 @@
-//! Photos as people have edited them: records adjustments, and draws previews and JPEG copies with them.
+//! Photos as people have edited them: records adjustments, and draws previews with them.
 //!
 //! Stored previews never have adjustments. They are applied when a preview is read, so a device needs no original
 //! for that, and nothing has to be drawn again after an edit or an undo.
@@ -19,8 +19,6 @@ use kinfolio_photos::{PreviewSize, preview};
 use kinfolio_replication::reading;
 
 use crate::Library;
-
-pub use kinfolio_export::drawing::{Jpeg, jpeg, jpeg_name, whole};
 
 /// The pictures in a selection, as the result of `keep` for each. Of files that belong together, only the one that
 /// lists show is adjusted.

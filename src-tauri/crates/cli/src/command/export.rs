@@ -45,6 +45,15 @@ pub(crate) struct ExportArgs {
     /// Write these details into the copies of JPEG, PNG and WebP files; others get an XMP file
     #[arg(long)]
     pub(crate) embed: bool,
+    /// Also correct or remove date, place and caption in the EXIF and IPTC of these copies
+    #[arg(long, requires = "embed")]
+    pub(crate) update_exif: bool,
+    /// Give each file the time of its photo, by which TVs and file managers sort
+    #[arg(long)]
+    pub(crate) file_times: bool,
+    /// Write a photo into the folder of each of its albums; a template without {album} goes below these folders
+    #[arg(long)]
+    pub(crate) every_album: bool,
     /// Export the originals of edited photos too; otherwise these are written as JPEG
     #[arg(long, conflicts_with = "jpeg")]
     pub(crate) originals: bool,
@@ -60,6 +69,9 @@ pub(crate) struct ExportArgs {
     /// Keep the names of people in these
     #[arg(long, requires = "jpeg")]
     pub(crate) with_people: bool,
+    /// Remove the place from videos that have one, instead of leaving them out
+    #[arg(long, requires = "jpeg")]
+    pub(crate) clean_videos: bool,
 }
 
 /// Result of an export.
@@ -83,6 +95,8 @@ struct Exported {
     sidecars_damaged: u64,
     /// Originals that could not be read or written.
     failed: Vec<NotExported>,
+    /// Copies that are not quite as asked for.
+    warned: Vec<NotExported>,
     /// Total number of failures; `failed` may list only some of them.
     #[serde(skip)]
     failed_count: u64,
@@ -96,7 +110,7 @@ pub(crate) async fn run(root: &Path, args: &ExportArgs, output: &Output) -> Resu
     let (state, error) = (job.state, job.error.clone());
     let done = exported(job);
     output.print(&done, describe)?;
-    for one in &done.failed {
+    for one in done.warned.iter().chain(&done.failed) {
         print_error(&format!("{}: {}", safe(&one.name), safe(&one.reason)));
     }
     match done.failed_count.saturating_sub(done.failed.len() as u64) {
@@ -147,10 +161,17 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
         except: None,
         group: false,
         to: path_text::write(&to),
-        template: Some(args.template.to_string()),
+        template: Some(match args.every_album && !args.template.has_album() {
+            true => format!("{{album}}/{}", args.template),
+            false => args.template.to_string(),
+        }),
         sidecars: args.sidecars,
         adobe_names: args.adobe_names,
         embed: args.embed,
+        update_exif: args.update_exif,
+        file_times: args.file_times,
+        album: None,
+        every_album: args.every_album,
         files: FormatBody {
             format: match (args.jpeg, args.originals) {
                 (true, _) => FormatName::Jpeg,
@@ -160,6 +181,7 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
             size: args.size,
             place: args.with_place,
             people: args.with_people,
+            clean_videos: args.clean_videos,
         },
     })
 }
@@ -175,6 +197,7 @@ fn exported(job: ExportJob) -> Exported {
         not_embedded: job.not_embedded,
         sidecars_damaged: job.sidecars_damaged,
         failed: job.failed,
+        warned: job.warned,
         failed_count: job.failed_count,
     }
 }

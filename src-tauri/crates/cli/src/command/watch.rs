@@ -77,7 +77,7 @@ async fn watch(library: &Library, api: &Api) -> Result<()> {
     })?;
     tokio::spawn(serve::on(
         serve::Socket(listener),
-        router(library.clone(), Access::Local),
+        router(library, Access::Local),
         library.closing(),
     ));
     watched::start(library.ingest());

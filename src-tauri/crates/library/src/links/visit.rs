@@ -11,10 +11,12 @@ use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, GUEST_UPLOADS_MAX, LINK_BYTE
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo;
 use kinfolio_core::query::Found;
+use kinfolio_core::selection::Selection;
+use kinfolio_core::services::ByteStream;
+use kinfolio_export::{Permit, Purpose};
 use kinfolio_ingest::upload::space::Space;
 use kinfolio_ingest::upload::{self, Upload};
 use kinfolio_ingest::{Guest, IngestError, Origin};
-use kinfolio_photos::described::{MOVIES, PICTURES};
 use kinfolio_photos::sniff::sniff;
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
@@ -123,7 +125,36 @@ impl Visit {
         Ok(page)
     }
 
-    /// A photo of the album, with a name that says no more than visitors see.
+    /// What this visitor's downloads are for.
+    pub fn purpose(&self) -> Purpose {
+        match self.listed.link.originals {
+            true => Purpose::LinkOriginals,
+            false => Purpose::LinkDownload,
+        }
+    }
+
+    /// All photos of the album as one ZIP.
+    ///
+    /// # Errors
+    /// The index fails.
+    pub async fn zip(self, library: &Library) -> Result<ByteStream, LinkError> {
+        let photos = Selection::Ids(albums::photos(library, &self.listed.album).await?.to_vec());
+        let (purpose, download) = (
+            self.purpose(),
+            Download {
+                library: library.clone(),
+                visit: self,
+            },
+        );
+        Ok(kinfolio_export::zip(
+            library.exporter(),
+            photos,
+            purpose,
+            download,
+        ))
+    }
+
+    /// A photo of the album.
     ///
     /// # Errors
     /// [`LinkError::NotShared`] for every other id, whether the library has it or not.
@@ -136,10 +167,6 @@ impl Visit {
         }
         Some(photo::photo(library, id).await?.value.what)
             .filter(is_shown)
-            .map(|photo| Photo {
-                name: neutral_name(&photo),
-                ..photo
-            })
             .ok_or(LinkError::NotShared)
     }
 
@@ -249,14 +276,30 @@ pub(super) fn is_shown(photo: &Photo) -> bool {
     !photo.trashed && !photo.purged && !photo.hidden && photo.metadata.kind != Kind::File
 }
 
-/// The day and the beginning of the id, such as `2019-07-14-3fa85f64.jpg`.
-fn neutral_name(photo: &Photo) -> String {
-    let day: String = photo.taken_at.known_part().chars().take(10).collect();
-    let own = photo.name.rsplit('.').next().unwrap_or_default();
-    let mut known = PICTURES.iter().chain(&MOVIES).copied();
-    let ending = known
-        .find(|ending| ending.eq_ignore_ascii_case(own))
-        .or_else(|| photo.metadata.mime.rsplit(['/', '-']).next());
-    let id = hex::encode(&photo.id.0[..4]);
-    format!("{day}-{id}.{}", ending.unwrap_or_default())
+/// A ZIP has the same rights as single downloads at each moment.
+struct Download {
+    library: Library,
+    visit: Visit,
+}
+
+impl Permit for Download {
+    fn is_valid(&self) -> bool {
+        Visit::of(&self.library, &self.visit.secret).is_ok()
+    }
+
+    async fn includes(&self, id: PhotoId) -> Result<bool> {
+        // The album may have another name by now. If the link has ended, the visitor is told what they miss.
+        let Ok(visit) = Visit::of(&self.library, &self.visit.secret) else {
+            return Ok(self
+                .library
+                .find_photo(id)
+                .await?
+                .as_ref()
+                .is_some_and(is_shown));
+        };
+        match visit.photo(&self.library, id).await {
+            Err(LinkError::Library(error)) => Err(error),
+            photo => Ok(photo.is_ok()),
+        }
+    }
 }

@@ -143,8 +143,8 @@ pub(super) async fn until_told(
 
     let stop = CancellationToken::new();
     let trusted_proxies = args.trusted_proxy.clone();
-    let network = router(library.clone(), Access::Network { trusted_proxies });
-    let here = router(library.clone(), Access::Local);
+    let network = router(library, Access::Network { trusted_proxies });
+    let here = router(library, Access::Local);
     let mut listeners = JoinSet::new();
     listeners.spawn(serve::on_network(listener, tls, network, stop.clone()));
     listeners.spawn(serve::on(serve::Socket(local), here, stop.clone()));

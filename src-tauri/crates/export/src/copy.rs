@@ -1,0 +1,284 @@
+//! The one way out of a library. Folders, ZIP files and responses only carry what is made here, by the row of a
+//! [`Purpose`].
+
+use std::fs;
+use std::path::Path;
+
+use bytes::Bytes;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use kinfolio_catalog::{Kind, Photo, TakenSource};
+use kinfolio_common::limits::FREE_BYTES_MIN;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_core::services::ByteStream;
+use kinfolio_core::settings;
+use kinfolio_photos::clean_video::{self, Container};
+use kinfolio_photos::described::{MOVIES, PICTURES, embed};
+use kinfolio_photos::ffmpeg::FfmpegError;
+use tempfile::TempPath;
+use tokio::sync::Semaphore;
+use tokio_util::io::ReaderStream;
+
+use crate::details::{Details, taken};
+use crate::error::ExportError;
+use crate::purpose::{AsIs, Keeps, Purpose};
+use crate::{Exporter, drawing};
+
+/// Bytes that are read from a file at once.
+const PIECE_BYTES: usize = 256 << 10;
+
+/// Endings of other files that are sent without the place: documents, and Apple's notes about an edit.
+const HARMLESS: [&str; 3] = ["pdf", "txt", "aae"];
+
+/// Each copy of a video needs its size on the library's disk, and perhaps a processor.
+static CLEANING: Semaphore = Semaphore::const_new(2);
+
+/// A photo in the form in which it leaves.
+pub struct PhotoCopy {
+    /// Its record, with the name, size and media type of the copy.
+    pub photo: Photo,
+    /// Its bytes.
+    pub content: Content,
+    /// What it lacks.
+    pub(crate) warning: Option<ExportError>,
+}
+
+/// The bytes of a copy.
+pub enum Content {
+    /// Those of the original, which is not read yet.
+    Original,
+    /// A JPEG.
+    Drawn(Box<Drawn>),
+    /// A video in a new container. The file is deleted when this is dropped.
+    Video(TempPath),
+}
+
+pub use drawing::Drawn;
+
+/// Makes the copy of a photo for a purpose.
+///
+/// # Errors
+/// The purpose leaves it out, its original cannot be had, or it cannot be drawn or converted.
+pub async fn make(exporter: &Exporter, mut photo: Photo, purpose: Purpose) -> Result<PhotoCopy> {
+    let (keeps, id) = (purpose.keeps(), photo.id);
+    if photo.hidden && !keeps.hidden {
+        return Err(LibraryError::PhotoUnknown { id });
+    }
+    if photo.purged {
+        return Err(LibraryError::Purged { id });
+    }
+    photo.name = name(&photo, purpose);
+    let mut warning = None;
+    let content = if leaves_as_is(exporter, &photo, purpose).await? {
+        Content::Original
+    } else if photo.is_picture() {
+        let drawn = drawing::jpeg(exporter, &photo, purpose).await?;
+        warning = drawn.warning(&photo, keeps);
+        retype(
+            &mut photo,
+            &["jpg", "jpeg"],
+            "image/jpeg",
+            drawn.bytes.len() as u64,
+        );
+        Content::Drawn(Box::new(drawn))
+    } else {
+        Content::Video(video(exporter, &mut photo, keeps).await?)
+    };
+    Ok(PhotoCopy {
+        photo,
+        content,
+        warning,
+    })
+}
+
+async fn leaves_as_is(exporter: &Exporter, photo: &Photo, purpose: Purpose) -> Result<bool> {
+    let keeps = purpose.keeps();
+    let is_as_released = matches!(purpose, Purpose::Send(chosen) if !chosen.clean_videos);
+    Ok(match (keeps.as_is, photo.metadata.kind) {
+        (AsIs::All, _) => true,
+        (AsIs::Unedited, _) => !photo.is_picture() || photo.adjustments.is_none(),
+        (AsIs::Never, Kind::File)
+            if keeps.place && keeps.people || has_ending(&photo.name, &HARMLESS) =>
+        {
+            true
+        }
+        (AsIs::Never, Kind::File) => return Err(ExportError::UnknownContent.into()),
+        (AsIs::Never, Kind::Video) if is_as_released && keeps.place => {
+            let id = photo.id;
+            let added = exporter.read(move |view| Ok(view.added(&id)?)).await?;
+            let has_other_place =
+                photo.metadata.position.is_some() && photo.metadata.position != photo.position;
+            !has_other_place && (keeps.people || added.is_some_and(|file| file.people.is_empty()))
+        }
+        (AsIs::Never, Kind::Video) if is_as_released && photo.metadata.position.is_some() => {
+            return Err(ExportError::VideoHasPlace.into());
+        }
+        (AsIs::Never, Kind::Photo | Kind::Raw | Kind::Video) => false,
+    })
+}
+
+async fn video(exporter: &Exporter, photo: &mut Photo, keeps: Keeps) -> Result<TempPath> {
+    let _turn = CLEANING.acquire().await;
+    exporter.files.fetch_original(photo).await?;
+    let (scratch, size) = (exporter.layout().scratch(), photo.size);
+    let file = exporter
+        .blocking(move || scratch_file(&scratch, size))
+        .await?;
+    let container = Container {
+        is_quicktime: has_ending(&photo.name, &["mov"]),
+        taken: taken(photo),
+        position: photo.position.filter(|_| keeps.place),
+    };
+    let written = clean_video::write(&exporter.originals().path(&photo.id), &file, container).await;
+    written.map_err(|error| match error {
+        FfmpegError::Missing => ExportError::NoFfmpeg,
+        FfmpegError::Failed { reason } => ExportError::VideoNotCopied(reason),
+        FfmpegError::Damaged => {
+            ExportError::VideoNotCopied("it is incomplete or damaged".to_owned())
+        }
+        FfmpegError::Stalled { .. } => {
+            ExportError::VideoNotCopied("ffmpeg made no progress".to_owned())
+        }
+        FfmpegError::Store(error) => ExportError::VideoNotCopied(error.to_string()),
+    })?;
+    let size = tokio::fs::metadata(&file).await.doing("read", &file)?.len();
+    let mime = if container.is_quicktime {
+        "video/quicktime"
+    } else {
+        "video/mp4"
+    };
+    retype(photo, &["mp4", "m4v", "mov"], mime, size);
+    Ok(file)
+}
+
+/// Visitors can ask for many copies at once, and must not fill the disk with them.
+fn scratch_file(folder: &Path, size: u64) -> Result<TempPath> {
+    fs::create_dir_all(folder).doing("create", folder)?;
+    if fs4::available_space(folder).doing("measure", folder)? < size.saturating_add(FREE_BYTES_MIN)
+    {
+        return Err(LibraryError::DiskFull {
+            path: folder.to_owned(),
+        });
+    }
+    Ok(tempfile::NamedTempFile::new_in(folder)
+        .doing("write to", folder)?
+        .into_temp_path())
+}
+
+/// The name of a photo for a purpose. A neutral one is the day and the beginning of the id: `2019-07-14-3fa85f64.jpg`.
+pub(crate) fn name(photo: &Photo, purpose: Purpose) -> String {
+    if purpose.keeps().name {
+        return photo.name.clone();
+    }
+    let day = taken(photo).map(|at| format!("{:.10}-", at.known_part()));
+    let ending = PICTURES
+        .iter()
+        .chain(&MOVIES)
+        .copied()
+        .find(|ending| has_ending(&photo.name, &[ending]));
+    let ending = ending.or_else(|| photo.metadata.mime.rsplit(['/', '-']).next());
+    let id = photo.id.to_string();
+    format!(
+        "{}{id:.8}.{}",
+        day.unwrap_or_default(),
+        ending.unwrap_or_default()
+    )
+}
+
+fn has_ending(name: &str, endings: &[&str]) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, own)| {
+        endings
+            .iter()
+            .any(|ending| own.eq_ignore_ascii_case(ending))
+    })
+}
+
+/// Makes a record describe its copy. The name gets the first ending, unless it has one of them.
+fn retype(photo: &mut Photo, endings: &[&str], mime: &str, size: u64) {
+    if !has_ending(&photo.name, endings) {
+        let stem = photo
+            .name
+            .rsplit_once('.')
+            .map(|(stem, _)| stem)
+            .filter(|stem| !stem.is_empty());
+        photo.name = format!("{}.{}", stem.unwrap_or(&photo.name), endings[0]);
+    }
+    (photo.metadata.mime, photo.size) = (mime.to_owned(), size);
+}
+
+impl PhotoCopy {
+    /// Its bytes, piece by piece. An original is downloaded if it is not here.
+    pub(crate) async fn pieces(
+        &self,
+        exporter: &Exporter,
+    ) -> Result<stream::BoxStream<'static, Result<Bytes>>> {
+        let pieces: ByteStream = match &self.content {
+            Content::Original => exporter.files.original(&self.photo, None).await?,
+            Content::Drawn(drawn) => stream::iter([Ok(drawn.bytes.clone())]).boxed(),
+            Content::Video(path) => {
+                let file = tokio::fs::File::open(path).await.doing("read", path)?;
+                ReaderStream::with_capacity(file, PIECE_BYTES).boxed()
+            }
+        };
+        let id = self.photo.id;
+        Ok(pieces
+            .map_err(move |error| LibraryError::NotFetched {
+                id,
+                reason: error.to_string(),
+            })
+            .boxed())
+    }
+
+    /// The original with its details in it. `None` if its format has no place for them.
+    pub(crate) async fn embedding(
+        &self,
+        exporter: &Exporter,
+        details: Details,
+        updates_exif: bool,
+    ) -> Result<Option<Bytes>> {
+        let Photo {
+            id,
+            size,
+            ref metadata,
+            ..
+        } = self.photo;
+        if size > embed::FILE_BYTES_MAX || !embed::FORMATS.contains(&metadata.mime.as_str()) {
+            return Ok(None);
+        }
+        let file = self
+            .pieces(exporter)
+            .await?
+            .try_collect::<Vec<_>>()
+            .await?
+            .concat();
+        let write = if updates_exif {
+            embed::with_corrected_exif
+        } else {
+            embed::with_details
+        };
+        exporter
+            .blocking(move || {
+                Ok(write(&file, &id, details.sidecar.as_deref(), &details.now).map(Bytes::from))
+            })
+            .await
+    }
+
+    /// Whether the time of its file is all that is known about its date.
+    pub(crate) fn is_dated_by_file(&self) -> bool {
+        taken(&self.photo).is_none()
+            && (self.photo.metadata.taken.source == TakenSource::FileTime
+                || matches!(self.content, Content::Video(_)))
+    }
+
+    /// Its date as the time of a file. A time without an offset is in the household's zone.
+    pub(crate) fn file_time(&self, exporter: &Exporter) -> jiff::Timestamp {
+        let at = self.photo.taken_at;
+        let moment = jiff::Timestamp::from_millisecond(at.unix_ms()).unwrap_or_default();
+        if at.offset_minutes.is_some() || self.is_dated_by_file() {
+            return moment;
+        }
+        let clock = jiff::tz::Offset::UTC.to_datetime(moment);
+        settings::zone(exporter, None)
+            .to_timestamp(clock)
+            .unwrap_or(moment)
+    }
+}

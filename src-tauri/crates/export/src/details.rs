@@ -1,0 +1,294 @@
+//! Writes a photo's current metadata as XMP, for programs that read it beside the original or in it.
+//!
+//! The sidecar that was imported with the photo is the start, so that it keeps everything that
+//! Kinfolio does not know.
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kinfolio_catalog::album::{Album, AlbumOrder};
+use kinfolio_catalog::{Change, LabelKind, Photo, PhotoId, Revision, View, WallTime};
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
+use kinfolio_core::error::Result;
+use kinfolio_core::past::Past;
+use kinfolio_photos::described::{
+    AlbumPlace, CurrentDetails, Described, FaceRegions, Removed, checksum, face_regions, kept,
+    merged_sidecar, new_sidecar,
+};
+use kinfolio_photos::{Taken, TakenSource};
+use kinfolio_vision::groups::named_areas;
+use parking_lot::Mutex;
+
+use crate::Exporter;
+use crate::purpose::Keeps;
+
+/// What an export writes about one photo.
+#[derive(Clone, Debug)]
+pub(crate) struct Details {
+    /// Its current details.
+    pub(crate) now: CurrentDetails,
+    /// The sidecar that was imported with it.
+    pub(crate) sidecar: Option<Vec<u8>>,
+    /// Whether its files had another caption.
+    is_caption_replaced: bool,
+}
+
+/// The new sidecar of a photo.
+pub(crate) struct NewSidecar {
+    pub(crate) text: String,
+    /// Whether the imported one was damaged, so that nothing of it is in the new one.
+    pub(crate) is_without_imported: bool,
+}
+
+/// An XMP packet with a photo's tags, albums, people, caption, rating, place, time and fields, and
+/// with everything else that its imported sidecar has.
+///
+/// # Errors
+/// The photo is unknown, or the catalogue cannot be read.
+pub async fn xmp(exporter: &Exporter, id: PhotoId) -> Result<String> {
+    let photo = exporter.record(id).await?;
+    Ok(Details::read(exporter, &photo).await?.sidecar().text)
+}
+
+type Albums = Arc<BTreeMap<String, Album>>;
+
+/// The settings of all albums, because each photo of an export needs them.
+#[derive(Debug, Default)]
+pub(crate) struct AlbumCache(Mutex<(Option<Revision>, Albums)>);
+
+impl AlbumCache {
+    fn of(&self, view: &View) -> Result<Albums> {
+        let mut cached = self.0.lock();
+        if cached.0 != Some(view.revision()) {
+            *cached = (Some(view.revision()), Arc::new(view.albums()?));
+        }
+        Ok(Arc::clone(&cached.1))
+    }
+}
+
+impl Details {
+    /// Those of a photo's original.
+    pub(crate) async fn read(exporter: &Exporter, photo: &Photo) -> Result<Self> {
+        let (here, photo) = (exporter.clone(), photo.clone());
+        let read = move |view: &View| {
+            let past = Past::of(view, &photo.id)?;
+            let mut now = current(&photo, &past);
+            now.faces = regions(view, &photo)?;
+            now.facts.album_places =
+                album_places(&photo, &here.state.albums.of(&here.shown().view())?);
+            Ok(Self {
+                now,
+                sidecar: past.sidecar().and_then(kept::unpack),
+                is_caption_replaced: past
+                    .said_by_files()
+                    .flat_map(|by| &by.caption)
+                    .any(|old| *old != photo.caption),
+            })
+        };
+        exporter.read(read).await
+    }
+
+    /// Those of its drawn copy, which is upright and has the adjustments in its pixels.
+    pub(crate) fn of_drawn(mut self, photo: &Photo, keeps: Keeps) -> Self {
+        if !keeps.details {
+            let all = self.now.facts;
+            let facts = Described {
+                taken: all.taken,
+                caption: all.caption,
+                position: all.position.filter(|_| keeps.place),
+                people: if keeps.people { all.people } else { Vec::new() },
+                ..Described::default()
+            };
+            return Self {
+                now: CurrentDetails {
+                    facts,
+                    ..CurrentDetails::default()
+                },
+                sidecar: None,
+                is_caption_replaced: false,
+            };
+        }
+        let (now, file) = (&mut self.now, &photo.metadata);
+        now.facts.adjustments = None;
+        now.drops_place_names =
+            now.removed.position || now.is_position_corrected && file.position.is_some();
+        now.drops_other_dates = now.is_date_corrected;
+        let mut faces = std::mem::take(&mut now.faces.faces);
+        for (name, area) in face_regions(self.sidecar.as_deref().unwrap_or_default()) {
+            let renamed = now.renamed_people.iter().find(|(old, _)| *old == name);
+            let name = renamed.map_or(name, |(_, new)| new.clone());
+            if photo.people.contains(&name) && faces.iter().all(|face| face.0 != name) {
+                faces.push((name, area));
+            }
+        }
+        for (name, area) in faces {
+            let moved = photo
+                .adjustments
+                .area(area.upright(file.orientation), (file.width, file.height));
+            now.faces.faces.extend(moved.map(|area| (name, area)));
+        }
+        self
+    }
+
+    /// Whether the original may have another date, place or caption than the photo has now.
+    pub(crate) fn are_corrected(&self) -> bool {
+        let now = &self.now;
+        now.is_date_corrected
+            || now.is_position_corrected
+            || now.removed.position
+            || self.is_caption_replaced
+    }
+
+    pub(crate) fn sidecar(&self) -> NewSidecar {
+        let merged = self
+            .sidecar
+            .as_deref()
+            .map(|sidecar| merged_sidecar(sidecar, &self.now));
+        NewSidecar {
+            is_without_imported: matches!(merged, Some(Err(_))),
+            text: checksum::with_checksum(
+                merged
+                    .and_then(Result::ok)
+                    .unwrap_or_else(|| new_sidecar(&self.now)),
+            ),
+        }
+    }
+}
+
+fn regions(view: &View, photo: &Photo) -> Result<FaceRegions> {
+    let (file, named) = (&photo.metadata, named_areas(&view.people_in(&photo.id)?));
+    let is_turned = (5..=8).contains(&file.orientation);
+    Ok(FaceRegions {
+        pixels: if is_turned {
+            (file.height, file.width)
+        } else {
+            (file.width, file.height)
+        },
+        faces: named
+            .into_iter()
+            .map(|(name, area)| (name, area.stored(file.orientation)))
+            .collect(),
+    })
+}
+
+fn album_places(photo: &Photo, albums: &Albums) -> Vec<AlbumPlace> {
+    let places = photo.albums.iter().filter_map(|name| {
+        let album = albums.get(name)?;
+        let cover = album.cover == Some(photo.id);
+        (cover || album.order != AlbumOrder::default() || album.folder.is_some()).then(|| {
+            AlbumPlace {
+                album: name.clone(),
+                order: album.order.name().to_owned(),
+                folder: album.folder.clone(),
+                number: album.sequence.iter().position(|id| *id == photo.id),
+                cover,
+            }
+        })
+    });
+    places.collect()
+}
+
+/// When a photo was taken. `None` if only the time of a change to its file is known.
+pub(crate) fn taken(photo: &Photo) -> Option<WallTime> {
+    let read = photo.metadata.taken;
+    let is_of_file = matches!(
+        read.source,
+        TakenSource::FileTime | TakenSource::ExifModified
+    );
+    (photo.taken_by_hand || !is_of_file || photo.taken_at != read.at).then_some(photo.taken_at)
+}
+
+fn current(photo: &Photo, past: &Past) -> CurrentDetails {
+    let metadata = &photo.metadata;
+    let facts = Described {
+        tags: photo.tags.clone(),
+        albums: photo.albums.clone(),
+        people: photo.people.clone(),
+        caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
+        rating: Some(photo.rating).filter(|rating| *rating > 0),
+        favorite: photo.favorite,
+        hidden: photo.hidden,
+        archived: photo.archived,
+        position: photo.position,
+        // The file's altitude does not belong to another position.
+        altitude_m: metadata
+            .altitude_m
+            .filter(|_| photo.position == metadata.position),
+        taken: taken(photo).map(|at| Taken {
+            at,
+            source: TakenSource::Xmp,
+        }),
+        // Also after a reset, because the original itself may have some.
+        adjustments: (!photo.adjustments.is_none() || past.said(|by| by.adjustments.is_some()))
+            .then_some(photo.adjustments),
+        fields: photo.fields.clone(),
+        ..Described::default()
+    };
+    let people = past.said_by_files().flat_map(|by| &by.add_people);
+    let renamed = people.filter(|name| !photo.people.contains(name));
+    let renamed = renamed.filter_map(|name| {
+        let now = past.label_now(LabelKind::People, name)?;
+        Some((name.clone(), now))
+    });
+    CurrentDetails {
+        renamed_people: renamed.collect(),
+        removed: removed(photo, past),
+        is_date_corrected: photo.taken_by_hand || metadata.taken.source == TakenSource::Takeout,
+        is_position_corrected: photo.position.is_some() && photo.position != metadata.position,
+        facts,
+        ..CurrentDetails::default()
+    }
+}
+
+/// What people removed of the details from files.
+fn removed(photo: &Photo, past: &Past) -> Removed {
+    let labels = |list: LabelKind, has: &[String]| {
+        let mut gone: Vec<String> = Vec::new();
+        for label in past.said_by_files().flat_map(|by| by.adds(list)) {
+            if !has.contains(label) && !gone.contains(label) {
+                gone.push(label.clone());
+            }
+        }
+        gone
+    };
+    let had = |so: fn(&Change) -> bool| past.said_by_files().any(so);
+    let fields = past.said_by_files().flat_map(|by| by.fields.keys());
+    let fields = fields.filter(|name| !photo.fields.iter().any(|field| field.0 == **name));
+    Removed {
+        tags: labels(LabelKind::Tags, &photo.tags),
+        albums: labels(LabelKind::Albums, &photo.albums),
+        people: labels(LabelKind::People, &photo.people),
+        fields: fields.cloned().collect(),
+        caption: photo.caption.is_empty() && had(|by| by.caption.is_some()),
+        rating: photo.rating == 0 && had(|by| by.rating.is_some()),
+        favorite: !photo.favorite && had(|by| by.favorite.is_some()),
+        position: photo.position.is_none() && had(|by| by.position.is_some()),
+    }
+}
+
+/// The path of an original's sidecar.
+pub(crate) fn beside(original: &Path) -> PathBuf {
+    with_ending(original, ".xmp")
+}
+
+/// The path with a further ending.
+pub(crate) fn with_ending(path: &Path, ending: &str) -> PathBuf {
+    let mut path = path.as_os_str().to_owned();
+    path.push(ending);
+    path.into()
+}
+
+/// Whether there is a sidecar that another program has written or changed. A file that cannot be
+/// read also counts as one.
+pub(crate) fn is_another_programs(path: &Path) -> bool {
+    let mut text = Vec::new();
+    let read = File::open(path)
+        .and_then(|file| file.take(SIDECAR_BYTES_MAX as u64).read_to_end(&mut text));
+    match read {
+        Ok(_) => !checksum::is_unchanged(&String::from_utf8_lossy(&text)),
+        Err(error) => error.kind() != io::ErrorKind::NotFound,
+    }
+}
