@@ -60,6 +60,7 @@ const NEVER_SHOWN: [(&str, &[&str]); 6] = [
             "link_password",
             "no_uploads",
             "not_a_photo",
+            "unavailable",
             "not_shared",
         ],
     ),
@@ -156,7 +157,7 @@ fn every_error_that_people_see_has_a_german_text() {
         let after = BEFORE_CODES
             .iter()
             .flat_map(|before| text.split(before).skip(1));
-        let statements = after.filter_map(|after| after.split(';').next());
+        let statements = after.filter_map(|after| after.split(';').next()?.split("\n}").next());
         let literals = statements.filter_map(|statement| statement.split('"').nth(1));
         let is_code = |text: &&str| {
             text.bytes()

@@ -16,14 +16,14 @@ use crate::adjustments::{change, gradient, upload};
 const PASSWORD: &str = "blue lake 1965";
 
 /// Somebody who has opened a link.
-struct Visitor {
+pub(crate) struct Visitor {
     client: Client,
-    cookie: String,
-    base: String,
+    pub(crate) cookie: String,
+    pub(crate) base: String,
 }
 
 impl Visitor {
-    fn of(node: &Node, secret: &str, password: Option<&str>) -> Self {
+    pub(crate) fn of(node: &Node, secret: &str, password: Option<&str>) -> Self {
         let opened = open(node, secret, password).is(200);
         Self {
             client: node.stranger(),
@@ -40,7 +40,7 @@ impl Visitor {
         }
     }
 
-    fn ask(&self, method: &str, path: &str, body: &[u8]) -> Answer {
+    pub(crate) fn ask(&self, method: &str, path: &str, body: &[u8]) -> Answer {
         self.client.ask(
             method,
             &format!("{}{path}", self.base),
@@ -49,7 +49,7 @@ impl Visitor {
         )
     }
 
-    fn photo(&self, id: &str, version: &str) -> Answer {
+    pub(crate) fn photo(&self, id: &str, version: &str) -> Answer {
         self.ask("GET", &format!("/photos/{id}?version={version}"), b"")
     }
 
@@ -73,7 +73,7 @@ fn open(node: &Node, secret: &str, password: Option<&str>) -> Answer {
 }
 
 /// Creates a link to the album Lake, and returns its secret and id.
-fn link(home: &Household, node: &Node, mut options: Value) -> (String, String) {
+pub(crate) fn link(home: &Household, node: &Node, mut options: Value) -> (String, String) {
     home.run([
         "household",
         "--public-address",
@@ -313,7 +313,7 @@ fn visitors_get_no_file_names_and_no_inner_errors() {
         let download = visitor.photo(&id, "download").is(200);
         let name = download.header("content-disposition");
         assert!(
-            !name.contains("lake") && name.contains(&format!("-{}.jpg", &id[..8])),
+            !name.contains("lake") && name.contains(&format!("{}.jpg", &id[..8])),
             "{name}"
         );
     }

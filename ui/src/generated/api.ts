@@ -383,7 +383,7 @@ export interface paths {
         /**
          * Removes a device permanently
          * @description Its key is refused from that block on. It can join again only as a new device. Its pending changes to photos are
-         *     kept, if they are on this device or in the bucket.
+         *     kept, if they are on this device or in the bucket. The tokens that were made on it are revoked.
          */
         delete: operations["remove_device"];
         options?: never;
@@ -428,6 +428,46 @@ export interface paths {
          *     and nothing else. Dismissed ones stay in the bucket, and can still be accepted.
          */
         post: operations["settle_late_changes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/downloads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Prepares the download of many photos as one ZIP
+         * @description Returns its address, which works only with the same credentials and on this device. Fetch it right away.
+         */
+        post: operations["prepare_download"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/downloads/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns a prepared ZIP
+         * @description It is made while it is sent. If any photos are missing, its last file lists them.
+         */
+        get: operations["download"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -499,7 +539,7 @@ export interface paths {
         /**
          * Exports originals to a folder of this machine
          * @description The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique
-         *     name, and no existing file is overwritten.
+         *     name, and only unchanged copies of an earlier export are replaced.
          */
         post: operations["start_export"];
         delete?: never;
@@ -657,6 +697,45 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/hidden/lock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Ends a key to the hidden photos */
+        post: operations["lock_hidden"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/hidden/unlock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Unlocks the hidden photos
+         * @description Any request with `?hidden=KEY` and the same credentials includes hidden photos, for an hour and on this device. The
+         *     answer is 403 with `password_needed` or `wrong_password` if the household has a password and it was not given, and
+         *     with `not_for_phones` for the token of a phone.
+         */
+        post: operations["unlock_hidden"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/household": {
         parameters: {
             query?: never;
@@ -753,7 +832,12 @@ export interface paths {
          *     give access to everything.
          */
         get: operations["show"];
-        put?: never;
+        /**
+         * Replaces the recovery key
+         * @description Call this only after a person has saved the next key: from now on a restore needs it. Only in the app's window and
+         *     on `api.sock`.
+         */
+        put: operations["replace_key"];
         post?: never;
         delete?: never;
         options?: never;
@@ -776,6 +860,47 @@ export interface paths {
          */
         post: operations["save"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/household/recovery-key/next": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the recovery key that would replace the current one
+         * @description Changes nothing. The key stays the same until a device joins or leaves. Only in the app's window and on `api.sock`.
+         */
+        get: operations["next_key"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/household/theft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns what is left to do after a device was stolen */
+        get: operations["theft_steps"];
+        put?: never;
+        post?: never;
+        /**
+         * Closes the list of steps after a theft
+         * @description Refused until the recovery key is replaced.
+         */
+        delete: operations["close_theft"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1117,7 +1242,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Says which phone this token is, and where it can upload */
+        /**
+         * Says which phone this token is, and where it can upload
+         * @description On the port for phones, a token with the scope `family` also gets a cookie that opens the app at every device.
+         */
         get: operations["this_phone"];
         put?: never;
         post?: never;
@@ -2048,6 +2176,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/visits/{link}/download": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns all photos and videos of a shared album as one ZIP
+         * @description It has the same files as the single downloads. If any are missing, its last file lists them.
+         */
+        get: operations["shared_download"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/visits/{link}/files": {
         parameters: {
             query?: never;
@@ -2186,7 +2334,8 @@ export interface paths {
         };
         /**
          * Returns the household's root certificate
-         * @description A browser or program that trusts it can use HTTPS with every device of the household.
+         * @description A browser or program that trusts it can use HTTPS with every device of the household. Each device has its key. A
+         *     program that ignores its name constraints, as some Android apps do, accepts that key for any site.
          */
         get: operations["root_certificate"];
         put?: never;
@@ -2529,6 +2678,8 @@ export interface components {
             /** @description Tags to add; `/` makes a hierarchy. */
             add_tags?: string[];
             adjustments?: null | components["schemas"]["AdjustmentsBody"];
+            /** @description Whether it is left out of the timeline. */
+            archived?: boolean | null;
             /** @description The new caption; empty removes it. */
             caption?: string | null;
             /** @description Only in answers: decisions about faces. `POST /api/v1/face-decisions` makes them. */
@@ -2539,6 +2690,8 @@ export interface components {
             fields?: {
                 [key: string]: string | null;
             };
+            /** @description Whether it is hidden. With this or `archived`, the change applies to all files of a photo. */
+            hidden?: boolean | null;
             /** @description `[lat, lon]` in degrees; `null` removes the position. */
             position?: number[] | null;
             /**
@@ -2712,6 +2865,13 @@ export interface components {
             /** @default null */
             role?: null | components["schemas"]["RoleBody"];
         };
+        /** @description Result of removing a device. */
+        DeviceRemoved: {
+            /** @description What has ended with it. */
+            revoked: components["schemas"]["RevokedBody"];
+            /** @description Whether it is in the chain. */
+            state: components["schemas"]["State"];
+        };
         /** @description `devices`: a device connected or disconnected, or the household's members changed. */
         DevicesEvent: {
             /** @description Number of members. */
@@ -2735,6 +2895,11 @@ export interface components {
             /** @description When this device last stored part of the ledger there; `null` if it never did. */
             seen_at?: string | null;
         };
+        /** @description A prepared download. */
+        DownloadBody: {
+            /** @description The path of the ZIP. */
+            url: string;
+        };
         /** @description An edit in the chain. */
         EditBody: {
             /** @description The device that made it. */
@@ -2743,7 +2908,10 @@ export interface components {
             incarnation: string;
             /** @description `founding`, `opaque`, `membership` or `task`. */
             kind: string;
-            /** @description The payload: opaque payloads in base64, others as text. */
+            /**
+             * @description The payload: opaque payloads in base64, others as text. `null` if it is about a hidden photo, and, without the
+             *     scope `admin`, if it is about tokens or links.
+             */
             payload?: string | null;
             /**
              * Format: int64
@@ -2804,10 +2972,16 @@ export interface components {
         ExportBody: {
             /** @description Whether the XMP file of a raw file is called `Nikon.xmp`, as Lightroom expects, instead of `Nikon.NEF.xmp`. */
             adobe_names?: boolean;
+            /** @description The value of `{album}`. By default it is an album that the query names, or else a photo's first one. */
+            album?: string | null;
             /** @description Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file. */
             embed?: boolean;
+            /** @description With `{album}`: whether a photo is written into each of its albums. */
+            every_album?: boolean;
             /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
+            /** @description Whether each file gets the time of its photo. */
+            file_times?: boolean;
             /** @description The form of the files. By default, edited photos are JPEG and all others their originals. */
             files?: components["schemas"]["FormatBody"];
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
@@ -2825,6 +2999,8 @@ export interface components {
             template?: string | null;
             /** @description The target folder, created if missing: an absolute path, or a `file://` URL. */
             to: string;
+            /** @description With `embed`: whether date, place and caption are also corrected or removed in EXIF and IPTC. */
+            update_exif?: boolean;
         };
         /** @description Progress of an export. */
         ExportJob: {
@@ -2902,6 +3078,8 @@ export interface components {
             state: components["schemas"]["ExportState"];
             /** @description The target folder. */
             to: string;
+            /** @description Photos whose copies are not quite as asked for, such as under another name. The same limits apply. */
+            warned?: components["schemas"]["NotExported"][];
         };
         /**
          * @description The state of an export.
@@ -3099,11 +3277,13 @@ export interface components {
         };
         /** @description The form of exported files. */
         FormatBody: {
+            /** @description With `jpeg`: whether every video gets a new container. Otherwise one with a known position needs `place`. */
+            clean_videos?: boolean;
             /** @description `shown` by default. */
             format?: components["schemas"]["FormatName"];
             /** @description With `jpeg`: whether the copies have the names of people. */
             people?: boolean;
-            /** @description With `jpeg`: whether the copies have the position. Without it, videos that contain one are not exported. */
+            /** @description With `jpeg`: whether the copies have the position. */
             place?: boolean;
             /**
              * Format: int32
@@ -3139,6 +3319,11 @@ export interface components {
             status: string;
             /** @description The program's version. */
             version: string;
+        };
+        /** @description A key to the hidden photos. */
+        HiddenKey: {
+            /** @description The value for the parameter `hidden`. */
+            key: string;
         };
         /** @description The edits of one photo. */
         History: {
@@ -3760,6 +3945,8 @@ export interface components {
             reachable: boolean;
             /** @description `voter` or `observer`. */
             role: string;
+            /** @description Whether it may show hidden photos like any other, because its version is not known to hide them. */
+            shows_hidden?: boolean;
             /**
              * Format: int64
              * @description How long it has been offline, in seconds, counted only while this device was part of a quorum. Always 0 for
@@ -3861,6 +4048,21 @@ export interface components {
             /** @description One result for each name, in the same order. */
             names: components["schemas"]["NameFound"][];
         };
+        /** @description The photos to download, selected by ids or by a query. */
+        NewDownload: {
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
+            except?: string[] | null;
+            /** @description The form of the files, as in an export. */
+            files?: components["schemas"]["FormatBody"];
+            /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
+            group?: boolean;
+            /** @description Photo ids; either these or `query`. */
+            ids?: string[] | null;
+            /** @description The name of the ZIP without its ending; `Photos` by default. */
+            name?: string | null;
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
+            query?: string | null;
+        };
         /** @description A label to create. */
         NewLabel: {
             /** @description Its name; `/` separates the parts of a nested tag. */
@@ -3886,6 +4088,8 @@ export interface components {
         };
         /** @description A phone to connect. */
         NewPhone: {
+            /** @description Whether it is a family member's, which also sees and changes photos. By default it can only send. */
+            family?: boolean;
             /** @description What people call it. */
             name: string;
         };
@@ -3929,7 +4133,7 @@ export interface components {
             /** @description The address that gets a `POST` when photos change. */
             url: string;
         };
-        /** @description A photo that was not exported. */
+        /** @description A photo that was not exported, or not as asked for. */
         NotExported: {
             /** @description The stable code of the error. */
             code?: string;
@@ -4011,6 +4215,10 @@ export interface components {
         };
         /** @description A connected phone. `DELETE /tokens/{name}` revokes it. */
         PhoneBody: {
+            /** @description Whether it is a family member's. Otherwise it can only send. */
+            family?: boolean;
+            /** @description The albums with a valid link that it may have made. Revoking the phone does not end those. */
+            linked_albums?: string[];
             /** @description The name of its token. */
             name: string;
             /** @description While it is pending, only this device accepts it. */
@@ -4022,7 +4230,7 @@ export interface components {
         PhoneConnected: {
             /** @description Its page: by the household's name, then by the address of a device. Empty while no address is known. */
             links: components["schemas"]["PhoneLink"][];
-            /** @description Its token, with the scope `phone`. */
+            /** @description Its token, with the scope `phone` or `family`. */
             token: string;
         };
         /** @description A link to a phone's page, with its token and the addresses of all devices. */
@@ -4151,6 +4359,8 @@ export interface components {
              * @description Metres above sea level.
              */
             altitude_m?: number | null;
+            /** @description Whether it is left out of the timeline. */
+            archived?: boolean;
             /**
              * Format: int64
              * @description The chain height of this record.
@@ -4196,6 +4406,8 @@ export interface components {
              * @description Height as displayed, after rotation, px; 0 if unknown.
              */
             height: number;
+            /** @description Whether it is hidden. */
+            hidden?: boolean;
             /** @description SHA-256 of the original's bytes, hex. */
             id: string;
             /** @description The kind of file. */
@@ -4277,7 +4489,7 @@ export interface components {
              * @description The chain height that includes the change.
              */
             height: number;
-            /** @description Ids of these photos; `null` if there are too many to list. */
+            /** @description Ids of these photos; `null` if there are too many to list, or if one is hidden. */
             ids?: string[] | null;
         };
         /** @description Everyday words in a query. Photos match by their meaning, and also by having them in a text. */
@@ -4443,6 +4655,8 @@ export interface components {
         };
         /** @description Where to write the recovery key. */
         RecoveryKeyFile: {
+            /** @description Writes the next key instead of the current one. */
+            next?: boolean | null;
             /** @description The file's path on this machine; an existing file is replaced. */
             path: string;
         };
@@ -4460,6 +4674,13 @@ export interface components {
             /** @description The same as separate messages, for translation. */
             said: components["schemas"]["SaidBody"][];
         };
+        /** @description A webhook that has a new secret. */
+        RenewedWebhook: {
+            /** @description Its name. */
+            name: string;
+            /** @description The key of its signatures. Only in the app's window and on `api.sock`. */
+            secret?: string | null;
+        };
         /** @description Photos to move within an album. */
         ReorderBody: {
             /** @description The photo that follows them; `null` moves them to the end. */
@@ -4473,6 +4694,15 @@ export interface components {
             device: string;
             /** @description When its copy was last verified. */
             verified_at?: string | null;
+        };
+        /** @description What was made on a removed device, and has ended with it. */
+        RevokedBody: {
+            /** @description The albums of links. Only if it was stolen. */
+            links: string[];
+            /** @description The names of tokens and phones. */
+            tokens: string[];
+            /** @description The names of webhooks. Only if it was stolen. */
+            webhooks: string[];
         };
         /**
          * @description A device's role.
@@ -4564,11 +4794,16 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "the household has only one copy: connect the backup or start another PC" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "the household has only one copy: connect the backup or start another PC" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
             };
+        };
+        /** @description The next recovery key, after a person has saved it. */
+        SavedKey: {
+            /** @description As `GET /api/v1/household/recovery-key/next` returned it. */
+            recovery_key: string;
         };
         /** @description A search with a name. */
         SavedSearch: {
@@ -4581,7 +4816,7 @@ export interface components {
          * @description What a token allows. From `metrics` on, each scope includes the ones before it, and `add` includes `phone`.
          * @enum {string}
          */
-        ScopeBody: "phone" | "metrics" | "read" | "add" | "edit" | "admin";
+        ScopeBody: "phone" | "metrics" | "read" | "add" | "family" | "edit" | "admin";
         /** @description The latest scrub, which hashes every original again and repairs damaged ones. */
         ScrubBody: {
             /**
@@ -4733,6 +4968,8 @@ export interface components {
             code: string;
             /** @description When the code stops working. */
             expires_at: string;
+            /** @description Whether the address is one like 127.0.0.1, which no other device can open. Do not show `qr` then. */
+            only_this_machine?: boolean;
             /** @description The address as a QR code in SVG. */
             qr: string;
             /** @description A browser that opens this address is signed in. */
@@ -4813,6 +5050,25 @@ export interface components {
             /** @description Tasks that a device has claimed, by name. */
             tasks: components["schemas"]["TaskBody"][];
         };
+        /** @description What is left to do after a device was stolen. */
+        TheftSteps: {
+            /** @description The stolen device's name. Null if there was no theft, or the list was closed. */
+            device?: string | null;
+            /** @description Its id, hex. */
+            id?: string | null;
+            /** @description Whether the recovery key has to be replaced. */
+            needs_key: boolean;
+            /** @description Whether the password is still the one that the device knows. */
+            needs_password: boolean;
+            /** @description The names of the devices that need an update before that. */
+            outdated: string[];
+            /** @description Whether its removal is not finished. All other steps wait for that. */
+            removing: boolean;
+            /** @description What has ended with it. */
+            revoked: components["schemas"]["RevokedBody"];
+            /** @description The webhooks whose receivers need the new secret. */
+            webhooks: components["schemas"]["RenewedWebhook"][];
+        };
         /** @description A thing in a picture. */
         ThingBody: {
             /** @description Its German name. */
@@ -4826,6 +5082,8 @@ export interface components {
         ThisPhone: {
             /** @description Where it reaches the household. */
             addresses: components["schemas"]["PhoneAddress"][];
+            /** @description Its own token, if this answer sets the cookie for the app. The page needs it for other addresses and for apps. */
+            family_token?: string | null;
             /** @description The name of the household. */
             household: string;
             /** @description The name of its token. */
@@ -4974,6 +5232,11 @@ export interface components {
          * @enum {string}
          */
         UndoneWhat: "added" | "changed" | "label";
+        /** @description What unlocks the hidden photos. */
+        UnlockBody: {
+            /** @description The household's password, if it has one. */
+            password?: string | null;
+        };
         /** @description A form with files. The names of its fields do not matter, and fields without a file name are ignored. */
         UploadForm: {
             /**
@@ -5227,8 +5490,10 @@ export type Decided = components['schemas']['Decided'];
 export type Defined = components['schemas']['Defined'];
 export type DeviceBody = components['schemas']['DeviceBody'];
 export type DeviceChange = components['schemas']['DeviceChange'];
+export type DeviceRemoved = components['schemas']['DeviceRemoved'];
 export type DevicesEvent = components['schemas']['DevicesEvent'];
 export type DiskBody = components['schemas']['DiskBody'];
+export type DownloadBody = components['schemas']['DownloadBody'];
 export type EditBody = components['schemas']['EditBody'];
 export type EditsBody = components['schemas']['EditsBody'];
 export type EditsDone = components['schemas']['EditsDone'];
@@ -5259,6 +5524,7 @@ export type FormatName = components['schemas']['FormatName'];
 export type GroupBody = components['schemas']['GroupBody'];
 export type GroupFaces = components['schemas']['GroupFaces'];
 export type Health = components['schemas']['Health'];
+export type HiddenKey = components['schemas']['HiddenKey'];
 export type History = components['schemas']['History'];
 export type HistoryItem = components['schemas']['HistoryItem'];
 export type HouseholdBody = components['schemas']['HouseholdBody'];
@@ -5299,6 +5565,7 @@ export type NameFound = components['schemas']['NameFound'];
 export type NamedPhoto = components['schemas']['NamedPhoto'];
 export type NamesBody = components['schemas']['NamesBody'];
 export type NamesFound = components['schemas']['NamesFound'];
+export type NewDownload = components['schemas']['NewDownload'];
 export type NewLabel = components['schemas']['NewLabel'];
 export type NewLinkBody = components['schemas']['NewLinkBody'];
 export type NewPassword = components['schemas']['NewPassword'];
@@ -5346,13 +5613,16 @@ export type RecoveryKeyBody = components['schemas']['RecoveryKeyBody'];
 export type RecoveryKeyFile = components['schemas']['RecoveryKeyFile'];
 export type RefusedBody = components['schemas']['RefusedBody'];
 export type Rejected = components['schemas']['Rejected'];
+export type RenewedWebhook = components['schemas']['RenewedWebhook'];
 export type ReorderBody = components['schemas']['ReorderBody'];
 export type Replica = components['schemas']['Replica'];
+export type RevokedBody = components['schemas']['RevokedBody'];
 export type RoleBody = components['schemas']['RoleBody'];
 export type RotateBody = components['schemas']['RotateBody'];
 export type Row = components['schemas']['Row'];
 export type SafetyBody = components['schemas']['SafetyBody'];
 export type SaidBody = components['schemas']['SaidBody'];
+export type SavedKey = components['schemas']['SavedKey'];
 export type SavedSearch = components['schemas']['SavedSearch'];
 export type ScopeBody = components['schemas']['ScopeBody'];
 export type ScrubBody = components['schemas']['ScrubBody'];
@@ -5376,6 +5646,7 @@ export type Tags = components['schemas']['Tags'];
 export type TakenPrecision = components['schemas']['TakenPrecision'];
 export type TaskBody = components['schemas']['TaskBody'];
 export type Tasks = components['schemas']['Tasks'];
+export type TheftSteps = components['schemas']['TheftSteps'];
 export type ThingBody = components['schemas']['ThingBody'];
 export type ThisPhone = components['schemas']['ThisPhone'];
 export type Timeline = components['schemas']['Timeline'];
@@ -5388,6 +5659,7 @@ export type TransfersChange = components['schemas']['TransfersChange'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
+export type UnlockBody = components['schemas']['UnlockBody'];
 export type UploadForm = components['schemas']['UploadForm'];
 export type UploadPaths = components['schemas']['UploadPaths'];
 export type UploadPlan = components['schemas']['UploadPlan'];
@@ -5503,7 +5775,14 @@ export interface operations {
     };
     remove_albums: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -5537,7 +5816,14 @@ export interface operations {
     };
     rename_albums: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -5669,7 +5955,14 @@ export interface operations {
     };
     change_album: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -5748,7 +6041,14 @@ export interface operations {
     };
     keep_best: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -6214,6 +6514,11 @@ export interface operations {
                  *     waiting for one.
                  */
                 gone?: boolean;
+                /**
+                 * @description The device is in other hands. This includes `gone`. Its links and webhooks end too, all browsers are signed out,
+                 *     and the root certificate and the secrets of webhooks are replaced. `GET /api/v1/household/theft` has the rest.
+                 */
+                stolen?: boolean;
             };
             header?: never;
             path: {
@@ -6232,7 +6537,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["HouseholdChanged"];
+                    "application/json": components["schemas"]["DeviceRemoved"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -6369,9 +6674,91 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    apply: {
+    prepare_download: {
         parameters: {
             query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ],
+                 *       "name": "Holidays"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewDownload"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DownloadBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    download: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The download's id
+                 * @example 5d41402abc4b2a76
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    apply: {
+        parameters: {
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -6962,6 +7349,86 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    lock_hidden: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "key": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *     }
+                 */
+                "application/json": components["schemas"]["HiddenKey"];
+            };
+        };
+        responses: {
+            /** @description Locked */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    unlock_hidden: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "password": "four words are enough"
+                 *     }
+                 */
+                "application/json": components["schemas"]["UnlockBody"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HiddenKey"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            429: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     settings: {
         parameters: {
             query?: never;
@@ -7183,6 +7650,46 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    replace_key: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "recovery_key": "kinfolio-key1…"
+                 *     }
+                 */
+                "application/json": components["schemas"]["SavedKey"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HouseholdChanged"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     save: {
         parameters: {
             query?: never;
@@ -7215,6 +7722,81 @@ export interface operations {
             413: components["responses"]["Problem"];
             415: components["responses"]["Problem"];
             422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    next_key: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryKeyBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    theft_steps: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TheftSteps"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    close_theft: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
@@ -7943,7 +8525,14 @@ export interface operations {
     };
     remove_people: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -7977,7 +8566,14 @@ export interface operations {
     };
     rename_people: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -8355,6 +8951,12 @@ export interface operations {
             query?: {
                 /** @description `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
             };
             header?: {
                 /** @description The `ETag` that the record must still have */
@@ -8413,10 +9015,12 @@ export interface operations {
                 format?: "shown" | "originals" | "jpeg";
                 /** @description With `jpeg`: the longest edge at most, in px; the full size by default. */
                 size?: number;
-                /** @description With `jpeg`: whether the copies have the position. Without it, videos that contain one are not exported. */
+                /** @description With `jpeg`: whether the copies have the position. */
                 place?: boolean;
                 /** @description With `jpeg`: whether the copies have the names of people. */
                 people?: boolean;
+                /** @description With `jpeg`: whether every video gets a new container. Otherwise one with a known position needs `place`. */
+                clean_videos?: boolean;
             };
             header?: never;
             path: {
@@ -8670,6 +9274,8 @@ export interface operations {
     picture: {
         parameters: {
             query?: {
+                /** @description The pixels that a screen needs on the longest edge. The picture can have more. By default it has all. */
+                size?: number;
                 /** @description The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply. */
                 adjust?: string;
             };
@@ -9418,7 +10024,14 @@ export interface operations {
     };
     shift: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -9714,7 +10327,14 @@ export interface operations {
     };
     remove_tags: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -9748,7 +10368,14 @@ export interface operations {
     };
     rename_tags: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
+                 *     otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path: {
                 /**
@@ -10422,6 +11049,37 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    shared_download: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The link's id
+                 * @example 5d41402abc4b2a76
+                 */
+                link: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     guest_upload: {
         parameters: {
             query: {
@@ -10448,7 +11106,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is in the album */
+            /** @description The household has it */
             204: {
                 headers: {
                     [name: string]: unknown;

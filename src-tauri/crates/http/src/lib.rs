@@ -63,6 +63,7 @@ pub(crate) struct Shared {
     /// Whether requests to the API see hidden photos without a key.
     pub(crate) is_for_commands: bool,
     pub(crate) hidden_keys: hidden::Keys,
+    pub(crate) downloads: routes::downloads::Downloads,
     pub(crate) access: Access,
     pub(crate) throttle: access::throttle::Throttle,
     pub(crate) dav: dav::Shared,
@@ -89,11 +90,12 @@ pub fn openapi() -> serde_json::Value {
 
 /// The API and the web UI of `library`, with access control by `access`. Local requests see hidden photos if
 /// `library` does.
-pub fn router(library: Library, access: Access) -> Router {
+pub fn router(library: &Library, access: Access) -> Router {
     let app = App(Arc::new(Shared {
         is_for_commands: matches!(access, Access::Local) && library.shows_hidden(),
         library: library.without_hidden(),
         hidden_keys: hidden::Keys::default(),
+        downloads: routes::downloads::Downloads::default(),
         access,
         throttle: access::throttle::Throttle::default(),
         dav: dav::Shared::default(),

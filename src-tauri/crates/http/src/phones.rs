@@ -126,7 +126,7 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Strin
         |error| tracing::warn!(%error, "phones reach this device only by its address"),
     );
     let router = crate::router(
-        library.clone(),
+        library,
         Access::Network {
             trusted_proxies: Vec::new(),
         },

@@ -6,6 +6,7 @@ pub(crate) mod backup;
 mod changes;
 mod checks;
 mod conditions;
+pub(crate) mod downloads;
 mod edits;
 mod events;
 mod exports;
@@ -74,7 +75,8 @@ api! {
         override_upload;
     upload_plan: plan_uploads;
     photos: record, change, original, motion, sidecar, history;
-    pictures: thumbnail, picture, exported, improvement, rotate;
+    pictures: thumbnail, picture, improvement, rotate;
+    downloads: exported, prepare_download, download;
     videos: video, prepare;
     edits: apply, shift, purge, foresee_purge, names;
     hidden: unlock_hidden, lock_hidden;
@@ -88,7 +90,7 @@ api! {
         people, make_people, rename_people, remove_people;
     albums: albums, album_photos, change_album, reorder_album;
     links: list_links, create_link, revoke_link;
-    visits: begin_visit, shared_photos, shared_photo, guest_upload;
+    visits: begin_visit, shared_photos, shared_photo, shared_download, guest_upload;
     recognition: set_birthday, birthdays, face_groups, face_group, decide_faces, face,
         recognition_status, switch_recognition;
     fields: fields, define_field, change_field, remove_field, searches, save_search, forget_search;

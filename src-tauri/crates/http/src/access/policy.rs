@@ -28,6 +28,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
         Scope::Read,
         &[
             "names",
+            "downloads",
             "photo-list",
             "purge/preview",
             "photos/{id}/video",

@@ -34,7 +34,9 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
     let collection = route.split('/').nth(3).unwrap_or_default();
     Some(match (name, collection) {
         ("id", "photos" | "visits") => PHOTO.into(),
-        ("link", _) | ("id", "imports" | "checks" | "exports" | "links") => DEVICE[..16].into(),
+        ("link", _) | ("id", "imports" | "checks" | "downloads" | "exports" | "links") => {
+            DEVICE[..16].into()
+        }
         ("id", "face-groups") => "person:Anna".into(),
         ("id", _) => DEVICE.into(),
         ("name", "tokens") => "Photo frame".into(),
@@ -88,6 +90,7 @@ fn body(schema: &str) -> Option<Value> {
         "ExportBody" => {
             json!({ "query": "album:Holidays", "to": "/media/usb/Holidays", "sidecars": true })
         }
+        "NewDownload" => json!({ "ids": [PHOTO], "name": "Holidays" }),
         "FieldBody" => json!({ "name": "Box", "type": "number" }),
         "FieldChange" => json!({ "type": "choice", "choices": ["Attic", "Cellar"] }),
         "HouseholdChange" => json!({ "scrub_every": "14d" }),

@@ -1,9 +1,8 @@
 //! Exports: their photos and progress.
 
 use kinfolio_library::catalog::PhotoId;
-use kinfolio_library::export::{self, Format, Job, JobState};
+use kinfolio_library::export::{self, Choices, Job, JobState, Purpose};
 use kinfolio_library::import::path_text;
-use kinfolio_library::pictures::Jpeg;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
@@ -30,10 +29,44 @@ selection_body! {
         /// Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file.
         #[serde(default)]
         pub embed: bool,
+        /// With `embed`: whether date, place and caption are also corrected or removed in EXIF and IPTC.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub update_exif: bool,
+        /// Whether each file gets the time of its photo.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub file_times: bool,
+        /// The value of `{album}`. By default it is an album that the query names, or else a photo's first one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub album: Option<String>,
+        /// With `{album}`: whether a photo is written into each of its albums.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        pub every_album: bool,
         /// The form of the files. By default, edited photos are JPEG and all others their originals.
         #[serde(default)]
         pub files: FormatBody,
     }
+}
+
+selection_body! {
+    /// The photos to download, selected by ids or by a query.
+    pub struct NewDownload {
+        /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
+        #[serde(default)]
+        pub group: bool,
+        /// The name of the ZIP without its ending; `Photos` by default.
+        #[serde(default)]
+        pub name: Option<String>,
+        /// The form of the files, as in an export.
+        #[serde(default)]
+        pub files: FormatBody,
+    }
+}
+
+/// A prepared download.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DownloadBody {
+    /// The path of the ZIP.
+    pub url: String,
 }
 
 /// The form of exported files.
@@ -50,12 +83,15 @@ pub struct FormatBody {
     #[param(minimum = 1)]
     #[schema(minimum = 1)]
     pub size: Option<u32>,
-    /// With `jpeg`: whether the copies have the position. Without it, videos that contain one are not exported.
+    /// With `jpeg`: whether the copies have the position.
     #[serde(default)]
     pub place: bool,
     /// With `jpeg`: whether the copies have the names of people.
     #[serde(default)]
     pub people: bool,
+    /// With `jpeg`: whether every video gets a new container. Otherwise one with a known position needs `place`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clean_videos: bool,
 }
 
 /// Which photos become JPEG.
@@ -67,11 +103,11 @@ pub enum FormatName {
     Shown,
     /// None: the originals, even of edited photos.
     Originals,
-    /// All pictures, with only their date, camera and caption. Videos stay as they are.
+    /// All pictures, with only their date, camera and caption. Videos keep only picture, sound and date.
     Jpeg,
 }
 
-impl TryFrom<FormatBody> for Format {
+impl TryFrom<FormatBody> for Purpose {
     type Error = Problem;
 
     fn try_from(
@@ -80,16 +116,17 @@ impl TryFrom<FormatBody> for Format {
             size,
             place,
             people,
+            clean_videos,
         }: FormatBody,
     ) -> Result<Self, Problem> {
         match (format, size) {
-            (FormatName::Shown, None) => Ok(Self::Shown),
+            (FormatName::Shown, None) => Ok(Self::Export),
             (FormatName::Originals, None) => Ok(Self::Originals),
-            (FormatName::Jpeg, None | Some(1..)) => Ok(Self::Jpeg(Jpeg {
+            (FormatName::Jpeg, None | Some(1..)) => Ok(Self::Send(Choices {
                 edge: size,
                 place,
                 people,
-                labels: false,
+                clean_videos,
             })),
             _ => {
                 let detail = "a size needs the format jpeg and at least 1 pixel: correct it, or leave it out";
@@ -159,6 +196,9 @@ pub struct ExportJob {
     pub failed_count: u64,
     /// The first ten thousand of those, each with the reason; in events, the last hundred of these.
     pub failed: Vec<NotExported>,
+    /// Photos whose copies are not quite as asked for, such as under another name. The same limits apply.
+    #[serde(default)]
+    pub warned: Vec<NotExported>,
     /// Bytes of originals written.
     pub bytes: u64,
     /// Seconds since the start, or the total duration.
@@ -188,7 +228,7 @@ pub enum ExportState {
     Failed,
 }
 
-/// A photo that was not exported.
+/// A photo that was not exported, or not as asked for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct NotExported {
     /// Its id.
@@ -223,6 +263,7 @@ impl From<&Job> for ExportJob {
             sidecars_damaged: job.sidecars_damaged,
             failed_count: job.failed_count,
             failed: job.failed.iter().map(NotExported::from).collect(),
+            warned: job.warned.iter().map(NotExported::from).collect(),
             bytes: job.bytes,
             seconds: job.seconds,
             current: job.current.clone(),

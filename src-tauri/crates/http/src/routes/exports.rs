@@ -40,7 +40,7 @@ pub(crate) async fn exports(
 /// Exports originals to a folder of this machine
 ///
 /// The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique
-/// name, and no existing file is overwritten.
+/// name, and only unchanged copies of an earlier export are replaced.
 #[utoipa::path(
     post,
     path = "/api/v1/exports",
@@ -60,10 +60,14 @@ pub(crate) async fn start_export(
         photos: selected(body.ids, body.query, body.except, body.group)?,
         to: absolute(&body.to)?,
         template: template.map_err(|error| LibraryError::from(ExportError::from(error)))?,
-        format: body.files.try_into()?,
+        purpose: body.files.try_into()?,
         sidecars: body.sidecars,
         adobe_names: body.adobe_names,
         embed: body.embed,
+        update_exif: body.update_exif,
+        file_times: body.file_times,
+        album: body.album,
+        every_album: body.every_album,
     };
     let job = export::start(library.exporter(), request).await?;
     Ok((StatusCode::ACCEPTED, Json(ExportJob::from(&job))))

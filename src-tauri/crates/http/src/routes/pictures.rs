@@ -1,4 +1,4 @@
-//! Pictures that are drawn of a photo, with its adjustments: previews, the whole picture, and copies for others.
+//! Pictures that are drawn of a photo, with its adjustments: previews and the whole picture.
 
 use axum::Json;
 use axum::body::Bytes;
@@ -7,17 +7,15 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::browse::{self, PreviewSize};
 use kinfolio_library::catalog::{Adjustments, PhotoId};
-use kinfolio_library::export::{self, Exported};
-use kinfolio_library::{Library, pictures};
+use kinfolio_library::{Library, export, pictures};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::conditions::not_modified;
 use super::edits::selected;
-use super::photos::{ASK_AGAIN, FOR_GOOD, disposition, whole_file};
+use super::photos::{ASK_AGAIN, FOR_GOOD};
 use crate::dto::adjustments::{RotateBody, ToneBody, turns};
 use crate::dto::change::EditsDone;
-use crate::dto::export::FormatBody;
 use crate::extract::{self, Query, Segment};
 use crate::problem::Problem;
 
@@ -40,11 +38,14 @@ pub(crate) struct ThumbnailParams {
     adjust: Option<String>,
 }
 
-/// Selects the adjustments.
+/// Selects the size and the adjustments.
 #[derive(Debug, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct PictureParams {
+    /// The pixels that a screen needs on the longest edge. The picture can have more. By default it has all.
+    #[serde(default)]
+    size: Option<u32>,
     /// The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply.
     #[serde(default)]
     adjust: Option<String>,
@@ -142,35 +143,10 @@ pub(crate) async fn picture(
         return Ok(response);
     }
     Ok(jpeg_response(
-        pictures::whole(library.exporter(), &photo, adjustments).await?,
+        export::whole(library.exporter(), &photo, adjustments, params.size).await?,
         tag,
         ASK_AGAIN,
     ))
-}
-
-/// Returns a photo as an export would write it
-#[utoipa::path(
-    get,
-    path = "/api/v1/photos/{id}/export",
-    tag = "export",
-    params(("id" = String, Path, description = "SHA-256 of the original, hex"), FormatBody),
-    responses((status = 200, body = Vec<u8>, content_type = "*/*"))
-)]
-pub(crate) async fn exported(
-    State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
-    Query(format): Query<FormatBody>,
-) -> Result<Response, Problem> {
-    let photo = browse::photo(&library, id).await?.value.what;
-    match export::one(library.exporter(), &photo, format.try_into()?).await? {
-        Exported::Jpeg { name, bytes } => Ok(jpeg_file(&name, bytes)),
-        Exported::Original => {
-            let mut response = whole_file(&library, &photo, &HeaderMap::new()).await?;
-            // The same address gives something else after an edit.
-            response.headers_mut().remove(header::CACHE_CONTROL);
-            Ok(response)
-        }
-    }
 }
 
 /// Suggests a tone that improves a photo
@@ -216,15 +192,6 @@ pub(super) fn jpeg_response(bytes: Bytes, tag: String, caching: &str) -> Respons
         (header::CONTENT_TYPE, JPEG.to_owned()),
         (header::ETAG, tag),
         (header::CACHE_CONTROL, caching.to_owned()),
-    ];
-    (headers, bytes).into_response()
-}
-
-/// A JPEG with a name, which browsers do not keep.
-pub(super) fn jpeg_file(name: &str, bytes: Bytes) -> Response {
-    let headers = [
-        (header::CONTENT_TYPE, JPEG.to_owned()),
-        (header::CONTENT_DISPOSITION, disposition(JPEG, name)),
     ];
     (headers, bytes).into_response()
 }

@@ -40,10 +40,10 @@ impl Served {
         let token = Token::read(&Layout::new(&root).token()).unwrap();
         Self {
             folder,
-            window: crate::router(library.clone(), Access::Local),
+            window: crate::router(&library, Access::Local),
             token: token.secret().to_owned(),
             network: crate::router(
-                library.clone(),
+                &library,
                 Access::Network {
                     trusted_proxies: Vec::new(),
                 },

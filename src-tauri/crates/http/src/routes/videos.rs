@@ -95,10 +95,6 @@ pub(super) async fn converted(
     id: PhotoId,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let unreadable = |error: io::Error| {
-        let detail = format!("the converted video cannot be read ({error}): try again");
-        Problem::internal(detail)
-    };
     let (file, size, duration) = match videos::playable(library, id).await? {
         Playable::Ready {
             file,
@@ -106,11 +102,31 @@ pub(super) async fn converted(
             duration,
         } => (file, size, duration),
         Playable::Converting(conversion) => {
-            let pieces = conversion.stream().map_err(unreadable)?;
+            let pieces = conversion.stream().map_err(|error| unreadable(&error))?;
             let headers = [(header::CONTENT_TYPE, MP4), (header::ACCEPT_RANGES, "none")];
             return Ok((headers, Body::from_stream(pieces)).into_response());
         }
     };
+    let response = file_response(File::from_std(file), size, headers).await?;
+    let duration = duration.map(|duration| [(DURATION, duration.as_secs_f64().to_string())]);
+    Ok(match response.status().is_success() {
+        true => ([(header::CONTENT_TYPE, MP4)], duration, response).into_response(),
+        false => response,
+    })
+}
+
+pub(super) fn unreadable(error: &io::Error) -> Problem {
+    Problem::internal(format!(
+        "the converted video cannot be read ({error}): try again"
+    ))
+}
+
+/// A converted video, or the range of it that is asked for.
+pub(super) async fn file_response(
+    mut file: File,
+    size: u64,
+    headers: &HeaderMap,
+) -> Result<Response, Problem> {
     let range = headers.get(header::RANGE);
     let range = match asked(range.and_then(|range| range.to_str().ok()), size) {
         Asked::Whole => None,
@@ -118,11 +134,12 @@ pub(super) async fn converted(
         Asked::Unsatisfiable => return Ok(unsatisfiable(size)),
     };
     let part = range.clone().unwrap_or(0..size);
-    let mut file = File::from_std(file);
     let start = file.seek(SeekFrom::Start(part.start)).await;
-    start.map_err(unreadable)?;
+    start.map_err(|error| unreadable(&error))?;
     let pieces = ReaderStream::with_capacity(file.take(part.end - part.start), PIECE_BYTES);
-    let response = range::response(range.as_ref(), size, Body::from_stream(pieces));
-    let duration = duration.map(|duration| [(DURATION, duration.as_secs_f64().to_string())]);
-    Ok(([(header::CONTENT_TYPE, MP4)], duration, response).into_response())
+    Ok(range::response(
+        range.as_ref(),
+        size,
+        Body::from_stream(pieces),
+    ))
 }

@@ -10,15 +10,17 @@ use futures_util::TryStreamExt;
 use kinfolio_library::Library;
 use kinfolio_library::browse::PreviewSize;
 use kinfolio_library::catalog::{Photo, PhotoId};
+use kinfolio_library::export::Purpose;
 use kinfolio_library::links::{LinkError, LinkId, Visit};
-use kinfolio_library::pictures::{self, Jpeg};
+use kinfolio_library::pictures;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
 use super::conditions::not_modified;
-use super::photos::{ASK_AGAIN, whole_file};
-use super::pictures::{jpeg_file, jpeg_response};
+use super::downloads::{copy_response, zip_response};
+use super::photos::ASK_AGAIN;
+use super::pictures::jpeg_response;
 use super::search::{LIMIT_DEFAULT, bounded};
 use super::session::password_attempt;
 use super::videos::converted;
@@ -29,9 +31,6 @@ use crate::dto::albums::PageParams;
 use crate::dto::links::{NewVisit, SharedPage, VisitBody};
 use crate::extract::{self, Query, Segment, Segments};
 use crate::problem::Problem;
-
-/// The longest edge of the picture for a whole screen, in pixels.
-const SCREEN_PX: u32 = 2560;
 
 /// Opens a link
 ///
@@ -181,14 +180,7 @@ pub(crate) async fn shared_photo(
 ) -> Result<Response, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
     let photo = visit.photo(&library, id).await.map_err(for_visitor)?;
-    let response = version_of(
-        &library,
-        &photo,
-        version,
-        visit.link().link.originals,
-        &headers,
-    )
-    .await;
+    let response = version_of(&library, photo, version, visit.purpose(), &headers).await;
     let mut response = response.map_err(|problem| neutral(&problem))?;
     // Browsers ask each time, so that a revoked link shows nothing.
     response
@@ -199,46 +191,51 @@ pub(crate) async fn shared_photo(
 
 async fn version_of(
     library: &Library,
-    photo: &Photo,
+    photo: Photo,
     version: Version,
-    originals: bool,
+    download: Purpose,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
     let tag = format!("\"{}-{version:?}-{}\"", photo.id, photo.adjustments);
     if let Some(response) = not_modified(headers, &tag, ASK_AGAIN) {
         return Ok(response);
     }
-    let preview = |size| pictures::preview(library, photo.id, size, photo.adjustments);
-    let copy = |edge, place| {
-        pictures::jpeg(
-            library.exporter(),
-            photo,
-            Jpeg {
-                edge,
-                place,
-                people: false,
-                labels: false,
-            },
-        )
-    };
-    let bytes = match version {
-        Version::Small => preview(PreviewSize::Small).await?,
-        Version::Large => preview(PreviewSize::Large).await?,
-        Version::Download if originals && photo.adjustments.is_none() => {
-            return whole_file(library, photo, headers).await;
-        }
-        Version::Screen | Version::Download if !photo.is_picture() => {
+    let size = match version {
+        Version::Small => PreviewSize::Small,
+        Version::Large => PreviewSize::Large,
+        Version::Download => return copy_response(library, photo, download, headers).await,
+        Version::Screen if !photo.is_picture() => {
             return converted(library, photo.id, headers).await;
         }
-        Version::Screen => copy(Some(SCREEN_PX), false).await?,
-        Version::Download => {
-            return Ok(jpeg_file(
-                &pictures::jpeg_name(&photo.name),
-                copy(None, originals).await?,
-            ));
+        Version::Screen => {
+            let copy = copy_response(library, photo, Purpose::LinkScreen, headers).await?;
+            return Ok(([(header::ETAG, tag)], copy).into_response());
         }
     };
+    let bytes = pictures::preview(library, photo.id, size, photo.adjustments).await?;
     Ok(jpeg_response(bytes, tag, ASK_AGAIN))
+}
+
+/// Returns all photos and videos of a shared album as one ZIP
+///
+/// It has the same files as the single downloads. If any are missing, its last file lists them.
+#[utoipa::path(
+    get,
+    path = "/api/v1/visits/{link}/download",
+    tag = "share",
+    params(("link" = String, Path, description = "The link's id")),
+    responses((status = 200, body = Vec<u8>, content_type = "application/zip"), (status = 403, response = Problem))
+)]
+pub(crate) async fn shared_download(
+    State(library): State<Library>,
+    Extension(client): Extension<Client>,
+    Segment(link): Segment<LinkId>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let visit = resume(&library, &client, link, &headers)?;
+    let album = visit.link().album.clone();
+    let zip = visit.zip(&library).await.map_err(for_visitor)?;
+    Ok(zip_response(&album, Body::from_stream(zip)))
 }
 
 /// Names a guest's file.

@@ -27,7 +27,7 @@ impl Api {
         kinfolio_library::founding::found(&root, &founding).unwrap();
         let library = Library::open(&root).await.unwrap();
         Self {
-            router: crate::router(library.clone(), Access::Local),
+            router: crate::router(&library, Access::Local),
             library,
             _folder: folder,
         }
