@@ -74,6 +74,12 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     look(page, "share")?;
     page.press(&[harness::desktop::ESCAPE])?;
     until_gone(page, "share-save")?;
+    click(page, "label-menu")?;
+    click(page, "label-export")?;
+    until_said(page, "ask-export", "ZIP")?;
+    look(page, "download-all")?;
+    page.press(&[harness::desktop::ESCAPE])?;
+    until_gone(page, "ask-export")?;
 
     let address = format!("http://{}", session.address().unwrap_or_default());
     home.run(["household", "--public-address", &address])
@@ -99,6 +105,8 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     other.type_into(&password, &format!("{PASSWORD}{ENTER}"))?;
     until_said(&other, "visit-count", "6")?;
     look(&other, "visit")?;
+    let zip = other.attribute(&other.wait(&named("visit-download-all"))?, "href")?;
+    assert!(fetched(&other, &zip)?.starts_with("200"));
     click(&other, "visit-photo")?;
     let download = other.attribute(&other.wait(&named("visit-download"))?, "href")?;
     look(&other, "visit-photo")?;

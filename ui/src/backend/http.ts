@@ -70,9 +70,13 @@ export class HttpClient {
 
   originalUrl = (id: string) => withKey(`/api/v1/photos/${id}/original`);
 
-  /** The photo as JPEG at full size, for edited ones and for originals that browsers do not show. */
-  pictureUrl = (id: string, adjusted?: string) =>
-    withKey(`/api/v1/photos/${id}/picture${adjusted ? `?adjust=${adjusted}` : ''}`);
+  /** The photo as JPEG, for edited ones and for originals that browsers do not show. Without a size, for zooming. */
+  pictureUrl = (id: string, adjusted?: string | null, size?: number) =>
+    withKey(`/api/v1/photos/${id}/picture?adjust=${adjusted ?? 'none'}${size ? `&size=${size}` : ''}`);
+
+  /** The address of a ZIP with these photos. */
+  prepareZip = async (which: PhotoSelection, files: FileFormat, name: string) =>
+    withKey((await data(api.POST('/api/v1/downloads', { body: { ...which, group, files, name } }))).url);
 
   /** The file that an export in this format writes. */
   exported = async (id: string, query: FileFormat, signal?: AbortSignal): Promise<File> => {

@@ -61,7 +61,7 @@ export type {
 export type ThumbnailSize = 256 | 1080;
 export type LabelList = 'tags' | 'albums' | 'people';
 
-/** Where an export writes tags, captions and other details. */
+/** What an export writes, and where it puts tags, captions and other details. */
 export interface ExportDetails {
   /** Into an XMP file beside each photo. */
   sidecars: boolean;
@@ -69,6 +69,11 @@ export interface ExportDetails {
   adobe_names: boolean;
   /** Into the copies themselves, where possible. */
   embed: boolean;
+  update_exif: boolean;
+  file_times: boolean;
+  /** The album that is exported. */
+  album?: string;
+  every_album: boolean;
   files?: FormatBody;
 }
 

@@ -2,13 +2,11 @@
   import { onDestroy } from 'svelte';
   import { getApp } from '../app.svelte';
   import type { ExportJob, FileFormat } from '../backend/types';
-  import CopyField from '../design/CopyField.svelte';
   import Dialog from '../design/Dialog.svelte';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import type { Subject } from '../selection/actions.svelte';
-  import { exportCommand } from './command';
-  import { DOWNLOADS_MAX, FILINGS, type Filing } from './export.svelte';
+  import { FILINGS, type Filing } from './export.svelte';
   import ShareForm from './ShareForm.svelte';
 
   interface Props {
@@ -28,11 +26,12 @@
   let embed = $state(false);
   let originals = $state(false);
   let listed = $state(false);
-  let tooMany = $state(false);
+  let preparing = $state(false);
   const leaving = new AbortController();
 
   const job = $derived(exports.job);
-  const leftOut = $derived('except' in subject.which && (subject.which.except?.length ?? 0) > 0);
+  const page = $derived(app.search.active ? null : app.navigation.page);
+  const album = $derived(page?.name === 'album' ? page.label : undefined);
   const share = $derived(job && job.found > 0 ? job.processed / job.found : 0);
 
   onDestroy(() => leaving.abort());
@@ -44,9 +43,18 @@
 
   async function go(files: FileFormat) {
     actions.settle();
-    if (!desktop) return downloadAll(files);
+    if (!desktop) return download(files);
     const to = await desktop.chooseFolder(t('export.folder'));
-    const details = { sidecars, adobe_names: sidecars && adobeNames, embed, files };
+    const details = {
+      sidecars,
+      adobe_names: sidecars && adobeNames,
+      embed,
+      update_exif: embed,
+      file_times: true,
+      album,
+      every_album: album === undefined,
+      files,
+    };
     if (to !== null) await exports.start(subject.which, to, filing, details);
   }
 
@@ -54,25 +62,26 @@
     listed = await exports.saveList(subject.which, t('export.list.title'), t('export.list.file'));
   }
 
-  async function downloadAll(files: FileFormat) {
-    const ids = await exports.named(subject.which, leaving.signal);
-    tooMany = ids === null;
-    if (!ids || ids.length === 0) return;
-    // The downloads continue after the dialog is closed.
-    const done = await exports.download(ids, files, app.ledger);
-    if (done.state === 'done' && done.failed_count === 0) {
-      if (leaving.signal.aborted) exports.forget();
-      else close();
-    } else if (leaving.signal.aborted) tell(done);
-  }
-
-  /** Shows errors in a notice if the dialog is closed. */
-  function tell({ error, failed_count: count }: ExportJob) {
-    if (!error && count === 0) return;
-    const text = error ? t('export.failed', { reason: error }) : t('export.missing.said', { count });
-    app.notify(text, 'warning', { label: t('export.show'), run: () => actions.ask('export', subject) });
+  async function download(files: FileFormat) {
+    if (preparing) return;
+    preparing = true;
+    const isStarted = await exports.download(subject.which, files, album ?? t('export.zip'), leaving.signal);
+    preparing = false;
+    if (!isStarted || leaving.signal.aborted) return;
+    if (subject.count > 1) app.notify(t('export.zip.started'), 'done');
+    close();
   }
 </script>
+
+{#snippet reasons(files: ExportJob['failed'], testid: string)}
+  <ul>
+    {#each files.slice(0, 50) as { name, reason, code }, at (at)}
+      <li data-testid={testid}>
+        <strong dir="auto">{name}</strong><span>{texts.problem(code ?? '', null, reason)}</span>
+      </li>
+    {/each}
+  </ul>
+{/snippet}
 
 <Dialog
   testid="ask-export"
@@ -87,10 +96,9 @@
         <p class="soft" dir="auto">{job.current ?? ''}</p>
       {:else}
         <p class="sum">
-          <Icon name={job.failed_count > 0 || job.error ? 'warning' : 'check'} />{t(
-            desktop ? 'export.done' : 'export.done.browser',
-            { count: job.exported },
-          )}
+          <Icon name={job.failed_count > 0 || job.error ? 'warning' : 'check'} />{t('export.done', {
+            count: job.exported,
+          })}
         </p>
         {#if job.edited}<p>{t('export.edited', { count: job.edited })}</p>{/if}
         {#if job.present > 0}<p>{t('export.present', { count: job.present })}</p>{/if}
@@ -108,13 +116,11 @@
     </div>
     {#if job.failed_count > 0}
       <p class="fault">{t('export.missing', { count: job.failed_count })}</p>
-      <ul>
-        {#each job.failed.slice(0, 50) as { id, name, reason, code } (id)}
-          <li data-testid="export-failed">
-            <strong dir="auto">{name}</strong><span>{texts.problem(code ?? '', null, reason)}</span>
-          </li>
-        {/each}
-      </ul>
+      {@render reasons(job.failed, 'export-failed')}
+    {/if}
+    {#if job.warned?.length}
+      <p class="many">{t('export.warned')}</p>
+      {@render reasons(job.warned, 'export-warned')}
     {/if}
     <div class="end">
       {#if job.state === 'running'}
@@ -128,9 +134,7 @@
     </div>
   {:else if sharing}
     <ShareForm {subject} onsave={(files) => void go(files)} />
-    {#if tooMany}
-      <p class="fault many" role="alert">{t('share.many', { max: texts.number(DOWNLOADS_MAX) })}</p>
-    {/if}
+    {#if preparing}<p class="soft" role="status">{t('share.preparing')}</p>{/if}
     {#if exports.fault}<p class="fault" role="alert">{t('export.failed', { reason: exports.fault })}</p>{/if}
   {:else}
     <form
@@ -169,22 +173,6 @@
         <input type="checkbox" data-testid="export-originals" bind:checked={originals} />
         <span>{t('export.originals')}<small>{t('export.originals.hint')}</small></span>
       </label>
-      {#if tooMany}
-        <p class="fault many" role="alert">{t('export.many', { max: texts.number(DOWNLOADS_MAX) })}</p>
-      {/if}
-      {#if !desktop}
-        <details open={tooMany} data-testid="export-elsewhere">
-          <summary><Icon name="forward" size={14} />{t('export.elsewhere')}</summary>
-          <p class="soft">{t('export.elsewhere.how')}</p>
-          <CopyField
-            name="export-command"
-            label={t('command.to.run')}
-            text={exportCommand(subject.which)}
-            rows={2}
-          />
-          {#if leftOut}<p class="soft">{t('export.elsewhere.all')}</p>{/if}
-        </details>
-      {/if}
       {#if exports.fault}
         <p class="fault" role="alert">{t('export.failed', { reason: exports.fault })}</p>
       {/if}
@@ -215,20 +203,8 @@
     font-weight: 600;
   }
 
-  details {
-    margin-block: var(--space-4);
-  }
-
-  summary {
-    border-radius: 4px;
-  }
-
-  details > :global(* + *) {
-    margin-top: var(--space-3);
-  }
-
   .many {
-    margin-top: var(--space-3);
+    margin-block: var(--space-3);
   }
 
   fieldset {

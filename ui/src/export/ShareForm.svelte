@@ -32,23 +32,28 @@
   /** Copies that took too long for the browser to send them without another click. */
   let ready = $state.raw<{ of: FileFormat; files: File[] } | null>(null);
 
-  const format = $derived<FileFormat>({ format: 'jpeg', size: SIZES[size], place, people });
+  const format = $derived<FileFormat>({
+    format: 'jpeg',
+    size: SIZES[size],
+    place,
+    people,
+    clean_videos: true,
+  });
   const isFew = $derived(subject.count <= HELD_MAX);
 
   onDestroy(() => leaving.abort());
 
-  async function copies(these = format): Promise<File[]> {
+  async function copies(kinds?: readonly string[]): Promise<File[]> {
     const files: File[] = [];
-    for (const id of (await exports.named(subject.which, leaving.signal)) ?? [])
-      files.push(await backend.exported(id, these, leaving.signal));
+    for (const id of (await exports.named(subject.which, leaving.signal)) ?? []) {
+      if (kinds && !kinds.includes((await backend.photo(id)).kind)) continue;
+      files.push(await backend.exported(id, format, leaving.signal));
+    }
     return files;
   }
 
-  /** Without videos. Neither paper nor the clipboard takes the place. */
   async function pictures(): Promise<[File, ...File[]]> {
-    const [first, ...rest] = (await copies({ ...format, place: true })).filter(
-      ({ type }) => type === 'image/jpeg',
-    );
+    const [first, ...rest] = await copies(['photo', 'raw']);
     if (!first) throw new Error(t('share.no.picture'));
     return [first, ...rest];
   }

@@ -1,18 +1,14 @@
-/** Downloads originals through the browser, one link after the other. */
+/** Downloads files through the browser. */
 import type { Backend } from '../backend/backend';
 import type { FileFormat } from '../backend/types';
 
-/** A pause between downloads, so that the browser does not merge them. */
-const PAUSE_MS = 350;
+/** The time that a browser gets to begin a download. */
+const BEGIN_MS = 350;
 
 /** Starts the download of an original. Throws if it is not available. */
 export async function download(backend: Backend, id: string, signal: AbortSignal): Promise<void> {
   await begin(backend, id, signal);
-  const link = document.createElement('a');
-  link.href = backend.originalUrl(id);
-  link.download = '';
-  link.click();
-  await new Promise((done) => setTimeout(done, PAUSE_MS));
+  saveFrom(backend.originalUrl(id));
 }
 
 /** The same for a photo in a format. Originals can be too large for the memory, so the browser loads those itself. */
@@ -26,7 +22,6 @@ export async function downloadAs(
   if (!isDrawn) return download(backend, id, signal);
   const file = await backend.exported(id, files, signal);
   save(file, file.name);
-  await new Promise((done) => setTimeout(done, PAUSE_MS));
 }
 
 /** Reads only the first bytes to check for errors, because a failed link does not report any. */
@@ -46,9 +41,12 @@ async function begin(backend: Backend, id: string, signal: AbortSignal): Promise
 
 /** Saves a file that is already here. */
 export function save(file: Blob, name: string): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(file);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), PAUSE_MS);
+  const url = URL.createObjectURL(file);
+  saveFrom(url, name);
+  setTimeout(() => URL.revokeObjectURL(url), BEGIN_MS);
+}
+
+/** Lets the browser save what is at an address. */
+export function saveFrom(href: string, name = ''): void {
+  Object.assign(document.createElement('a'), { href, download: name }).click();
 }

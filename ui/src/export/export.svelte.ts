@@ -1,16 +1,14 @@
 /** Exports photos: to a folder on the desktop, or as downloads in a browser. One export runs at a time. */
-import { codeOf, isAbort, messageOf, type Backend } from '../backend/backend';
+import { isAbort, messageOf, type Backend } from '../backend/backend';
 import type {
   BackendEvent,
   ExportDetails,
   ExportJob,
   FileFormat,
-  Ledger,
   Row,
   PhotoSelection,
 } from '../backend/types';
-import { originalFault } from '../viewer/facts';
-import { downloadAs, save } from './download';
+import { downloadAs, save, saveFrom } from './download';
 
 /** How exported files are sorted into folders: the text's key, and the template for the API. */
 export const FILINGS = {
@@ -20,24 +18,8 @@ export const FILINGS = {
 } as const;
 export type Filing = keyof typeof FILINGS;
 
-/** Browsers ask for confirmation of many downloads. Use the desktop or the command line for more than this. */
-export const DOWNLOADS_MAX = 200;
-
-/** The initial state of a download job. */
-const DOWNLOADS: Omit<ExportJob, 'state' | 'found'> = {
-  id: 'downloads',
-  processed: 0,
-  exported: 0,
-  present: 0,
-  sidecars_left: 0,
-  failed_count: 0,
-  failed: [],
-  bytes: 0,
-  seconds: 0,
-  to: '',
-};
-/** Errors that affect all originals, not just one. */
-const OF_ALL: readonly string[] = ['unreachable', 'unauthorized'];
+/** The most photos that are handed to another program as separate files. */
+export const FILES_MAX = 200;
 
 export class ExportState {
   /** The running or last export. Null before the first one, and after the user has closed the result. */
@@ -47,8 +29,6 @@ export class ExportState {
 
   private readonly backend: Backend;
   private readonly trouble: (error: unknown) => void;
-  /** Cancels the running downloads. */
-  private leaving: AbortController | null = null;
 
   constructor(backend: Backend, trouble: (error: unknown) => void) {
     this.backend = backend;
@@ -95,59 +75,28 @@ export class ExportState {
     }
   }
 
-  /** Downloads originals one by one. The job reports progress like any other export. */
-  async download(ids: readonly string[], files: FileFormat, ledger: Ledger | null): Promise<ExportJob> {
-    const leaving = new AbortController();
-    this.leaving = leaving;
-    let job: ExportJob = { ...DOWNLOADS, state: 'running', found: ids.length };
-    this.job = job;
-    try {
-      for (const id of ids) {
-        const missing = await this.lacking(id, files, ledger, leaving.signal);
-        if (missing) job = { ...job, failed: [...job.failed, missing], failed_count: job.failed_count + 1 };
-        else job = { ...job, exported: job.exported + 1 };
-        job = { ...job, processed: job.processed + 1 };
-        if (!leaving.signal.aborted) this.job = job;
-      }
-      job = { ...job, state: 'done' };
-    } catch (error) {
-      if (leaving.signal.aborted) job = { ...job, state: 'cancelled' };
-      else {
-        job = { ...job, state: 'failed', error: messageOf(error) };
-        this.trouble(error);
-      }
-    }
-    this.leaving = null;
-    this.job = job;
-    return job;
-  }
-
-  /** Downloads one photo. Returns the error if it concerns only this photo, and throws it otherwise. */
-  private async lacking(
-    id: string,
+  /** Starts the download of one photo, or of a ZIP with this name. Returns false if it failed. */
+  async download(
+    which: PhotoSelection,
     files: FileFormat,
-    ledger: Ledger | null,
+    name: string,
     signal: AbortSignal,
-  ): Promise<ExportJob['failed'][number] | null> {
+  ): Promise<boolean> {
+    this.fault = null;
+    const [first, second] = 'ids' in which ? which.ids : [];
     try {
-      await downloadAs(this.backend, id, files, signal);
-      return null;
+      if (first && !second) await downloadAs(this.backend, first, files, signal);
+      else saveFrom(await this.backend.prepareZip(which, files, name));
+      return true;
     } catch (error) {
-      const code = codeOf(error);
-      if (signal.aborted || OF_ALL.includes(code)) throw error;
-      const reason = messageOf(error);
-      const photo = await this.backend.photo(id).catch(() => null);
-      if (!photo) return { id, name: id, reason };
-      return { id, name: photo.name, reason: originalFault({ code, reason }, photo, ledger) };
+      if (isAbort(error)) return false;
+      this.fault = messageOf(error);
+      this.trouble(error);
+      return false;
     }
   }
 
   async cancel(): Promise<void> {
-    if (this.leaving) this.leaving.abort();
-    else await this.cancelJob();
-  }
-
-  private async cancelJob(): Promise<void> {
     if (!this.job) return;
     try {
       this.job = await this.backend.cancelExport(this.job.id);
@@ -165,15 +114,15 @@ export class ExportState {
     if (event.type === 'export' && event.id === this.job?.id) this.job = event;
   }
 
-  /** The ids of the selected photos for a browser download. Null if there are too many. */
+  /** The ids of the selected photos. Null if there are too many. */
   async named(which: PhotoSelection, signal: AbortSignal): Promise<string[] | null> {
-    if ('ids' in which) return which.ids.length > DOWNLOADS_MAX ? null : which.ids;
+    if ('ids' in which) return which.ids.length > FILES_MAX ? null : which.ids;
     const except = new Set(which.except);
-    const limit = DOWNLOADS_MAX + except.size + 1;
+    const limit = FILES_MAX + except.size + 1;
     try {
       const { photos } = await this.backend.search(which.query, { limit, signal });
       const ids = photos.map(({ id }: Row) => id).filter((id) => !except.has(id));
-      return ids.length > DOWNLOADS_MAX ? null : ids;
+      return ids.length > FILES_MAX ? null : ids;
     } catch (error) {
       if (!isAbort(error)) {
         this.fault = messageOf(error);

@@ -1,21 +1,17 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
-import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
-import type { PhotoSelection } from '../backend/types';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import { aPhoto, ORIGINAL_UNREACHABLE, photoId, RUNNING_EXPORT } from '../testing/fixtures';
+import { ORIGINAL_UNREACHABLE, photoId, RUNNING_EXPORT } from '../testing/fixtures';
 import { expectSent } from '../testing/requests';
-import { exportCommand } from './command';
-import { DOWNLOADS_MAX } from './export.svelte';
 
 let app: App | undefined;
 
 async function asked(options: BackendOptions = {}): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12, ...options });
-  backend.results[''] = backend.photos;
+  backend.results['-is:archived'] = backend.photos;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -38,13 +34,14 @@ describe('exporting on the desktop', () => {
     const backend = await asked();
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await expectSent(backend.native.startExport, { query: '' }, '/home/anna/Pictures');
+    await expectSent(backend.native.startExport, { query: '-is:archived' }, '/home/anna/Pictures');
     const failed = [{ id: photoId(0), name: 'a.jpg', reason: 'No device has it. Turn on one that does.' }];
     const job = {
       ...RUNNING_EXPORT,
       state: 'done' as const,
       processed: 12,
       exported: 11,
+      warned: [{ id: photoId(1), name: 'b.jpg', reason: 'Look for b (2).jpg.' }],
       failed_count: 1,
       failed,
     };
@@ -53,6 +50,7 @@ describe('exporting on the desktop', () => {
     await waitFor(() => expect(state()).toBe('done'));
     expect(screen.getByTestId('export-state').textContent).toContain('11 files exported');
     expect(screen.getAllByTestId('export-failed')).toHaveLength(1);
+    expect(screen.getByTestId('export-warned').textContent).toContain('b (2).jpg');
     expect(screen.getByTestId('export-failed').textContent).toContain('Turn on one that does');
     expect(await faults()).toEqual([]);
     // The focused button is gone. The photos in the background must not react.
@@ -69,7 +67,7 @@ describe('exporting on the desktop', () => {
     expect(screen.queryByTestId('export-adobe-names')).toBeNull();
     await fireEvent.click(screen.getByTestId('export-list'));
     await screen.findByText(/The list is saved/);
-    await expectSent(backend.native.savePhotoList, { query: '' }, false, '/home/anna/photos.csv');
+    await expectSent(backend.native.savePhotoList, { query: '-is:archived' }, false, '/home/anna/photos.csv');
     await fireEvent.click(screen.getByTestId('export-sidecars'));
     await fireEvent.click(screen.getByTestId('export-adobe-names'));
     await fireEvent.click(screen.getByTestId('export-embed'));
@@ -80,6 +78,9 @@ describe('exporting on the desktop', () => {
       sidecars: true,
       adobe_names: true,
       embed: true,
+      update_exif: true,
+      file_times: true,
+      every_album: true,
       files: { format: 'shown' },
     });
   });
@@ -94,72 +95,25 @@ describe('exporting on the desktop', () => {
 });
 
 describe('exporting in a browser', () => {
-  it('downloads one original after the other', async () => {
+  it('downloads any number of photos as one ZIP', async () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
-    await asked({ desktop: false, photos: 2 });
+    const backend = await asked({ desktop: false, photos: 201 });
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(clicked).toHaveBeenCalledTimes(2));
+    await expectSent(backend.prepareZip, { query: '-is:archived' }, { format: 'shown' }, 'Photos');
     await waitFor(() => expect(screen.queryByTestId('ask-export')).toBeNull());
+    expect(clicked.mock.contexts).toMatchObject([{ pathname: '/photos.zip' }]);
   });
 
-  it('says which originals could not be had, and why, and downloads the others', async () => {
+  it('says why a single original cannot be had', async () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
-    const backend = await asked({ desktop: false, photos: 3 });
+    const backend = await asked({ desktop: false });
+    app?.actions.ask('export', { which: { ids: [photoId(0)] }, count: 1, row: null });
     backend.original.mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(state()).toBe('done'));
-    expect(clicked).toHaveBeenCalledTimes(2);
-    expect(screen.getByTestId('export-state').textContent).toContain('2 downloads started');
-    const { name } = aPhoto(0);
-    expect(screen.getByTestId('export-failed').textContent).toMatch(new RegExp(`${name}.+online`));
-    expect(await faults()).toEqual([]);
-    await fireEvent.click(screen.getByTestId('export-close'));
-    expect(screen.queryByTestId('ask-export')).toBeNull();
-  });
-
-  it('reports failures after the dialog was closed', async () => {
-    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
-    const backend = await asked({ desktop: false, photos: 2 });
-    backend.original.mockResolvedValueOnce(new Blob()).mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
-    await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(state()).toBe('running'));
-    await fireEvent.click(screen.getByRole('button', { name: 'Continue in the background' }));
-    const notices = () => screen.getByTestId('notices').textContent;
-    await waitFor(() => expect(notices()).toContain('1 original could not be exported.'));
-    await fireEvent.click(screen.getByTestId('notice-action'));
-    expect(await screen.findByTestId('export-failed')).toBeTruthy();
-  });
-
-  it('stops when the backend is unreachable', async () => {
-    const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
-    const backend = await asked({ desktop: false, photos: 3 });
-    backend.original.mockRejectedValue(new BackendError('unreachable', 'Nothing answers.'));
-    await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(state()).toBe('failed'));
+    await waitFor(() =>
+      expect(screen.getByTestId('ask-export').textContent).toContain(ORIGINAL_UNREACHABLE.message),
+    );
     expect(clicked).not.toHaveBeenCalled();
-    expect(screen.getByTestId('export-state').textContent).toContain('Nothing answers.');
-  });
-
-  it('shows the export command if there are too many photos', async () => {
-    await asked({ desktop: false, photos: DOWNLOADS_MAX + 1 });
-    expect(screen.getByTestId<HTMLDetailsElement>('export-elsewhere').open).toBe(false);
-    await fireEvent.click(screen.getByTestId('ask-go'));
-    await waitFor(() => expect(screen.getByTestId<HTMLDetailsElement>('export-elsewhere').open).toBe(true));
-    const command = screen.getByTestId<HTMLTextAreaElement>('export-command-text').value;
-    expect(command).toBe('kinfolio export --to ~/kinfolio-export');
     expect(await faults()).toEqual([]);
   });
-});
-
-describe('the command that exports', () => {
-  const cases: [PhotoSelection, string][] = [
-    [{ query: '' }, ''],
-    [{ query: ' album:"Old phone" ' }, `'album:"Old phone"' `],
-    [{ query: "Anna's; rm x" }, `'Anna'\\''s; rm x' `],
-    [{ ids: ['ab', 'cd'] }, 'ab cd '],
-  ];
-  for (const [which, photos] of cases) {
-    it(`of ${JSON.stringify(which)} is quoted for the shell`, () =>
-      expect(exportCommand(which)).toBe(`kinfolio export ${photos}--to ~/kinfolio-export`));
-  }
 });

@@ -29,7 +29,11 @@ const catalogues: Record<Language, Partial<Catalogue>> = { en, de };
 const libraryMessages: Record<Language, Partial<Record<MessageText, string>>> = { en: {}, de: {} };
 
 /** Translations of the library's errors by code, for errors without a translated message. */
-const errorsByCode: Record<Language, Partial<Record<string, string>>> = { en: {}, de: {} };
+const errorsByCode: Record<Language, Partial<Record<string, string>>> = {
+  // The API's own text is about scopes and tokens.
+  en: { insufficient_scope: 'You are not allowed to do this here. Use the Kinfolio app on a PC.' },
+  de: {},
+};
 
 /** Loads the texts of a language. */
 export async function loadTexts(language: Language = texts.language): Promise<void> {

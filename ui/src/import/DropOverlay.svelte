@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { getApp } from '../app.svelte';
   import { messageOf } from '../backend/backend';
-  import { DOWNLOADS_MAX } from '../export/export.svelte';
+  import { FILES_MAX } from '../export/export.svelte';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { collect } from './uploads';
@@ -29,7 +29,7 @@
     try {
       const ids = await app.exports.named(app.selection.which(), new AbortController().signal);
       if (ids) own = (await desktop?.dragOut(ids)) ?? [];
-      else app.notify(t('share.drag.many', { max: DOWNLOADS_MAX }));
+      else app.notify(t('share.drag.many', { max: FILES_MAX }));
     } catch (error) {
       app.notify(t('share.failed', { reason: messageOf(error) }));
     }

@@ -89,6 +89,14 @@
     })),
   );
 
+  const exportAll = $derived<MenuItem>({
+    label: t(app.backend.desktop ? 'export.all' : 'export.all.browser'),
+    icon: 'import',
+    testid: 'label-export',
+    disabled: found.total === 0,
+    choose: () => app.actions.ask('export', { which: { query }, count: found.total, row: null }),
+  });
+
   /** Moves the selected photos next to the one on which they are dropped. */
   function moveTo(x: number, y: number) {
     const tile = document.elementFromPoint(x, y)?.closest<HTMLElement>('[data-photo-id]');
@@ -170,7 +178,7 @@
       testid="label-menu"
       label={t('organise.menu', { name: label })}
       look="icon-button"
-      items={menuOf(list, label, (ask) => (asking = ask))}
+      items={[exportAll, ...menuOf(list, label, (ask) => (asking = ask))]}
     >
       <Icon name="more" />
     </Menu>

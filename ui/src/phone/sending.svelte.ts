@@ -161,7 +161,7 @@ export class Sending {
   /** Repeats a request until a computer answers it. */
   private async request(
     path: string,
-    init: RequestInit & { headers?: Record<string, string> } = {},
+    init: Omit<RequestInit, 'headers'> & { headers?: Record<string, string> } = {},
   ): Promise<Response> {
     const headers: Record<string, string> = { ...init.headers, 'tus-resumable': '1.0.0' };
     if (this.token) headers['authorization'] = `Bearer ${this.token}`;

@@ -154,7 +154,7 @@ let app: App | undefined;
 
 async function open(): Promise<ScriptedBackend> {
   const backend = scriptedBackend();
-  backend.results[''] = backend.photos;
+  backend.results['-is:archived'] = backend.photos;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -220,7 +220,10 @@ describe('the selection bar', () => {
     await fireEvent.input(input, { target: { value: 'zoo' } });
     await fireEvent.keyDown(input, { key: 'Enter' });
     await waitFor(() => expect(screen.queryByTestId('ask-tags')).toBeNull());
-    expect(backend.editMany).toHaveBeenCalledExactlyOnceWith({ query: '' }, { add_tags: ['family', 'zoo'] });
+    expect(backend.editMany).toHaveBeenCalledExactlyOnceWith(
+      { query: '-is:archived' },
+      { add_tags: ['family', 'zoo'] },
+    );
     await fireEvent.click(await screen.findByTestId('notice-action'));
     await expectSent(backend.undo);
   });
@@ -264,7 +267,7 @@ describe('the selection bar', () => {
     await fireEvent.focus(input);
     await fireEvent.input(input, { target: { value: 'zo' } });
     await fireEvent.keyDown(input, { key: 'Enter' });
-    await expectSent(backend.editMany, { query: '' }, { remove_tags: ['zoo'] });
+    await expectSent(backend.editMany, { query: '-is:archived' }, { remove_tags: ['zoo'] });
   });
 
   it('toggles favourites with a key', async () => {
@@ -275,15 +278,15 @@ describe('the selection bar', () => {
     };
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await press();
-    await expectSent(backend.editMany, { query: '' }, { favorite: true });
+    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: true });
     // Whether or not the page has already reloaded it.
     await press();
-    await expectSent(backend.editMany, { query: '' }, { favorite: false });
+    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: false });
     await press();
-    await expectSent(backend.editMany, { query: '' }, { favorite: true });
+    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: true });
     await reloadFavorites(backend, idsOf(backend.photos));
     await press();
-    await expectSent(backend.editMany, { query: '' }, { favorite: false });
+    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: false });
   });
 
   it('makes favourites of all where some are, one by one', async () => {
@@ -313,7 +316,7 @@ describe('the selection bar', () => {
     const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await fireEvent.keyDown(document.body, { key: 'Delete' });
-    await expectSent(backend.editMany, { query: '' }, { trash: true });
+    await expectSent(backend.editMany, { query: '-is:archived' }, { trash: true });
     backend.setPhotos(idsOf(backend.photos), { trashed: true });
     expect(await screen.findByTestId('empty-library')).toBeTruthy();
   });

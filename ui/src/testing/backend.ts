@@ -236,6 +236,7 @@ function libraryRequests(script: Script) {
     exportJob: sample.RUNNING_EXPORT,
     cancelExport: { ...sample.RUNNING_EXPORT, state: 'cancelled' },
     photoList: unscripted,
+    prepareZip: () => '/photos.zip',
     planUploads: (paths) => paths.map((_, file) => ({ file })),
     upload: sample.anUpload,
   });

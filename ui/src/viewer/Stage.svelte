@@ -11,6 +11,7 @@
   import type { OriginalState } from './original.svelte';
   import type { PhotoRecord } from './record.svelte';
   import SaveOriginal from './SaveOriginal.svelte';
+  import { PREVIEW_PX, screenUrl, type ScreenPictures } from './screen';
   import { Touches } from './touches';
   import Video from './Video.svelte';
   import { clamp, fit, FITTED, pixelScale, scaleMax, zoomAt, type Size } from './zoom';
@@ -19,16 +20,15 @@
     row: Row;
     record: PhotoRecord;
     original: OriginalState;
+    screens: ScreenPictures;
   }
 
-  const { row, record, original }: Props = $props();
+  const { row, record, original, screens }: Props = $props();
   const app = getApp();
   const { backend, viewer } = app;
 
   /** The delay before the original is loaded. Previews are enough for browsing quickly. */
   const LINGER_MS = 250;
-  /** The longest edge of the large preview. */
-  const PREVIEW = 1080;
   const CONTROLS_PX = 72;
 
   let width = $state(0);
@@ -38,6 +38,7 @@
   let lingered = $state(false);
   let previewLoaded = $state(false);
   let previewFailed = $state(false);
+  let loadedScreen = $state<string | null>(null);
   /** Whether the photo was in the library when it was opened. */
   let kept = $state(false);
   let element: HTMLElement;
@@ -60,13 +61,15 @@
   /** Whether the original has more detail than the preview. */
   const isFiner = $derived(
     photo !== null &&
-      (Math.max(photo.width, photo.height) > PREVIEW || !!photo.adjusted) &&
+      (Math.max(photo.width, photo.height) > PREVIEW_PX || !!photo.adjusted) &&
       !gone &&
       lingered,
   );
   const isShown = $derived(photo !== null && photo.kind === 'photo' && browserShows(photo.mime));
   const originalUrl = $derived(original.url);
   const drawn = $derived(original.state.is === 'shown');
+  const screen = $derived(screens.urlOf(row) ?? (photo && isFiner ? screenUrl(photo, backend) : null));
+  const best = $derived(drawn ? 'original' : screen && screen === loadedScreen ? 'screen' : 'preview');
   const blurred = $derived(placeholder(row.thumbhash));
   const vanished = $derived(kept && photo !== null && photo.trashed);
 
@@ -82,11 +85,17 @@
   $effect(() => {
     original.follow(row.adjusted);
     if (!photo || !isFiner) return;
-    if (photo.adjusted) original.wantPicture();
-    else if (!isShown) {
-      // Drawing it can take seconds, so wait until somebody wants to see more.
+    if (photo.adjusted || !isShown) {
+      // The picture for the screen is enough until somebody zooms.
       if (view.scale > 1 && photo.kind !== 'video') original.wantPicture();
     } else if (app.ledger) original.want(photo, app.ledger.device.id);
+  });
+
+  $effect(() => {
+    if (!lingered) return;
+    const leaving = new AbortController();
+    void screens.load([viewer.next, viewer.previous], leaving.signal);
+    return () => leaving.abort();
   });
 
   // Load failed pictures again after a reconnect.
@@ -207,12 +216,25 @@
         src={backend.thumbnailUrl(row.id, 1080, row.adjusted)}
         alt={photo?.caption || photo?.name || ''}
         draggable="false"
-        data-testid={drawn ? undefined : 'viewer-image'}
+        data-testid={best === 'preview' ? 'viewer-image' : undefined}
         data-quality="preview"
         data-loaded={previewLoaded}
         onload={() => (previewLoaded = true)}
         onerror={() => (previewFailed = true)}
       />
+      {#if screen}
+        <img
+          class="original"
+          class:loaded={screen === loadedScreen}
+          src={screen}
+          alt=""
+          draggable="false"
+          data-testid={best === 'screen' ? 'viewer-image' : undefined}
+          data-quality="screen"
+          data-loaded={screen === loadedScreen}
+          onload={() => (loadedScreen = screen)}
+        />
+      {/if}
       {#if originalUrl && previewLoaded}
         <img
           class="original"

@@ -7,6 +7,7 @@
   import { t } from '../i18n/i18n';
   import { trapFocus } from '../design/focus';
   import InfoPanel from './InfoPanel.svelte';
+  import { ScreenPictures } from './screen';
   import Slideshow from './Slideshow.svelte';
   import Stage from './Stage.svelte';
   import Toolbar from './Toolbar.svelte';
@@ -23,6 +24,7 @@
   ];
   const ZOOM_STEP = 1.5;
 
+  const screens = new ScreenPictures(backend);
   let dialog: HTMLElement;
   let stage = $state<Stage>();
   /** The photo whose tag field should get the focus once it exists. */
@@ -121,7 +123,7 @@
   <Toolbar {run} />
   {#if row && viewer.record && viewer.original}
     {#key `${row.id} ${row.adjusted}`}
-      <Stage bind:this={stage} {row} record={viewer.record} original={viewer.original} />
+      <Stage {screens} bind:this={stage} {row} record={viewer.record} original={viewer.original} />
     {/key}
     <button
       class="arrow previous"

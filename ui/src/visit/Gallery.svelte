@@ -29,6 +29,11 @@
       {t('count', { count: visit.photos.length })} · {t('until', { day: dayOf(link.expires_at) })}
     </p>
   </div>
+  {#if visit.photos.length > 0}
+    <a class="button" data-testid="visit-download-all" href={visit.zipUrl} download>
+      <Icon name="import" size={18} />{t('download.all')}
+    </a>
+  {/if}
   {#if link.uploads}
     <button
       class="button primary"
@@ -87,9 +92,17 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    justify-content: space-between;
     gap: var(--space-3);
     padding: var(--space-6) var(--gutter) var(--space-3);
+  }
+
+  header div {
+    flex: 1 1 20rem;
+  }
+
+  a {
+    color: inherit;
+    text-decoration: none;
   }
 
   h1 {

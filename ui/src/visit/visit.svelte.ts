@@ -51,6 +51,10 @@ export class VisitState {
     return `${ROUTES}/${this.about?.link.id}/photos/${id}?version=${version}`;
   }
 
+  get zipUrl(): string {
+    return `${ROUTES}/${this.about?.link.id}/download`;
+  }
+
   async open(password?: string): Promise<void> {
     this.refusal = null;
     try {

@@ -131,7 +131,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
   edit_withheld: 'Diese Änderung dürfen Sie nicht lesen. Fragen Sie auf dem PC der Bibliothek danach.',
   hidden_locked: 'Die verborgenen Fotos sind wieder gesperrt. Öffnen Sie die Seite „Verborgen“ noch einmal.',
   of_hidden_photos:
-    'Diese Änderung betrifft verborgene Fotos. Öffnen Sie die Seite „Verborgen“, und versuchen Sie es dort.',
+    'Diese Änderung betrifft verborgene Fotos. Öffnen Sie an einem PC die Seite „Verborgen“, und versuchen Sie es dort.',
   nothing_to_undo:
     'Es gibt nichts, was Sie rückgängig machen könnten. Auf diesem Gerät wurde noch nichts geändert, oder alles ist schon rückgängig gemacht.',
   of_other_account:
@@ -173,7 +173,31 @@ export const errorsByCode: Partial<Record<string, string>> = {
   upload_too_large:
     'Diese Datei ist zu groß. Wählen Sie eine kleinere, oder erhöhen Sie in der Datei library.toml den Wert upload_bytes_max.',
   video_has_place:
-    'Dieses Video enthält seinen Aufnahmeort, der sich nicht entfernen lässt. Teilen Sie es mit Aufnahmeort, oder lassen Sie es weg.',
+    'Dieses Video enthält seinen Aufnahmeort. Teilen Sie es mit Aufnahmeort, oder lassen Sie es weg.',
+  video_not_copied:
+    'Von diesem Video lässt sich keine Kopie erstellen. Exportieren Sie das Original. Es kann den Aufnahmeort enthalten.',
+  access_ended: 'Ihr Zugang endete während des Downloads. Fragen Sie die Person, die die Fotos geteilt hat.',
+  copy_needs_ffmpeg:
+    'Dieses Video kann seinen Aufnahmeort enthalten, und zum Entfernen fehlt ffmpeg. Installieren Sie ffmpeg, oder exportieren Sie das Original.',
+  copy_first_frame:
+    'Die Kopie enthält nur das erste Bild oder die erste Seite. Verwenden Sie für die übrigen das Original.',
+  copy_hidden: 'Dieses Foto ist verborgen. Löschen Sie die Kopie, wenn andere es nicht sehen sollen.',
+  copy_uncropped:
+    'Diese Datei gehört zu einem zugeschnittenen Foto und zeigt es ganz. Löschen Sie sie, bevor Sie den Ordner weitergeben.',
+  sidecar_left:
+    'Die XMP-Datei wurde geändert oder stammt von einem anderen Programm und bleibt erhalten. Löschen Sie sie, um eine neue zu bekommen.',
+  copy_renamed:
+    'Der Ordner enthält unter diesem Namen das Original, eine geänderte Kopie oder eine andere Datei. Diese bleibt erhalten. Suchen Sie die Kopie unter demselben Namen mit einer Nummer.',
+  copy_smaller:
+    'Die Kopie dieser RAW-Datei ist nur so groß wie das JPEG darin. Exportieren Sie das Original, wenn Sie mehr Pixel brauchen.',
+  exif_not_updated:
+    'Das korrigierte Datum, der Ort oder die Beschreibung steht nur in der XMP-Datei daneben. Verwenden Sie für andere Personen „Teilen“.',
+  time_not_set:
+    'Der Datenträger kann einer Datei dieses Datum nicht geben. Verwenden Sie einen anderen, um nach der Dateizeit zu sortieren.',
+  too_large_for_disk:
+    'Diese Datei ist zu groß für den Datenträger: FAT erlaubt höchstens 4 GB. Verwenden Sie einen mit exFAT oder NTFS.',
+  unknown_content:
+    'Diese Datei ist kein Foto und kein Video und kann einen Ort oder Namen enthalten. Exportieren Sie bei Bedarf das Original.',
   voters_away:
     'Zu viele der Geräte, die Änderungen bestätigen, sind offline. Schalten Sie zuerst ein weiteres ein.',
   bad_key: 'Das ist kein gültiger Wiederherstellungsschlüssel. Vergleichen Sie ihn mit dem Original.',

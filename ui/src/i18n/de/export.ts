@@ -5,7 +5,8 @@ import type { In } from '../i18n';
 export const exporting: In<typeof english> = {
   'ask.export': { one: '{count} Foto exportieren', other: '{count} Fotos exportieren' },
   'export.lead': 'Kopiert die Originale in einen Ordner Ihrer Wahl.',
-  'export.lead.browser': 'Lädt die Originale mit Ihrem Browser herunter.',
+  'export.lead.browser':
+    'Lädt die Originale mit Ihrem Browser herunter. Mehrere Fotos kommen als eine ZIP-Datei.',
   'export.filing': 'Ordner',
   'export.filing.plain': 'Alle in einem Ordner',
   'export.filing.month': 'Nach Jahr und Monat',
@@ -30,17 +31,15 @@ export const exporting: In<typeof english> = {
   'export.choose': 'Ordner wählen …',
   'export.folder': 'Ordner für den Export wählen',
   'export.download': 'Herunterladen',
-  'export.many':
-    'Ein Browser kann höchstens {max} Dateien auf einmal herunterladen. Wählen Sie weniger Fotos aus, oder exportieren Sie in einen Ordner, wie unten beschrieben.',
-  'export.elsewhere': 'In einen Ordner auf dem Computer mit der Bibliothek exportieren',
-  'export.elsewhere.how':
-    'Verwenden Sie Kinfolio auf dem Computer, auf dem die Bibliothek liegt, oder führen Sie dort diesen Befehl aus:',
-  'export.elsewhere.all': 'Der Befehl exportiert auch die Fotos, die Sie abgewählt haben.',
+  'export.all': 'Alle exportieren …',
+  'export.all.browser': 'Alle herunterladen …',
+  'export.zip': 'Fotos',
+  'export.zip.started':
+    'Der Download hat begonnen. Falls Fotos fehlen, nennt sie eine Textdatei in der ZIP-Datei.',
   'export.running': '{processed} von {found} exportiert',
   'export.progress': 'Exportfortschritt',
   'export.background': 'Im Hintergrund fortsetzen',
   'export.done': { one: '{count} Datei exportiert', other: '{count} Dateien exportiert' },
-  'export.done.browser': { one: '{count} Download gestartet', other: '{count} Downloads gestartet' },
   'export.present': { one: '{count} war schon da.', other: '{count} waren schon da.' },
   'export.sidecars.left': {
     one: '{count} XMP-Datei eines anderen Programms wurde nicht verändert.',
@@ -57,11 +56,7 @@ export const exporting: In<typeof english> = {
     one: '{count} konnte nicht exportiert werden:',
     other: '{count} konnten nicht exportiert werden:',
   },
-  'export.missing.said': {
-    one: '{count} Original konnte nicht exportiert werden.',
-    other: '{count} Originale konnten nicht exportiert werden.',
-  },
-  'export.show': 'Details anzeigen',
+  'export.warned': 'Bitte prüfen Sie diese Kopien:',
   'export.originals': 'Bearbeitungen ignorieren',
   'export.originals.hint':
     'Exportiert auch von bearbeiteten Fotos die Originale. Sonst werden sie als JPEG exportiert, so wie Sie sie sehen.',

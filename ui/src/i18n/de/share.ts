@@ -6,7 +6,7 @@ export const share: In<typeof english> = {
   'bulk.share': 'Teilen',
   'ask.share': { one: '{count} Foto teilen', other: '{count} Fotos teilen' },
   'share.lead':
-    'Erstellt JPEG-Kopien, die jedes Handy und jeder Computer öffnen kann. Videos bleiben, wie sie sind.',
+    'Erstellt JPEG-Kopien, die jedes Handy und jeder Computer öffnen kann. Videos behalten Bild, Ton und Datum. Kopien von RAW-Dateien können kleiner sein als das Original.',
   'share.size': 'Größe',
   'share.size.small': 'Klein',
   'share.size.large': 'Groß',
@@ -23,8 +23,6 @@ export const share: In<typeof english> = {
   'share.export': 'Weitere Exportmöglichkeiten …',
   'share.no.picture': 'Nur Fotos lassen sich kopieren oder drucken.',
   'share.failed': 'Teilen ist fehlgeschlagen: {reason}',
-  'share.many':
-    'Ein Browser kann höchstens {max} Dateien auf einmal herunterladen. Wählen Sie weniger Fotos aus.',
   'share.drag.many': 'Sie können bis zu {max} Fotos aus dem Fenster ziehen. Nutzen Sie für mehr den Export.',
   'link.title': '„{name}“ teilen',
   'link.lead':

@@ -27,6 +27,7 @@ export const visit: In<typeof english> = {
   previous: 'Zurück',
   next: 'Weiter',
   download: 'Herunterladen',
+  'download.all': 'Alle herunterladen',
   unavailable: 'Das ist gerade nicht verfügbar.',
   add: 'Fotos hinzufügen',
   adding: '{name} wird hinzugefügt …',

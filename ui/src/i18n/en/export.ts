@@ -2,7 +2,7 @@
 export const exporting = {
   'ask.export': { one: 'Export {count} photo', other: 'Export {count} photos' },
   'export.lead': 'Copies the originals into a folder of your choice.',
-  'export.lead.browser': 'Downloads the originals with your browser.',
+  'export.lead.browser': 'Downloads the originals with your browser. Several photos come as one ZIP file.',
   'export.filing': 'Folders',
   'export.filing.plain': 'All in one folder',
   'export.filing.month': 'By year and month',
@@ -26,17 +26,15 @@ export const exporting = {
   'export.choose': 'Choose a folder…',
   'export.folder': 'Choose a folder to export to',
   'export.download': 'Download',
-  'export.many':
-    'A browser can download at most {max} files at once. Select fewer photos, or export into a folder as shown below.',
-  'export.elsewhere': 'Export into a folder on the library’s computer',
-  'export.elsewhere.how':
-    'Use the Kinfolio app on the computer that holds the library, or run this command there:',
-  'export.elsewhere.all': 'The command also exports the photos that you deselected.',
+  'export.all': 'Export all…',
+  'export.all.browser': 'Download all…',
+  'export.zip': 'Photos',
+  'export.zip.started':
+    'The download has started. If any photos are missing, a text file in the ZIP lists them.',
   'export.running': '{processed} of {found} exported',
   'export.progress': 'Export progress',
   'export.background': 'Continue in the background',
   'export.done': { one: '{count} file exported', other: '{count} files exported' },
-  'export.done.browser': { one: '{count} download started', other: '{count} downloads started' },
   'export.present': { one: '{count} was already there.', other: '{count} were already there.' },
   'export.sidecars.left': {
     one: '{count} XMP file from another program was left unchanged.',
@@ -50,11 +48,7 @@ export const exporting = {
   'export.cancelled': 'Export stopped. Photos exported so far are kept.',
   'export.failed': 'The export stopped: {reason}',
   'export.missing': { one: '{count} could not be exported:', other: '{count} could not be exported:' },
-  'export.missing.said': {
-    one: '{count} original could not be exported.',
-    other: '{count} originals could not be exported.',
-  },
-  'export.show': 'Show details',
+  'export.warned': 'Please check these copies:',
   'export.originals': 'Ignore edits',
   'export.originals.hint':
     'Exports the originals of edited photos too. Otherwise they are exported as JPEG, as you see them.',

@@ -2,7 +2,8 @@
 export const share = {
   'bulk.share': 'Share',
   'ask.share': { one: 'Share {count} photo', other: 'Share {count} photos' },
-  'share.lead': 'Makes JPEG copies that every phone and computer can open. Videos stay as they are.',
+  'share.lead':
+    'Makes JPEG copies that every phone and computer can open. Videos keep their picture, sound and date. Copies of RAW files can be smaller than the original.',
   'share.size': 'Size',
   'share.size.small': 'Small',
   'share.size.large': 'Large',
@@ -19,7 +20,6 @@ export const share = {
   'share.export': 'More ways to export…',
   'share.no.picture': 'Only photos can be copied or printed.',
   'share.failed': 'Could not share: {reason}',
-  'share.many': 'A browser can download at most {max} files at once. Select fewer photos.',
   'share.drag.many': 'You can drag up to {max} photos out of the window. Use Export for more.',
   'link.title': 'Share “{name}”',
   'link.lead':

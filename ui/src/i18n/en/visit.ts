@@ -22,6 +22,7 @@ export const visit = {
   previous: 'Previous',
   next: 'Next',
   download: 'Download',
+  'download.all': 'Download all',
   unavailable: 'This is not available right now.',
   add: 'Add photos',
   adding: 'Adding {name}…',
