@@ -9,7 +9,7 @@ use harness::library::Household;
 use harness::pictures::{png_bomb, put};
 use serde_json::{Value, json};
 
-use super::{download, edit, export, files, ids, import, make, unzip};
+use super::{download, edit, export, files, ids, import, make, paths, unzip};
 use crate::links::{Visitor, link};
 
 const LIST: &str = "! Missing files.txt";
@@ -143,7 +143,7 @@ fn a_link_that_is_revoked_during_its_download_sends_no_more() {
 }
 
 #[test]
-fn a_stick_gets_names_that_it_can_store_and_a_time_that_it_cannot_is_listed() {
+fn a_stick_gets_names_that_it_can_store_and_the_times_of_the_photos() {
     let home = Household::found();
     for (name, hue) in [("a?.jpg", 0), ("A*.JPG", 90), ("scan.jpg", 180)] {
         make(
@@ -152,7 +152,7 @@ fn a_stick_gets_names_that_it_can_store_and_a_time_that_it_cannot_is_listed() {
         );
     }
     import(&home, &home.folder("in"));
-    home.run(["edit", "scan.jpg", "--taken", "1965"])
+    home.run(["edit", "scan.jpg", "--taken", "1985-06-15"])
         .succeeded();
     let Some(stick) = Disk::exfat(&home.folder("stick")) else {
         return;
@@ -160,7 +160,17 @@ fn a_stick_gets_names_that_it_can_store_and_a_time_that_it_cannot_is_listed() {
     let done = export(&home, "stick", "--file-times");
     assert_eq!(
         (files(stick.at()).len(), codes(&done["warned"])),
-        (3, json!({ "scan.jpg": "time_not_set" }))
+        (3, json!({}))
+    );
+    let scan = paths(stick.at())
+        .into_iter()
+        .find(|path| path.ends_with("scan.jpg"));
+    let time = scan.unwrap().metadata().unwrap().modified().unwrap();
+    assert!(
+        jiff::Timestamp::try_from(time)
+            .unwrap()
+            .to_string()
+            .starts_with("1985-06")
     );
     assert_eq!(export(&home, "stick", "--file-times")["there"], 3);
 }
