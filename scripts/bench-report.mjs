@@ -42,6 +42,9 @@ const FIGURES = {
   "one of three idle devices, % of a core": idle("cpu_percent"),
   "one of three idle devices, wake-ups a second": idle("wakeups_per_s"),
   "originals at 1 and 10 Mbit/s, × plain TCP": report.network && [Math.min(...report.network.map((one) => one.ratio)), ""],
+  "start of a ZIP of 5 GB, s": report.copies && [report.copies.zip.start_s, ""],
+  "more memory for that ZIP, MB": report.copies && [report.copies.zip.more_mb, ""],
+  "slowest HEIC photo until it is sharp, ms": report.copies && [report.copies.heic.max_ms, `JPEG ${shown(report.copies.jpeg.max_ms)}`],
   "slowest edit meanwhile, s": report.network && [Math.max(...report.network.map((one) => one.edit_s)), ""],
 };
 
