@@ -315,8 +315,8 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     assert!(key_ids(&later).iter().all(|(_, id)| *id != old_id));
 }
 
-#[test]
-fn the_removal_waits_for_a_device_that_has_the_last_photo_of_the_stolen_one() {
+/// Only the first device runs. The other two have committed a photo without it.
+fn three_with_an_unseen_photo() -> Three {
     let mut three = Three::found();
     three.kill(0);
     import(&three.homes[1], 1);
@@ -324,6 +324,25 @@ fn the_removal_waits_for_a_device_that_has_the_last_photo_of_the_stolen_one() {
     three.kill(1);
     three.kill(2);
     three.start(0);
+    three
+}
+
+#[test]
+fn the_removal_waits_for_a_device_that_has_the_last_photo_of_a_broken_one() {
+    let mut three = three_with_an_unseen_photo();
+    let removed = three.homes[0].json(["devices", "remove", "Laptop", "--gone", "--yes"]);
+    assert_eq!(removed["state"], "pending");
+    three.start(2);
+    eventually("the laptop is removed", || {
+        let ledger = three.homes[0].ask_node("/api/v1/ledger");
+        (ledger["members"].as_array()?.len() == 2).then_some(())
+    });
+    three.homes[0].finds("", 1);
+}
+
+#[test]
+fn the_removal_waits_for_a_device_that_has_the_last_photo_of_the_stolen_one() {
+    let mut three = three_with_an_unseen_photo();
     assert!(
         three.homes[0]
             .run(STOLEN)

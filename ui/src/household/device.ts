@@ -137,7 +137,9 @@ export function spoken({ name }: Pick<Member, 'name'>, words: Texts = texts): st
   return words.isolated(shortName(name, NAME_SPOKEN_MAX));
 }
 
-/** Whether its removal would wait for a majority, unless the user says that it is gone for good. */
-export function mayBeGone(member: Member, { quorum }: Ledger): boolean {
-  return !member.reachable && !quorum;
+/** Whether the others are too few to remove it, unless the user says that it is gone for good. */
+export function mayBeGone(member: Member, { quorum, members }: Ledger): boolean {
+  const voters = members.filter(({ role }) => role === 'voter' || role === 'bucket');
+  const others = voters.filter(({ id }) => id !== member.id);
+  return !member.reachable && !quorum && others.length * 2 <= voters.length;
 }

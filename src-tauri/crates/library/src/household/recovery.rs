@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
-use kinfolio_node::{DeviceId, Recovered, Role, SubmitError};
+use kinfolio_node::{DeviceId, Recovered, Role, Status, SubmitError};
 use tokio::time::timeout;
 
 use super::{member, remove, status};
@@ -50,14 +50,26 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
     recovered.map_err(|error| library.submit_error(error))
 }
 
-/// Removes a device that is gone for good. If the others cannot decide that without it, this one continues alone first,
-/// as [`recover`] does.
+/// Whether devices that are off can form a majority without this one. They may have decided photos with it, which a
+/// new epoch would leave behind.
+pub(super) fn waits_for_others(now: &Status, leaving: DeviceId) -> bool {
+    let voters = || {
+        now.members
+            .iter()
+            .filter(|one| matches!(one.role, Role::Voter | Role::Bucket))
+    };
+    let others = voters().filter(|one| one.id != leaving).count();
+    !now.quorum && others * 2 > voters().count()
+}
+
+/// Removes a device that is gone for good. If the others are too few to decide that without it, this one continues
+/// alone first, as [`recover`] does.
 ///
 /// # Errors
 /// As [`remove`].
 pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState> {
     let before = status(library);
-    if !member(&before, device)?.reachable && !before.quorum {
+    if !member(&before, device)?.reachable && !before.quorum && !waits_for_others(&before, device) {
         // A slow backup gets more time here than the recovery gives it.
         kinfolio_backup::take_before_removal(library.backup(), device).await;
         match recover(library, None).await {
@@ -70,25 +82,6 @@ pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<C
         }
     }
     remove(library, device).await
-}
-
-/// Removes a stolen device. If the other devices can decide that, it waits for them: one that is off may have decided
-/// photos with the stolen one, which a new epoch would leave behind.
-///
-/// # Errors
-/// As [`remove`].
-pub(super) async fn remove_stolen(library: &Library, device: DeviceId) -> Result<CommitState> {
-    let now = status(library);
-    let voters = || {
-        now.members
-            .iter()
-            .filter(|one| matches!(one.role, Role::Voter | Role::Bucket))
-    };
-    let others = voters().filter(|one| one.id != device).count();
-    match !now.quorum && others * 2 > voters().count() {
-        true => Ok(CommitState::Pending),
-        false => remove_gone(library, device).await,
-    }
 }
 
 /// Makes this device follow `device`, if the two are in different epochs. Changes that exist only

@@ -16,7 +16,7 @@ use kinfolio_node::{DeviceId, Role};
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, watch};
 
-use super::recovery::remove_gone;
+use super::recovery::{remove_gone, waits_for_others};
 use super::theft::{self, TheftError};
 use super::{is_removed, member, remove, require_quorum_without, status};
 use crate::Library;
@@ -133,8 +133,8 @@ async fn finish(
     // This needs no majority.
     revoke(library, device, &mut removal).await?;
     if removal.is_stolen && is_member(library, device) {
-        let removed = match removal.is_waiting {
-            false => super::recovery::remove_stolen(library, device).await,
+        let removed = match removal.is_waiting || waits_for_others(&status(library), device) {
+            false => remove_gone(library, device).await,
             true if status(library).quorum => remove(library, device).await,
             true => Ok(CommitState::Pending),
         };

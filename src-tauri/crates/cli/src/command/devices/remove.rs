@@ -50,6 +50,10 @@ pub(super) async fn plain(api: &Api, args: &RemoveArgs, output: &Output) -> Resu
             State::Committed => format!(
                 "{name:?} is removed: its key is refused from now on. To join again it needs an invitation.\n"
             ),
+            State::Pending if args.gone => format!(
+                "{name:?} will be removed when you start the other devices, which may have its last photos. If they \
+                 are lost too, run `kinfolio devices recover`.\n"
+            ),
             State::Pending => format!(
                 "{name:?} will be removed as soon as a majority of the household's devices can be reached. If it is \
                  gone for good and no majority is left, run this command again with --gone.\n"
