@@ -57,6 +57,21 @@ fn an_edited_photo_keeps_every_pixel_and_its_title_and_its_faces_follow() {
 }
 
 #[test]
+fn an_earlier_sidecar_does_not_rotate_a_rotated_copy_again() {
+    let home = Household::found();
+    make(&home.folder("in/a.jpg"), "-frames:v 1");
+    import(&home, &home.folder("in"));
+    let _node = home.serve();
+    edit(&home, "a.jpg", &json!({ "adjustments": { "rotate": 90 } }));
+    let rotates = || !exiftool(&home.folder("out/a.jpg.xmp"))["Adjustments"].is_null();
+    export(&home, "out", "--originals --sidecars");
+    assert!(rotates());
+    fs::remove_file(home.folder("out/a.jpg")).unwrap();
+    export(&home, "out", "");
+    assert!(!rotates());
+}
+
+#[test]
 fn a_second_export_replaces_only_its_own_unchanged_copy_of_the_same_kind() {
     let home = Household::found();
     make(&home.folder("in/a.jpg"), "-frames:v 1");

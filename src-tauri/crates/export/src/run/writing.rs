@@ -56,7 +56,11 @@ impl Export<'_> {
                 }
             }
             let Some(details) = &details else { continue };
-            if self.request.sidecars || needs_sidecar {
+            // The sidecar of an original that was here before would crop a drawn copy a second time.
+            let is_stale = is_written
+                && matches!(copy.content, Content::Drawn(_))
+                && tokio::fs::metadata(&place.sidecar).await.is_ok();
+            if self.request.sidecars || needs_sidecar || is_stale {
                 self.sidecar(copy, details.clone(), &place.sidecar).await?;
             }
             if embeds && needs_sidecar && self.request.update_exif && details.are_corrected() {
