@@ -28,6 +28,7 @@ mod streets;
 mod trouble;
 mod uploading;
 mod videos;
+mod viewer;
 mod words;
 
 /// Declares a module with a test for each journey.
