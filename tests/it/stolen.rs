@@ -255,6 +255,10 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     let _ = home.run(STOLEN).exited(3);
     assert!(!accepts(&node, &theirs) && !opens_link(&node));
     home.json(["devices", "recover"]);
+    until(&home, THEFT, "removing", false);
+    let id = home.ask_node(THEFT)["id"].as_str().unwrap().to_owned();
+    let again = format!("/api/v1/devices/{id}?stolen=true");
+    let _ = home.at_socket().send("DELETE", &again, &json!({})).is(200);
     let done = home.json(STOLEN);
     let new = done["new_key"]["recovery_key"].as_str().unwrap();
     assert_eq!(

@@ -98,6 +98,11 @@ pub async fn remove_device(
         if is_here || member(&now, device).is_ok_and(|one| one.role == Role::Bucket) {
             return Err(TheftError::NoOtherDevice.into());
         }
+        // The worker may have finished it since the caller looked. A second report must not empty the list.
+        let earlier = theft::steps(library)?;
+        if earlier.id == Some(device.to_string()) {
+            removal.revoked = earlier.revoked;
+        }
         let mut names = BTreeMap::from_iter(library.shown().view().devices()?);
         removal.name = names
             .remove(&device)
