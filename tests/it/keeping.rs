@@ -294,12 +294,15 @@ fn a_best_photo_that_is_lost_damaged_or_edited_does_not_replace_the_others() {
 }
 
 #[test]
-fn a_still_photo_does_not_replace_a_gif() {
+fn a_still_photo_does_not_replace_an_animation() {
     let home = Household::found();
     let node = home.serve();
     let mut gif = std::io::Cursor::new(Vec::new());
     let pixels = image::load_from_memory(&picture(1)).unwrap().to_rgba8();
-    pixels.write_to(&mut gif, image::ImageFormat::Gif).unwrap();
+    let frames = [pixels.clone(), pixels].map(image::Frame::new);
+    image::codecs::gif::GifEncoder::new(&mut gif)
+        .encode_frames(frames)
+        .unwrap();
     let best = upload(&node.client(), "a.png", &picture(1));
     let other = upload(&node.client(), "b.gif", gif.get_ref());
     home.json(["alike", "--keep", &best, &other]);
