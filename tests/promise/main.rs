@@ -125,7 +125,7 @@ fn keeping_the_best_and_changing_the_backup_lose_nothing() {
 #[test]
 fn a_new_recovery_key_alone_brings_everything_back() {
     use Kind::{Backup, Burn, Import, NewKey, Settle};
-    plays(1, [Import, Backup, Settle, NewKey, Import, Burn]);
+    plays(1, [Import, Backup, Settle, NewKey, Import, Settle, Burn]);
 }
 
 #[test]
