@@ -70,6 +70,8 @@
   const drawn = $derived(original.state.is === 'shown');
   const screen = $derived(screens.urlOf(row) ?? (photo && isFiner ? screenUrl(photo, backend) : null));
   const best = $derived(drawn ? 'original' : screen && screen === loadedScreen ? 'screen' : 'preview');
+  /** Whether the neighbours can be drawn without delaying this photo or quick browsing. */
+  const isSettled = $derived(lingered || best === 'screen');
   const blurred = $derived(placeholder(row.thumbhash));
   const vanished = $derived(kept && photo !== null && photo.trashed);
 
@@ -92,7 +94,7 @@
   });
 
   $effect(() => {
-    if (!lingered) return;
+    if (!isSettled) return;
     const leaving = new AbortController();
     void screens.load([viewer.next, viewer.previous], leaving.signal);
     return () => leaving.abort();
