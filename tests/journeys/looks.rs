@@ -38,7 +38,7 @@ fn german_and_dark(kind: Kind) -> Result<(), Failure> {
         // WebKit asks the C library, which need not have German here; the setting counts there, too.
         open_page(&session.page, "settings")?;
         session.page.wait(&named("prefs-language"))?;
-        session.page.eval(CHOOSE_GERMAN)?;
+        reload_by(&session.page, CHOOSE_GERMAN)?;
     }
     session.page.until("German words", || {
         let said = said(&session.page, &named("page-albums"))?;
@@ -85,15 +85,22 @@ fn the_theme_follows_the_light_or_dark_setting(kind: Kind) -> Result<(), Failure
             let under = if dark { "dark" } else { "light" };
             session.picture(&format!("settings-{theme}-under-{under}"))?;
         }
-        page.eval("window.stale = true; setTimeout(() => location.reload())")?;
-        page.until("the page after it was loaded again", || {
-            // While the page goes, nobody answers.
-            let state = page.eval("return window.stale ? 'stale' : document.readyState");
-            Ok((state.unwrap_or_default() == "complete").then_some(()))
-        })?;
+        reload_by(page, "location.reload()")?;
         until_background(page, DARK)?;
     }
     Ok(())
+}
+
+/// Runs a script that loads the page again, and waits for the new page. The old one may look the same.
+fn reload_by(page: &Page, script: &str) -> Result<(), Failure> {
+    page.eval(&format!(
+        "window.stale = true; setTimeout(() => {{ {script} }})"
+    ))?;
+    page.until("the page after it was loaded again", || {
+        // A page that is being unloaded does not answer.
+        let state = page.eval("return window.stale ? 'stale' : document.readyState");
+        Ok((state.unwrap_or_default() == "complete").then_some(()))
+    })
 }
 
 fn until_background(page: &Page, wanted: &str) -> Result<(), Failure> {
