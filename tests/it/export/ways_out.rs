@@ -303,7 +303,7 @@ fn each_way_keeps_what_its_purpose_allows_of_each_kind_of_file() {
 
 #[test]
 fn copies_of_public_photos_have_their_date_and_no_place_or_person() {
-    let public = project("../shared/public-photos");
+    let public = project("../shared/public-photos").join(harness::size("exiftool", ""));
     if !public.is_dir() {
         return harness::skip::because("there are no public photos");
     }
