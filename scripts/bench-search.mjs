@@ -11,6 +11,7 @@ const SEED = 2024;
 // What the p95 of a question is to stay below, in milliseconds.
 const GOAL_MS = 20;
 const GOAL_RECORDS_PER_S = 20_000;
+const GOAL_NAMING_US = 20;
 const GOAL_OPENED_MS = 1_000;
 const GOAL_RSS_BYTES = 600e6;
 
@@ -75,6 +76,7 @@ ${kinds.map(row).join("\n")}
 |---|---|---|---|
 ${[
   fact("indexed, records/s", made.index_records_per_s, `≥ ${GOAL_RECORDS_PER_S}`, made.index_records_per_s >= GOAL_RECORDS_PER_S),
+  fact("naming a position", `${made.naming_us.toFixed(1)} µs`, `≤ ${GOAL_NAMING_US} µs`, made.naming_us <= GOAL_NAMING_US),
   fact("opened, until the first answer", `${asked.opened_ms.toFixed(0)} ms`, `≤ ${GOAL_OPENED_MS} ms`, asked.opened_ms <= GOAL_OPENED_MS),
   fact("memory after all questions", `${mb(asked.memory_bytes.rss)}, of it ${mb(asked.memory_bytes.own)} its own and ${mb(asked.memory_bytes.files)} pages of files`, `< ${mb(GOAL_RSS_BYTES)}`, asked.memory_bytes.rss < GOAL_RSS_BYTES),
 ].join("\n")}

@@ -1,5 +1,6 @@
 //! Links to albums: what visitors get, and what they do not.
 
+mod places;
 mod uploaders;
 mod warnings;
 

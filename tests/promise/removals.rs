@@ -361,6 +361,19 @@ impl World {
             &format!("/api/v1/tags/{name}"),
             &json!({ "name": "all" }),
         ))?;
+        let place = json!({ "name": name, "position": [48.0, 2.0], "radius_m": 100_000 });
+        // A household with an older device refuses it.
+        if self.devices[at]
+            .ask("POST", "/api/v1/own-places", &place)
+            .status
+            == 200
+        {
+            let listed = self.devices[at].client().get("/api/v1/own-places").json();
+            assert!(
+                listed["places"].as_array().unwrap().contains(&place),
+                "{listed}"
+            );
+        }
         Some(format!("{} renames the tag {name}", self.devices[at].name))
     }
 }

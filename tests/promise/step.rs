@@ -80,7 +80,7 @@ pub enum Kind {
     Race(Work),
     /// A copy of a photo of several files is kept as the best.
     KeepBest,
-    /// A tag is made and renamed.
+    /// A tag is made and renamed, and a place is named.
     Rename,
     /// A device repeats what it has taken back.
     Redo,

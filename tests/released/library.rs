@@ -45,6 +45,11 @@ fn finds_all(release: &Release, home: &Household) {
     for (query, count) in [("", release.shown)].iter().chain(release.finds) {
         assert_eq!(total(home, query), *count, "{query}");
     }
+    // No release knew continents.
+    assert_eq!(
+        total(home, "place:europe OR place:asia OR place:oceania"),
+        total(home, "has:gps")
+    );
 }
 
 fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Release) {

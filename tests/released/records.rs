@@ -30,6 +30,12 @@ pub fn differences(at: &str, released: &Value, today: &Value) -> Vec<String> {
                 items.flat_map(|(n, (then, now))| differences(&format!("{at}[{n}]"), then, now));
             items.collect()
         }
+        // The wording of a place may change, but it ends with the country.
+        (Value::String(then), Value::String(now))
+            if at.ends_with(".place") && then.rsplit(", ").next() == now.rsplit(", ").next() =>
+        {
+            Vec::new()
+        }
         _ if released == today => Vec::new(),
         _ => vec![format!("{at}: was {released}, is {today}")],
     }

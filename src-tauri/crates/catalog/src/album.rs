@@ -234,6 +234,23 @@ impl AlbumLog {
         links.collect()
     }
 
+    /// Who has set an album's search, and who has made each of its links.
+    pub(crate) fn sharers(self, album: &str, renames: &Renames) -> (Option<Writer>, Vec<Writer>) {
+        let (mut search, mut links) = (None, Vec::new());
+        for entry in self
+            .0
+            .into_iter()
+            .filter(|entry| entry.album(renames).as_deref() == Some(album))
+        {
+            match entry.setting {
+                AlbumSetting::Search(_) => search = Some(entry.by),
+                AlbumSetting::Link(..) => links.push(entry.by),
+                _ => {}
+            }
+        }
+        (search, links)
+    }
+
     /// The sequence that counts for an album, with the edit that wrote it.
     fn sequence(&self, album: Option<&str>, renames: &Renames) -> Option<(&Stamp, &[PhotoId])> {
         self.0.iter().rev().find_map(|entry| match &entry.setting {

@@ -62,6 +62,8 @@ impl FeatureLevel {
     pub const HIDING: Self = Self(3);
     /// [`Scope::Family`](crate::settings::Scope::Family) is supported.
     pub const FAMILY_PHONES: Self = Self(3);
+    /// [`LibraryEdit::Place`](crate::LibraryEdit::Place) is supported, and photos are named after areas.
+    pub const OWN_PLACES: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

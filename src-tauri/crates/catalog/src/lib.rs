@@ -12,6 +12,7 @@ pub mod item;
 pub mod label;
 pub mod level;
 mod merge;
+pub mod own_place;
 pub mod payload;
 pub mod people;
 pub mod photo;
@@ -28,12 +29,14 @@ pub use kinfolio_metadata::{
 
 pub use catalog::{
     Applied, CHECKPOINT_FORMAT, Catalog, CatalogError, CheckpointError, CheckpointReceiver,
-    CopyLocations, Cursor, Leftovers, RecordedCopies, Revision, Safety, Snapshot, Update, View,
+    CopyLocations, Cursor, Leftovers, Naming, PlaceConsent, RecordedCopies, Revision, Safety,
+    Snapshot, Update, View,
 };
 pub use field::{FieldError, FieldType};
 pub use item::Role;
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
+pub use own_place::{OwnPlace, PlaceChange};
 pub use payload::{
     ActionName, BackupFolder, Change, ChangeError, DecodedEdit, EditContext, LibraryEdit,
     PhotoAdded, labels, library_edits, photos_added,

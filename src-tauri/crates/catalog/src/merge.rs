@@ -61,6 +61,11 @@ impl Stamp {
         Stamp { index, ..self }
     }
 
+    /// Its height and index, which are in the ledger's order.
+    pub(crate) fn position(&self) -> (Height, u32) {
+        (self.height, self.index)
+    }
+
     pub(crate) fn edit(&self) -> EditId {
         EditId {
             device: DeviceId(self.device),

@@ -15,6 +15,7 @@ use kinfolio_metadata::Metadata;
 
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
+use crate::own_place::PlaceChange;
 use crate::photo_id::{ActionId, ImportId, PhotoId};
 use crate::settings::SettingsChange;
 use crate::upload_note::{SenderId, UploadNote};
@@ -134,6 +135,8 @@ pub enum LibraryEdit {
     Uploads(Vec<UploadNote>),
     /// The author has found the backup in a folder. Needs [`FeatureLevel::BACKUP_FOLDERS`].
     BackupFound(BackupFolder),
+    /// One of the household's own places is made, changed or removed. Needs [`FeatureLevel::OWN_PLACES`].
+    Place(PlaceChange),
     /// Household settings are changed.
     Settings(SettingsChange),
     /// An action is undone, on each photo except for values that have changed since.

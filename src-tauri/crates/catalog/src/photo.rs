@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::item::Role;
 use crate::label::{LabelKind, LabelRename};
+use crate::own_place::{OwnPlace, PlaceChange};
 use crate::payload::{ActionName, Change};
 use crate::photo_id::{ImportId, PhotoId};
 
@@ -32,6 +33,8 @@ pub struct Photo {
     pub taken_by_hand: bool,
     /// The current position.
     pub position: Option<Position>,
+    /// The household's own places that it lies in, the smallest first.
+    pub own_places: Vec<OwnPlace>,
     /// Its tags, sorted.
     pub tags: Vec<String>,
     /// The albums that contain it, sorted.
@@ -75,6 +78,11 @@ impl Photo {
     pub fn shown_size(&self) -> (u32, u32) {
         self.adjustments
             .size((self.metadata.width, self.metadata.height))
+    }
+
+    /// The name of the smallest own place that it lies in.
+    pub fn own_place(&self) -> Option<&str> {
+        Some(&self.own_places.first()?.name)
     }
 
     /// Whether it is a picture, which can have adjustments.
@@ -280,6 +288,8 @@ pub enum ActionKind {
     },
     /// A label was renamed, merged or removed.
     LabelMoved(LabelRename),
+    /// An own place was made, changed or removed.
+    Place(PlaceChange),
 }
 
 /// Result of an undo, in photos.

@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::album::{AlbumSetting, SEQUENCE_MAX};
 use crate::field::{self, FieldError, FieldType};
 use crate::label::{LABEL_CHARS_MAX, LabelKind};
+use crate::own_place::{RADIUS_M_MAX, RADIUS_M_MIN};
 use crate::people::{Birthday, BirthdayLog, Recognition, RecognitionChange};
 pub(crate) use conflicts::Writers;
 pub use conflicts::{Setting, SettingConflict};
@@ -260,6 +261,16 @@ pub enum SettingsError {
         "a folder needs a name of 1 to {LABEL_CHARS_MAX} characters on one line: choose another"
     )]
     Folder,
+    /// An own place's name is not valid.
+    #[error(
+        "a place needs a name with a letter or digit, of at most {LABEL_CHARS_MAX} characters: choose another"
+    )]
+    PlaceName,
+    /// An own place's centre or radius is not valid.
+    #[error(
+        "a place needs a position on Earth and a radius of {RADIUS_M_MIN} to {RADIUS_M_MAX} metres: correct them"
+    )]
+    PlaceExtent,
     /// An album's search is not valid.
     #[error("the search of an album needs 1 to {SEARCH_CHARS_MAX} characters: choose another")]
     AlbumSearch,

@@ -36,12 +36,11 @@ pub async fn photo(core: &Core, id: PhotoId) -> Result<At<WithDeviceNames<Photo>
     .await
 }
 
-/// The town or village where a photo was taken, with its region and country. `None` if there is
-/// none nearby or the position is unknown.
+/// The own place, town or landmark where a photo was taken, with its region and country. `None` on the open sea, and if
+/// the position is unknown.
 pub fn place(photo: &Photo) -> Option<String> {
     let at = photo.position?;
-    let place = kinfolio_places::name(at.lat, at.lon)?;
-    Some(place.to_string())
+    kinfolio_places::place(at.lat, at.lon).name(photo.own_place())
 }
 
 /// Whether this device holds the original.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kinfolio_catalog::{Adjustments, FieldType, Part, Photo, PhotoId};
+use kinfolio_catalog::{Adjustments, FieldType, Naming, Part, Photo, PhotoId};
 use kinfolio_search::{Named, Query, QueryError, folded};
 
 use crate::error::{LibraryError, Result};
@@ -12,7 +12,7 @@ use crate::settings::{self, settings};
 use crate::{Core, messages, safety};
 
 pub use kinfolio_search::map::ZOOM_MAX;
-pub use kinfolio_search::{Cluster, Facets, Meaning, Phrase, Sort};
+pub use kinfolio_search::{Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, Sort};
 
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
@@ -54,6 +54,8 @@ pub struct Wanted {
     pub sort: Option<Sort>,
     /// Whether files that belong together count as one.
     pub of_items: bool,
+    /// Whether other forms of words count, unless the query says so itself.
+    pub forms: bool,
 }
 
 /// One page of results.
@@ -73,6 +75,8 @@ pub struct Found {
     pub facets: Option<Facets>,
     /// The everyday words in the query, such as `june 2011`.
     pub phrases: Vec<Phrase>,
+    /// What people may have meant instead.
+    pub alternatives: Vec<Alternative>,
 }
 
 /// Searches for photos.
@@ -80,7 +84,12 @@ pub struct Found {
 /// # Errors
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
 pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
-    let query = prepare(searcher, &wanted.query, wanted.of_items).await?;
+    let query = prepare(searcher, &wanted.query, wanted.of_items, Naming::Current).await?;
+    let query = if wanted.forms {
+        query.with_forms()
+    } else {
+        query
+    };
     searcher.wait_for_initial_index().await?;
     let here = searcher.clone();
     searcher
@@ -103,6 +112,7 @@ pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
                 next: page.next,
                 facets: page.facets,
                 phrases: query.phrases().to_vec(),
+                alternatives: index.alternatives(&view, &query, &wanted.query)?,
             })
         })
         .await
@@ -187,6 +197,16 @@ pub async fn places(core: &Core) -> Result<Vec<(String, u64)>> {
     names(core, Named::Places).await
 }
 
+/// The countries, regions and towns of all photos.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn place_tree(core: &Core) -> Result<Vec<PlaceNode>> {
+    core.wait_until_indexed().await?;
+    let index = core.index().clone();
+    core.read(move |view| Ok(index.place_tree(view)?)).await
+}
+
 /// All cameras with their number of photos, most frequent first.
 ///
 /// # Errors
@@ -204,21 +224,36 @@ async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
 }
 
 /// Parses a query, and adds what the index does not know.
-async fn prepare(searcher: &Searcher, text: &str, of_items: bool) -> Result<Query> {
-    let query = parse(searcher, text)?;
+async fn prepare(searcher: &Searcher, text: &str, of_items: bool, naming: Naming) -> Result<Query> {
+    let mut query = parse(searcher, text)?;
+    // Released versions took every word for a possible typo.
+    if naming == Naming::Current && query.has_words() {
+        let index = searcher.index().clone();
+        query = searcher
+            .read(move |view| Ok(index.know_words(view, &mut query).map(|()| query)?))
+            .await?;
+    }
     let query = if of_items { query.of_items() } else { query };
     let query = safety::resolve(searcher, query).await?;
-    searcher.findings.add_to(query, text).await
+    searcher
+        .findings
+        .add_to(query, text.trim_start_matches("match:forms "))
+        .await
 }
 
 /// Those of a few thousand photos that a query would find if these were their records.
-pub async fn matching(searcher: &Searcher, text: &str, photos: Vec<Photo>) -> Result<Vec<PhotoId>> {
+pub async fn matching(
+    searcher: &Searcher,
+    text: &str,
+    photos: Vec<Photo>,
+    naming: Naming,
+) -> Result<Vec<PhotoId>> {
     let (query, index) = (
-        prepare(searcher, text, true).await?,
+        prepare(searcher, text, true, naming).await?,
         searcher.index().clone(),
     );
     searcher
-        .read(move |view| Ok(index.matching(view, &query, &photos)?))
+        .read(move |view| Ok(index.matching(view, &query, &photos, naming)?))
         .await
 }
 
@@ -230,6 +265,7 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
         cursor: None,
         sort: Some(Sort::Newest),
         of_items: false,
+        forms: false,
     };
     Ok(search(searcher, wanted).await?.total)
 }
@@ -237,7 +273,7 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
 /// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that
 /// belong together count as one.
 pub async fn all(searcher: &Searcher, text: &str, of_items: bool) -> Result<Vec<PhotoId>> {
-    let query = prepare(searcher, text, of_items).await?;
+    let query = prepare(searcher, text, of_items, Naming::Current).await?;
     searcher.wait_until_indexed().await?;
     let here = searcher.clone();
     searcher

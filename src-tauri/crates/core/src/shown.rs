@@ -48,6 +48,8 @@ pub async fn update(core: &Core) -> Result<()> {
     core.blocking(move || {
         let _alone = here.shown().updating.lock();
         let before = here.height();
+        let places = || here.shown().view().own_places().ok();
+        let places_before = places();
         let changed = advance(&here)?;
         here.follow_settings()?;
         let height = here.notify_shown();
@@ -57,7 +59,9 @@ pub async fn update(core: &Core) -> Result<()> {
                 tip: here.node().tip().hash,
             });
         }
-        if !changed.is_empty() {
+        if places() != places_before {
+            here.tell(Event::Photos { height, ids: None });
+        } else if !changed.is_empty() {
             let ids = (changed.len() <= PHOTOS_NAMED_MAX).then_some(changed);
             here.tell(Event::Photos { height, ids });
         }

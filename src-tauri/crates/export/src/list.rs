@@ -189,6 +189,7 @@ impl Listing {
                     limit,
                     cursor: cursor.take(),
                     sort: None,
+                    forms: false,
                     of_items: *of_items,
                 };
                 let mut page = search(&self.exporter.searcher, wanted).await?;

@@ -82,6 +82,7 @@ async fn found_by(exporter: &Exporter, query: String, of_items: bool) -> Result<
             limit: PAGE,
             cursor,
             sort: None,
+            forms: false,
             of_items,
         };
         let page = search(&exporter.searcher, wanted).await?;

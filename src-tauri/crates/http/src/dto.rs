@@ -44,6 +44,7 @@ pub mod map;
 pub mod names;
 pub mod phones;
 pub mod photo;
+pub mod places;
 pub mod recognition;
 pub mod safety;
 pub mod said;

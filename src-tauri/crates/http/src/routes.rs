@@ -23,6 +23,7 @@ mod map;
 mod phones;
 mod photos;
 mod pictures;
+mod places;
 mod recognition;
 mod recovery;
 mod search;
@@ -83,6 +84,7 @@ api! {
     undo: undo, preview_changes, redo;
     search: search, suggestions;
     map: map, places, cameras;
+    places: place_tree, place_reviews, own_places, add_own_place, change_own_place, remove_own_place;
     streets: street_maps, add_street_map, remove_street_map, street_tile;
     timeline: months, month, days;
     alike: groups, keep_best;

@@ -1,6 +1,8 @@
 //! Albums as people arrange them: their photos in order, and their settings. [`labels`](crate::labels) creates, renames
 //! and removes albums.
 
+mod waiting;
+
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -36,7 +38,21 @@ pub(crate) struct Cache(Mutex<Cached>);
 struct Cached {
     revision: Option<Revision>,
     settings: Albums,
-    photos: HashMap<String, (Instant, Arc<[PhotoId]>)>,
+    photos: HashMap<String, (Instant, Members)>,
+}
+
+/// The photos of an album in its order. Hidden photos are never among them.
+#[derive(Clone)]
+pub(crate) struct Members {
+    pub(crate) all: Arc<[PhotoId]>,
+    /// Those that its links show.
+    pub(crate) shared: Arc<[PhotoId]>,
+}
+
+impl Members {
+    pub(crate) fn waiting(&self) -> usize {
+        self.all.len() - self.shared.len()
+    }
 }
 
 /// An album in the household's list.
@@ -195,7 +211,7 @@ pub async fn reorder(
     before: Option<PhotoId>,
 ) -> Result<CommitState> {
     let name = known(library, name).await?;
-    let now = photos(library, &name).await?;
+    let now = members(library, &name).await?.all;
     let at = now
         .iter()
         .position(|id| Some(*id) == before)
@@ -228,7 +244,7 @@ pub async fn reorder(
 /// # Errors
 /// The album is unknown, or the index fails.
 pub async fn page(library: &Library, name: &str, from: usize, limit: usize) -> Result<Found> {
-    let all = photos(library, &known(library, name).await?).await?;
+    let all = members(library, &known(library, name).await?).await?.all;
     page_of(library, all, from, limit).await
 }
 
@@ -252,19 +268,25 @@ pub(crate) async fn page_of(
             next: (end < all.len()).then(|| end.to_string()),
             facets: None,
             phrases: Vec::new(),
+            alternatives: Vec::new(),
         })
     };
     library.read(read).await
 }
 
-/// All photos of the album with exactly this name, in its order. Hidden photos are never among them.
-pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId]>> {
+/// The photos that the links of the album with exactly this name show.
+pub(crate) async fn shared(library: &Library, name: &str) -> Result<Arc<[PhotoId]>> {
+    Ok(members(library, name).await?.shared)
+}
+
+/// The photos of the album with exactly this name.
+pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
     let library = &library.without_hidden();
     let album = settings(library)?.get(name).cloned().unwrap_or_default();
     let revision = {
         let cached = library.inner.albums.0.lock();
         match cached.photos.get(name) {
-            Some((read, photos)) if read.elapsed() < CACHED_FOR => return Ok(Arc::clone(photos)),
+            Some((read, photos)) if read.elapsed() < CACHED_FOR => return Ok(photos.clone()),
             _ => cached.revision,
         }
     };
@@ -272,6 +294,10 @@ pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId
     let matching = match &album.search {
         Some(search) => query::all(library.searcher(), search, true).await?,
         None => Vec::new(),
+    };
+    let waiting = match &album.search {
+        Some(search) => Box::pin(waiting::among(library, name, search, &found)).await?,
+        None => HashSet::new(),
     };
     let label = LabelRename {
         list: LabelKind::Albums,
@@ -290,7 +316,16 @@ pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId
         }
         in_order(view, &album, photos)
     };
-    let photos: Arc<[PhotoId]> = library.read(read).await?.into();
+    let all: Arc<[PhotoId]> = library.read(read).await?.into();
+    let shared = match waiting.is_empty() {
+        true => all.clone(),
+        false => all
+            .iter()
+            .copied()
+            .filter(|id| !waiting.contains(id))
+            .collect(),
+    };
+    let photos = Members { all, shared };
     let mut cached = library.inner.albums.0.lock();
     if cached.revision == revision {
         if cached.photos.len() >= CACHED_MAX {
@@ -298,7 +333,7 @@ pub(crate) async fn photos(library: &Library, name: &str) -> Result<Arc<[PhotoId
         }
         cached
             .photos
-            .insert(name.to_owned(), (Instant::now(), Arc::clone(&photos)));
+            .insert(name.to_owned(), (Instant::now(), photos.clone()));
     }
     Ok(photos)
 }

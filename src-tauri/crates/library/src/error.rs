@@ -158,6 +158,20 @@ pub enum EditError {
         /// The name as given.
         name: String,
     },
+    /// No own place has this name.
+    #[error("the household has no place called {name:?}: check its spelling")]
+    PlaceUnknown {
+        /// The name as given.
+        name: String,
+    },
+    /// Another own place has this name.
+    #[error(
+        "the household already has a place called {name:?}: choose another name, or change that place"
+    )]
+    PlaceTaken {
+        /// Its name.
+        name: String,
+    },
     /// An invalid capture time.
     #[error(
         "{given:?} is not a valid time: write it like 2019-07-12T10:20:30+02:00; the offset is optional"
@@ -187,6 +201,8 @@ impl FeatureError for EditError {
             Self::FieldUnknown { .. } => Code::NotFound("field_unknown"),
             Self::FieldAlike { .. } => Code::Conflict("field_alike"),
             Self::SearchUnknown { .. } => Code::NotFound("search_unknown"),
+            Self::PlaceUnknown { .. } => Code::NotFound("place_unknown"),
+            Self::PlaceTaken { .. } => Code::Conflict("place_taken"),
             Self::OfHiddenPhotos => Code::Forbidden("of_hidden_photos"),
             Self::NothingToUndo => Code::Conflict("nothing_to_undo"),
         }

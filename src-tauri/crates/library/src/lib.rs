@@ -28,6 +28,7 @@ pub mod messages;
 mod opening;
 pub mod phones;
 pub mod pictures;
+pub mod places;
 pub mod purge;
 pub mod reindex;
 pub mod shift;

@@ -3,49 +3,47 @@
 //! Scores are fixed numbers for how well a word matches. They depend only on the photo and the query, so the pages of
 //! a search stay in order while photos are added or removed.
 
+mod text;
+
 use std::ops::Bound;
 
 use kinfolio_catalog::DeviceId;
-use tantivy::query::{EnableScoring, FuzzyTermQuery, PhraseQuery, RangeQuery, TermSetQuery};
+use tantivy::query::{EnableScoring, Query as _, RangeQuery, TermSetQuery};
 use tantivy::schema::Field;
-use tantivy::{Score, Term, i64_to_u64};
+use tantivy::{Term, i64_to_u64};
 
 use crate::alike::Alike;
 use crate::filter::Filter;
 use crate::fold;
-use crate::geo::{self, Rectangle};
+use crate::geo::{self, Circle, Rectangle};
 use crate::label_parts::{self, LabelNames};
 use crate::own;
-use crate::parts::{self, ENDING_CHARS_MIN};
 use crate::query::{
     FieldCondition, Flag, Label, Node, NumberField, Numbers, Own, Query, TextField, Words,
 };
 use crate::schema::{Fields, PART};
-use crate::words::BEGINNING_CHARS_MAX;
-
-const SCORE_EXACT: Score = 4.0;
-const SCORE_PREFIX: Score = 2.0;
-const SCORE_PART: Score = 1.5;
-const SCORE_TYPO: Score = 1.0;
-/// Typos are allowed only in words with at least this length, because shorter ones easily match other words.
-const TYPO_CHARS_MIN: usize = 4;
+use crate::vocabulary::Vocabulary;
+use text::SCORE_TYPO;
 
 /// The context for compiling a query.
 pub(crate) struct Compiler<'a> {
     pub(crate) fields: &'a Fields,
     pub(crate) devices: &'a [(DeviceId, String)],
-    /// Whether files that belong together count as one.
-    pub(crate) of_items: bool,
+    pub(crate) query: &'a Query,
+    pub(crate) vocabulary: &'a Vocabulary,
     /// Photos that look alike, if the query asks for them.
     pub(crate) alike: &'a Alike,
     pub(crate) labels: &'a LabelNames,
     /// Whether hidden photos are left out, whatever the query says.
     pub(crate) withholds_hidden: bool,
+    /// Whether the part that is being compiled leaves photos out.
+    pub(crate) is_excluding: bool,
 }
 
 impl Compiler<'_> {
     /// Excludes the trash, unless the query mentions it, and files that belong to others, if it is about items.
-    pub(crate) fn query(&self, query: &Query) -> Filter {
+    pub(crate) fn filter(&self) -> Filter {
+        let query = self.query;
         let trashed = (!query.mentions_trash()).then_some(Flag::Trashed.token());
         let excluded = trashed.into_iter().chain(query.of_items.then_some(PART));
         let excluded = excluded.chain(self.withholds_hidden.then_some(Flag::Hidden.token()));
@@ -58,14 +56,22 @@ impl Compiler<'_> {
         match node {
             Node::And(nodes) => Filter::all(nodes.iter().map(|node| self.node(node))),
             Node::Or(nodes) => Filter::Any(nodes.iter().map(|node| self.node(node)).collect()),
-            Node::Not(node) => Filter::Not(Box::new(self.node(node))),
-            Node::Words(words) => Filter::Tiers(self.ways(self.fields.text, words)),
+            Node::Not(node) => {
+                let inner = Compiler {
+                    is_excluding: !self.is_excluding,
+                    ..*self
+                };
+                Filter::Not(Box::new(inner.node(node)))
+            }
+            Node::Words(words) => self.anywhere(words),
+            Node::Forms(_) => Filter::EVERYTHING,
+            Node::PlacePath(path) => token(self.fields.place_path, path),
             Node::Within(field, words) => {
                 let field = match field {
                     TextField::Camera => self.fields.camera,
                     TextField::Lens => self.fields.lens,
                     TextField::Folder => self.fields.folder,
-                    TextField::Place => self.fields.place,
+                    TextField::Place => return self.in_place(words),
                     TextField::Person => self.fields.person,
                 };
                 self.unscored_words(field, words)
@@ -95,15 +101,12 @@ impl Compiler<'_> {
                     [self.fields.taken, self.fields.taken_last].map(|field| range(field, period)),
                 )
             }
-            Node::Near(circle) => {
-                let (circle, bounds) = (*circle, circle.bounds());
-                self.place(&bounds, move |lat, lon| {
-                    bounds.holds(lat, lon) && circle.holds(lat, lon)
-                })
-            }
+            Node::Near(circle) => within(self.fields, *circle),
             Node::In(rectangle) => {
                 let rectangle = *rectangle;
-                self.place(&rectangle, move |lat, lon| rectangle.holds(lat, lon))
+                positions(self.fields, &rectangle, move |lat, lon| {
+                    rectangle.holds(lat, lon)
+                })
             }
             Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) | Node::Safety(_) => {
                 Filter::NOTHING
@@ -122,7 +125,7 @@ impl Compiler<'_> {
                 self.any_term(self.alike.photos().map(|id| self.fields.id_term(id)))
             }
             Node::Flag(flag) => token(self.fields.flag, flag.token()),
-            Node::Type(kind) if self.of_items => Filter::Any(vec![
+            Node::Type(kind) if self.query.of_items => Filter::Any(vec![
                 token(self.fields.kind, kind),
                 token(self.fields.kind_of_parts, kind),
             ]),
@@ -172,79 +175,6 @@ impl Compiler<'_> {
         }
     }
 
-    fn unscored_words(&self, field: Field, words: &Words) -> Filter {
-        Filter::Any(
-            self.ways(field, words)
-                .into_iter()
-                .map(|(_, way)| way)
-                .collect(),
-        )
-    }
-
-    /// The kinds of match for consecutive words, best first. If the last word may be incomplete, it need not directly
-    /// follow the others.
-    fn ways(&self, field: Field, words: &Words) -> Vec<(Score, Filter)> {
-        let Some((last, others)) = words.tokens.split_last() else {
-            return Vec::new();
-        };
-        let mut ways = vec![(SCORE_EXACT, self.whole(field, &words.tokens))];
-        if words.prefix {
-            let before = (!others.is_empty()).then(|| self.row(field, others));
-            ways.push((
-                SCORE_PREFIX,
-                Filter::all(before.into_iter().chain([self.beginning(field, last)])),
-            ));
-        }
-        let letters = last.chars().all(char::is_alphabetic);
-        if words.typos || words.prefix {
-            let runs = parts::runs(&words.tokens);
-            let is_open = words.prefix
-                && letters
-                && others.is_empty()
-                && last.chars().count() >= ENDING_CHARS_MIN;
-            let part = match &runs[..] {
-                [run] if is_open => self.beginning(field, run),
-                runs => self.row(field, runs),
-            };
-            ways.push((SCORE_PART, part));
-        }
-        if words.typos && others.is_empty() && letters && last.chars().count() >= TYPO_CHARS_MIN {
-            let mistyped = FuzzyTermQuery::new(Term::from_field_text(field, last), 1, true);
-            ways.push((SCORE_TYPO, self.by_tantivy(&mistyped)));
-        }
-        ways
-    }
-
-    /// Photos with these words, or taken in a place that is also called so.
-    fn whole(&self, field: Field, tokens: &[String]) -> Filter {
-        let mut ways = vec![self.row(field, tokens)];
-        if field == self.fields.text || field == self.fields.place {
-            let names = kinfolio_places::usual_names(&tokens.join(" ")).flat_map(fold::spellings);
-            ways.extend(names.map(|name| self.row(self.fields.place, &name)));
-        }
-        Filter::Any(ways)
-    }
-
-    /// Photos with a word that starts with this.
-    fn beginning(&self, field: Field, beginning: &str) -> Filter {
-        if field == self.fields.text && beginning.chars().count() <= BEGINNING_CHARS_MAX {
-            return token(self.fields.beginning, beginning);
-        }
-        let term = Term::from_field_text(field, beginning);
-        self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
-    }
-
-    /// Photos with a position in an area. Candidates come from the area's cells and are then checked exactly.
-    fn place(
-        &self,
-        bounds: &Rectangle,
-        holds: impl Fn(f64, f64) -> bool + Send + Sync + 'static,
-    ) -> Filter {
-        let cells = geo::cells_over(bounds).into_iter();
-        let around = self.any_term(cells.map(|cell| Term::from_field_u64(self.fields.cell, cell)));
-        Filter::all([around, Filter::Position(Box::new(holds))])
-    }
-
     /// Photos added by devices whose id starts with the text, or whose name contains its words.
     fn device(&self, wanted: &str) -> Filter {
         let words = fold::tokens(wanted);
@@ -262,20 +192,6 @@ impl Compiler<'_> {
         )
     }
 
-    /// Consecutive tokens.
-    fn row(&self, field: Field, tokens: &[String]) -> Filter {
-        match tokens {
-            [] => Filter::NOTHING,
-            [only] => token(field, only),
-            _ => {
-                let terms = tokens
-                    .iter()
-                    .map(|token| Term::from_field_text(field, token));
-                self.by_tantivy(&PhraseQuery::new(terms.collect()))
-            }
-        }
-    }
-
     fn any_term(&self, terms: impl Iterator<Item = Term>) -> Filter {
         self.by_tantivy(&TermSetQuery::new(terms))
     }
@@ -285,7 +201,28 @@ impl Compiler<'_> {
     }
 }
 
-fn token(field: Field, token: &str) -> Filter {
+pub(crate) fn within(fields: &Fields, circle: Circle) -> Filter {
+    let bounds = circle.bounds();
+    positions(fields, &bounds, move |lat, lon| {
+        bounds.holds(lat, lon) && circle.holds(lat, lon)
+    })
+}
+
+/// Photos with a position in an area. Candidates come from the area's cells and are then checked exactly.
+fn positions(
+    fields: &Fields,
+    bounds: &Rectangle,
+    holds: impl Fn(f64, f64) -> bool + Send + Sync + 'static,
+) -> Filter {
+    let cells = geo::cells_over(bounds)
+        .into_iter()
+        .map(|cell| Term::from_field_u64(fields.cell, cell));
+    let around =
+        TermSetQuery::new(cells).weight(EnableScoring::disabled_from_schema(&fields.schema));
+    Filter::all([Filter::Query(around), Filter::Position(Box::new(holds))])
+}
+
+pub(crate) fn token(field: Field, token: &str) -> Filter {
     Filter::Term(Term::from_field_text(field, token))
 }
 

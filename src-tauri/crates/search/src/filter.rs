@@ -21,6 +21,8 @@ const SCAN_DOCUMENTS: u32 = 8_192;
 
 pub(crate) enum Filter {
     Term(Term),
+    /// Photos with any of these.
+    Terms(Vec<Term>),
     /// A query that tantivy answers, or why it cannot.
     Query(Result<Box<dyn Weight>>),
     /// Photos with a number in a column. Signed numbers are given as [`tantivy::i64_to_u64`] makes them.
@@ -58,7 +60,7 @@ impl Filter {
                 filters.iter().any(Filter::reads_columns)
             }
             Filter::Not(filter) => filter.reads_columns(),
-            Filter::Term(_) | Filter::Query(_) | Filter::Tiers(_) => false,
+            Filter::Term(_) | Filter::Terms(_) | Filter::Query(_) | Filter::Tiers(_) => false,
         }
     }
 
@@ -92,7 +94,10 @@ impl Filter {
             Ok(found.or(&more))
         };
         match self {
-            Filter::Term(term) => Ok(with_term(segment, term)?.and(&candidates)),
+            Filter::Term(term) => {
+                Ok(with_terms(segment, std::slice::from_ref(term))?.and(&candidates))
+            }
+            Filter::Terms(terms) => Ok(with_terms(segment, terms)?.and(&candidates)),
             Filter::Query(weight) => {
                 let mut found = DocSet::empty(segment);
                 let weight = weight.as_ref().map_err(Clone::clone)?;
@@ -200,13 +205,15 @@ impl Scored {
     }
 }
 
-fn with_term(segment: &SegmentReader, term: &Term) -> Result<DocSet> {
+fn with_terms(segment: &SegmentReader, terms: &[Term]) -> Result<DocSet> {
     let mut found = DocSet::empty(segment);
-    let index = segment.inverted_index(term.field())?;
-    if let Some(mut blocks) = index.read_block_postings(term, IndexRecordOption::Basic)? {
-        while !blocks.docs().is_empty() {
-            found.extend(blocks.docs());
-            blocks.advance();
+    for term in terms {
+        let index = segment.inverted_index(term.field())?;
+        if let Some(mut blocks) = index.read_block_postings(term, IndexRecordOption::Basic)? {
+            while !blocks.docs().is_empty() {
+                found.extend(blocks.docs());
+                blocks.advance();
+            }
         }
     }
     Ok(found)

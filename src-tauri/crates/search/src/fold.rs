@@ -6,7 +6,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 /// Maximum length of a word in characters; the rest is cut off.
-const TOKEN_CHARS_MAX: usize = 64;
+pub(crate) const TOKEN_CHARS_MAX: usize = 64;
 
 /// The normalised words of a text. Words consist of letters and digits. Each Chinese or Japanese character and each
 /// pictograph is a separate word, because there are no spaces between them.

@@ -4,8 +4,7 @@
 
 use std::ops::RangeInclusive;
 
-/// Mean radius of the Earth in metres (IUGG).
-const EARTH_RADIUS_M: f64 = 6_371_008.8;
+use kinfolio_catalog::own_place::{EARTH_RADIUS_M, distance_m};
 
 /// Everything within a distance of a point.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -23,16 +22,6 @@ pub(crate) struct Rectangle {
     pub(crate) west: f64,
     pub(crate) north: f64,
     pub(crate) east: f64,
-}
-
-/// Great-circle distance in metres between two positions in degrees: the haversine formula
-/// (R. W. Sinnott, Virtues of the Haversine, Sky and Telescope 68, 1984).
-pub(crate) fn distance_m(from: (f64, f64), to: (f64, f64)) -> f64 {
-    let (lat_1, lat_2) = (from.0.to_radians(), to.0.to_radians());
-    let half_lat = ((lat_2 - lat_1) / 2.0).sin();
-    let half_lon = ((to.1 - from.1).to_radians() / 2.0).sin();
-    let h = half_lat * half_lat + lat_1.cos() * lat_2.cos() * half_lon * half_lon;
-    2.0 * EARTH_RADIUS_M * h.min(1.0).sqrt().asin()
 }
 
 impl Circle {

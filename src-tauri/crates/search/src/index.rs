@@ -6,6 +6,7 @@
 //! the next process can find them.
 
 mod follow;
+mod spelling;
 mod trial;
 
 use std::collections::BTreeSet;
@@ -15,7 +16,7 @@ use std::panic::{self, AssertUnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kinfolio_catalog::{CatalogError, Cursor, Height, View};
+use kinfolio_catalog::{CatalogError, Cursor, Height, OwnPlace, View};
 use kinfolio_common::files::is_disk_full;
 use parking_lot::Mutex;
 use tantivy::collector::Collector;
@@ -27,14 +28,17 @@ use tantivy::{IndexReader, IndexWriter, ReloadPolicy, Searcher, TantivyError};
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
 use crate::filter::Filter;
+use crate::known_words::LabelWords;
 use crate::label_parts::LabelNames;
 use crate::map::{Cluster, ClusterCollector};
 use crate::names::{Named, NamesCollector};
 use crate::own;
 use crate::page::{self, CursorError, Page, SegmentRows};
+use crate::place_terms::{self, PlaceNode};
 use crate::query::{Query, Sort};
 use crate::rows::{self, Rows};
-use crate::schema::{FORMAT, Fields};
+use crate::schema::{FORMAT, Fields, PLACE_LEAF};
+use crate::vocabulary::Vocabulary;
 
 /// Memory for documents that are not written to a segment yet.
 const WRITER_BYTES: usize = 24 << 20;
@@ -60,6 +64,11 @@ struct Inner {
     progress: Mutex<Option<(u64, u64)>>,
     /// For files, and for items.
     alike: Mutex<[[KnownAlike; 2]; 2]>,
+    vocabulary: Mutex<Vocabulary>,
+    /// Without hidden photos and with them, each with the state of the catalogue that they are from.
+    label_words: Mutex<[Option<(Cursor, LabelWords)>; 2]>,
+    /// The own places that all documents agree with, once that is known.
+    own_places: Mutex<Option<Vec<OwnPlace>>>,
 }
 
 /// Photos that look alike, with the reader's generation for which they were computed.
@@ -168,6 +177,9 @@ impl Index {
                 cursor: Mutex::new(cursor),
                 progress: Mutex::default(),
                 alike: Mutex::default(),
+                vocabulary: Mutex::default(),
+                label_words: Mutex::default(),
+                own_places: Mutex::default(),
             }),
         })
     }
@@ -226,7 +238,26 @@ impl Index {
         query: &Query,
         of: Named,
     ) -> Result<Vec<(String, u64)>, IndexError> {
-        self.collect(view, query, &NamesCollector { of })
+        self.collect(
+            view,
+            query,
+            &NamesCollector {
+                column: of.column(),
+            },
+        )
+    }
+
+    /// The countries, regions and towns of all photos. Files that belong together count as one.
+    ///
+    /// # Errors
+    /// If the index cannot be read.
+    pub fn place_tree(&self, view: &View) -> Result<Vec<PlaceNode>, IndexError> {
+        let leaves = self.collect(
+            view,
+            &Query::all().of_items(),
+            &NamesCollector { column: PLACE_LEAF },
+        )?;
+        Ok(place_terms::tree(&leaves))
     }
 
     /// The normalised names of all custom fields for which photos have or had values.
@@ -283,15 +314,22 @@ impl Index {
             true => self.alike_in(searcher, view, query.of_items)?,
             false => Arc::default(),
         };
+        let mut vocabulary = query.has_words().then(|| self.inner.vocabulary.lock());
+        if let Some(vocabulary) = &mut vocabulary {
+            vocabulary.follow(searcher, &self.inner.fields)?;
+        }
+        let unused = Vocabulary::default();
         let compiler = Compiler {
             fields: &self.inner.fields,
             devices: &view.devices()?,
-            of_items: query.of_items,
+            query,
+            vocabulary: vocabulary.as_deref().unwrap_or(&unused),
             alike: &alike,
+            is_excluding: false,
             withholds_hidden: !view.shows_hidden(),
             labels: &LabelNames::needed_for(query, view)?,
         };
-        Ok(compiler.query(query))
+        Ok(compiler.filter())
     }
 
     fn collect<C: Collector>(

@@ -19,9 +19,18 @@ pub enum Named {
     Cameras,
 }
 
-/// Counts the names of one kind.
+impl Named {
+    pub(crate) fn column(self) -> &'static str {
+        match self {
+            Named::Places => PLACE_NAME,
+            Named::Cameras => CAMERA_NAME,
+        }
+    }
+}
+
+/// Counts the names in a column.
 pub(crate) struct NamesCollector {
-    pub(crate) of: Named,
+    pub(crate) column: &'static str,
 }
 
 impl Collector for NamesCollector {
@@ -33,11 +42,7 @@ impl Collector for NamesCollector {
         _: SegmentOrdinal,
         segment: &SegmentReader,
     ) -> tantivy::Result<SegmentNames> {
-        let column = match self.of {
-            Named::Places => PLACE_NAME,
-            Named::Cameras => CAMERA_NAME,
-        };
-        let column = segment.fast_fields().str(column)?;
+        let column = segment.fast_fields().str(self.column)?;
         Ok(SegmentNames(column.map(NameColumn::new)))
     }
 

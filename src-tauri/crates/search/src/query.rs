@@ -20,18 +20,37 @@ pub use kinfolio_common::limits::{QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_
 use kinfolio_messages::Message;
 
 use crate::geo::{Circle, Rectangle};
+use crate::known_words::KnownWord;
 use crate::own::Between;
+use crate::place_names::NAME_WORDS_MAX;
 pub use phrases::Meaning;
 pub use recognised::{Asked, Pattern, Searchable};
 
 /// A well-formed query.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Query {
     /// `None` for an empty query.
     pub(crate) root: Option<Node>,
     /// Whether files that belong together count as one.
     pub(crate) of_items: bool,
     phrases: Vec<Phrase>,
+    /// Its words without quotes, in rows of those that follow each other. A row can spell the name of a place.
+    pub(crate) rows: Vec<Vec<TypedWord>>,
+    /// Those that are spelled right. [`Index::know_words`](crate::Index::know_words) finds them.
+    pub(crate) known: Vec<KnownWord>,
+    /// Whether other forms of words count, if that was asked for.
+    pub(crate) forms: Option<bool>,
+}
+
+/// A word without quotes, or such a value of `place:`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TypedWord {
+    /// Its position in the query, in characters.
+    pub(crate) at: Range<usize>,
+    pub(crate) text: String,
+    pub(crate) tokens: Vec<String>,
+    /// Whether the query ends in it, so that it may be incomplete.
+    pub(crate) is_open: bool,
 }
 
 /// Everyday words in a query that have a meaning, such as `june 2011` or `5 stars`.
@@ -80,6 +99,10 @@ pub(crate) enum Node {
     Words(Words),
     /// Words in the camera, lens, folder or place.
     Within(TextField, Words),
+    /// A level of the page *Places*, such as `/Greece/Crete`.
+    PlacePath(String),
+    /// Says whether other forms of words count in the whole query. It matches every photo.
+    Forms(bool),
     Album(Label),
     /// A condition for a custom field.
     Own(Own),
@@ -220,7 +243,7 @@ impl Query {
     /// # Errors
     /// [`QueryError`] with the position and the reason.
     pub fn parse(text: &str) -> Result<Query, QueryError> {
-        Query::read(text, None)
+        parser::parse(text, None)
     }
 
     /// Parses what a person has typed. Everyday words such as `last weekend` have their meaning.
@@ -228,16 +251,48 @@ impl Query {
     /// # Errors
     /// [`QueryError`] with the position and the reason.
     pub fn typed(text: &str, today: Date) -> Result<Query, QueryError> {
-        Query::read(text, Some(today))
+        parser::parse(text, Some(today))
     }
 
-    fn read(text: &str, today: Option<Date>) -> Result<Query, QueryError> {
-        let (root, phrases) = parser::parse(text, today)?;
-        Ok(Query {
-            root,
-            of_items: false,
-            phrases,
-        })
+    /// The same query, in which other forms of words count unless it has `match:words`.
+    pub fn with_forms(self) -> Query {
+        Query {
+            forms: self.forms.or(Some(true)),
+            ..self
+        }
+    }
+
+    /// Whether it has words that can mean a place.
+    pub fn has_words(&self) -> bool {
+        let is_words =
+            |node: &Node| matches!(node, Node::Words(_) | Node::Within(TextField::Place, _));
+        self.root.as_ref().is_some_and(|root| root.any(&is_words))
+    }
+
+    /// Whether it leaves photos out by words that can mean a place.
+    pub fn excludes_by_name(&self) -> bool {
+        let is_name = |node: &Node| {
+            matches!(
+                node,
+                Node::Words(_) | Node::Within(TextField::Place, _) | Node::PlacePath(_)
+            )
+        };
+        let excludes = |node: &Node| matches!(node, Node::Not(inner) if inner.any(&is_name));
+        self.root.as_ref().is_some_and(|root| root.any(&excludes))
+    }
+
+    /// Whether it has `place:`, or the name of a well-known place.
+    pub fn names_place(&self) -> bool {
+        let is_name =
+            |words: &[String]| kinfolio_places::is_well_known(&crate::place_names::key(words));
+        let has_name =
+            |row: &[String]| (1..=NAME_WORDS_MAX).any(|length| row.windows(length).any(is_name));
+        let is_place = |node: &Node| match node {
+            Node::Words(words) => has_name(&words.tokens),
+            node => matches!(node, Node::Within(TextField::Place, _) | Node::PlacePath(_)),
+        };
+        self.rows.iter().any(|row| has_name(&tokens_of(row)))
+            || self.root.as_ref().is_some_and(|root| root.any(&is_place))
     }
 
     /// The everyday words in it, except those after a minus.
@@ -262,11 +317,7 @@ impl Query {
 
     /// The empty query: every photo that is not in the trash.
     pub(crate) fn all() -> Query {
-        Query {
-            root: None,
-            of_items: false,
-            phrases: Vec::new(),
-        }
+        Query::default()
     }
 
     /// The same query for items: of the files that belong together, it finds the one that is shown.
@@ -315,6 +366,10 @@ impl Query {
         let trash = |node: &Node| *node == Node::Flag(Flag::Trashed);
         self.root.as_ref().is_some_and(|root| root.any(&trash))
     }
+}
+
+pub(crate) fn tokens_of(row: &[TypedWord]) -> Vec<String> {
+    row.iter().flat_map(|word| word.tokens.clone()).collect()
 }
 
 impl Node {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{Kind, Photo, PhotoId};
+use kinfolio_catalog::{Kind, Naming, Photo, PhotoId, Position};
 use tantivy::schema::{
     BytesOptions, FAST, Field, INDEXED, IndexRecordOption, STRING, Schema, TextFieldIndexing,
     TextOptions,
@@ -14,10 +14,10 @@ use tantivy::{TantivyDocument, Term};
 use crate::query::Flag;
 use crate::rows::{self, rows};
 use crate::words::{self, WordCache, Words};
-use crate::{calendar, cameras, fold, geo, own};
+use crate::{calendar, cameras, fold, geo, own, place_terms};
 
-/// Version of the schema and of [`fold`]. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 14;
+/// Version of the schema, of [`fold`] and of the ids of areas. An index with another version is rebuilt.
+pub(crate) const FORMAT: u64 = 15 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -33,6 +33,7 @@ pub(crate) const CAMERA_NAME: &str = "camera_name";
 pub(crate) const ALBUM_NAME: &str = "album_name";
 pub(crate) const PERSON_NAME: &str = "person_name";
 pub(crate) const PLACE_NAME: &str = "place_name";
+pub(crate) const PLACE_LEAF: &str = "place_leaf";
 pub(crate) const YEAR: &str = "year";
 
 /// In the field `flag` of a file that belongs to another one. No query can name it.
@@ -45,16 +46,22 @@ pub(crate) struct Fields {
     /// The photo's [`short_id`], used to replace its document.
     id: Field,
     id_parts: [Field; 4],
-    /// All words in the name, caption, tags, albums, people, place, camera, lens and custom fields.
+    /// All words in the name, caption, tags, albums, people, camera, lens and custom fields.
     pub(crate) text: Field,
+    /// The words in the caption, tags and albums, see [`crate::forms`].
+    pub(crate) described: Field,
     /// The first one to three letters of each of those words. Short prefixes match so many words that checking each
     /// of them would take too long.
     pub(crate) beginning: Field,
     pub(crate) camera: Field,
     pub(crate) lens: Field,
     pub(crate) folder: Field,
-    /// Town, region and country, with their alternative names.
-    pub(crate) place: Field,
+    /// See [`place_terms`].
+    pub(crate) area: Field,
+    pub(crate) place_path: Field,
+    place_leaf: Field,
+    /// The words of a position with [`Naming::Former`]. The index on disk has none.
+    pub(crate) former_place: Field,
     /// Normalised tags, with all their parent tags.
     pub(crate) tag: Field,
     tag_name: Field,
@@ -111,11 +118,15 @@ impl Fields {
             id: schema.add_bytes_field("id", BytesOptions::default().set_indexed()),
             id_parts: ID_PARTS.map(|name| schema.add_u64_field(name, FAST)),
             text: schema.add_text_field("text", words.clone()),
+            described: schema.add_text_field("described", beginnings.clone()),
             beginning: schema.add_text_field("beginning", beginnings),
             camera: schema.add_text_field("camera", words.clone()),
             lens: schema.add_text_field("lens", words.clone()),
             folder: schema.add_text_field("folder", words.clone()),
-            place: schema.add_text_field("place", words.clone()),
+            area: schema.add_text_field("area", STRING),
+            place_path: schema.add_text_field("place_path", STRING),
+            place_leaf: schema.add_text_field(PLACE_LEAF, column.clone()),
+            former_place: schema.add_text_field("former_place", words.clone()),
             person: schema.add_text_field("person", words.clone()),
             own: schema.add_text_field("own", words),
             own_values: schema.add_text_field("own_values", STRING),
@@ -160,9 +171,13 @@ impl Fields {
         photo: &Photo,
         is_part: bool,
         parts: &[Photo],
+        naming: Naming,
         cache: &mut WordCache,
     ) -> TantivyDocument {
         let mut document = self.document(photo, cache);
+        if let Some(position) = photo.position {
+            self.add_place(&mut document, photo, position, naming, cache);
+        }
         if is_part {
             document.add_text(self.flag, PART);
         }
@@ -255,6 +270,39 @@ impl Fields {
         document
     }
 
+    fn add_place(
+        &self,
+        document: &mut TantivyDocument,
+        photo: &Photo,
+        Position { lat, lon }: Position,
+        naming: Naming,
+        cache: &mut WordCache,
+    ) {
+        for own in &photo.own_places {
+            document.add_text(self.area, place_terms::of_own(own));
+        }
+        if naming == Naming::Former {
+            let names: Vec<_> = kinfolio_places::former_names(lat, lon)
+                .iter()
+                .map(|name| cache.words(name))
+                .collect();
+            document.add_text(self.text, whole(&names));
+            document.add_text(self.former_place, whole(&names));
+            return document.add_text(self.beginning, words::beginnings(names.iter()));
+        }
+        let (place, own) = (kinfolio_places::place(lat, lon), photo.own_place());
+        for area in &place.areas {
+            document.add_text(self.area, area.id.to_string());
+        }
+        for path in place_terms::levels(&place.path(own)) {
+            document.add_text(self.place_path, path);
+        }
+        if let Some(name) = place.name(own) {
+            document.add_text(self.place_name, name);
+            document.add_text(self.place_leaf, place_terms::leaf(&place, own));
+        }
+    }
+
     fn add_words(&self, document: &mut TantivyDocument, photo: &Photo, cache: &mut WordCache) {
         let metadata = &photo.metadata;
         let camera = metadata.camera_name();
@@ -262,16 +310,12 @@ impl Fields {
             cameras::common_name(&metadata.camera_make, &metadata.camera_model).unwrap_or_default();
         let cameras = [&*camera, &metadata.camera_make, &common_name].map(|text| cache.words(text));
         let lens = [cache.words(&metadata.lens)];
-        let mut places = Vec::new();
-        if let Some(place) = photo
-            .position
-            .and_then(|at| kinfolio_places::name(at.lat, at.lon))
-        {
-            let shown = place.to_string();
-            places.push(cache.words(&shown));
-            places.extend(place.aliases().iter().map(|name| cache.words(name)));
-            document.add_text(self.place_name, shown);
-        }
+        let described = photo
+            .tags
+            .iter()
+            .chain(&photo.albums)
+            .chain([&photo.caption]);
+        document.add_text(self.described, cache.described(described));
         let people: Vec<_> = photo.people.iter().map(|name| cache.words(name)).collect();
         for (name, value) in &photo.fields {
             let named =
@@ -289,17 +333,13 @@ impl Fields {
             .chain(values);
         let mut texts: Vec<_> = texts.map(|text| cache.words(text)).collect();
         texts.extend(cameras.iter().chain(&lens).cloned());
-        // Names of people and places have no parts: Johanna is not Anna.
-        let (places_text, people_text) = (whole(&places), whole(&people));
-        document.add_text(
-            self.text,
-            whole_and_parts(&texts) + &places_text + &people_text,
-        );
+        // Names of people have no parts: Johanna is not Anna.
+        let people_text = whole(&people);
+        document.add_text(self.text, whole_and_parts(&texts) + &people_text);
         document.add_text(
             self.beginning,
-            words::beginnings(texts.iter().chain(&places).chain(&people)),
+            words::beginnings(texts.iter().chain(&people)),
         );
-        document.add_text(self.place, places_text);
         document.add_text(self.person, people_text);
         document.add_text(self.camera, whole_and_parts(&cameras));
         document.add_text(self.lens, whole_and_parts(&lens));

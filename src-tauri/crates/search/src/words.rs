@@ -1,11 +1,12 @@
 //! The words of texts, as the index takes them. Photos that follow each other share most of their texts, such as
-//! camera, place and tags, so each text is normalised only once.
+//! camera and tags, so each text is normalised only once.
 
+use std::cell::OnceCell;
 use std::collections::HashMap;
 use std::rc::Rc;
 
 use crate::rows::{self, rows};
-use crate::{fold, parts};
+use crate::{fold, forms, parts};
 
 /// Maximum length of the indexed prefixes in characters.
 pub(crate) const BEGINNING_CHARS_MAX: usize = 3;
@@ -20,6 +21,7 @@ pub(crate) struct Words {
     /// The same for their [`parts`].
     pub(crate) parts: String,
     beginnings: Vec<Beginning>,
+    described: OnceCell<String>,
 }
 
 /// The texts that were seen so far. It only grows, so it is kept for one batch of photos.
@@ -27,6 +29,16 @@ pub(crate) struct Words {
 pub(crate) struct WordCache(HashMap<String, Rc<Words>>);
 
 impl WordCache {
+    /// The words of tags, albums and captions whose other [`forms`] find them.
+    pub(crate) fn described<'a>(&mut self, texts: impl Iterator<Item = &'a String>) -> String {
+        texts.fold(String::new(), |all, text| {
+            all + self
+                .words(text)
+                .described
+                .get_or_init(|| rows([forms::words_of(text)]))
+        })
+    }
+
     pub(crate) fn words(&mut self, text: &str) -> Rc<Words> {
         if let Some(words) = self.0.get(text) {
             return Rc::clone(words);
@@ -40,6 +52,7 @@ impl WordCache {
                 .flat_map(|word| prefixes(word))
                 .collect(),
             whole: rows(spellings),
+            described: OnceCell::new(),
         });
         self.0.insert(text.to_owned(), Rc::clone(&words));
         words

@@ -9,6 +9,7 @@ use super::layers::ReadableTable;
 use super::{CatalogError, Snapshot, row, tables};
 use crate::album::{AlbumLog, LinkHash};
 use crate::level::{FeatureLevel, Levels};
+use crate::own_place::OwnPlace;
 use crate::payload::BackupFolder;
 use crate::settings::{SettingConflict, Settings, TokenHash, Writers};
 
@@ -24,6 +25,14 @@ impl Snapshot {
         read_or_default(
             &self.transaction.open_table(tables::SETTINGS)?,
             tables::FOLDERS_KEY,
+        )
+    }
+
+    /// The household's own places, the smallest first.
+    pub fn own_places(&self) -> Result<Vec<OwnPlace>, CatalogError> {
+        read_or_default(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            tables::PLACES_KEY,
         )
     }
 

@@ -62,7 +62,7 @@ pub(super) struct EditOrigin {
 
 impl EditOrigin {
     fn at(&self) -> EditPosition {
-        (self.author.stamp.height, self.author.stamp.index)
+        self.author.stamp.position()
     }
 }
 
@@ -98,7 +98,10 @@ impl<'t> Replay<'t> {
         self.newer += u64::from(says_more);
         let mut place = EditOrigin { context, ..place };
         // The values in all other edits come from files.
-        let is_by_person = matches!(edit, LibraryEdit::Change { .. } | LibraryEdit::Settings(_));
+        let is_by_person = matches!(
+            edit,
+            LibraryEdit::Change { .. } | LibraryEdit::Settings(_) | LibraryEdit::Place(_)
+        );
         if is_by_person && place.author.level >= FeatureLevel::LATER_CHANGE_COUNTS {
             place.author.written_ms = context.written_ms;
         }
@@ -185,12 +188,21 @@ impl<'t> Replay<'t> {
                 self.keep_arranged(place, &change)?;
                 self.state.put_settings(&place.author, change)
             }
+            LibraryEdit::Place(change) => {
+                self.state
+                    .change_places(|log| log.write(&place.author, change))?;
+                self.state.put_payload(place.at(), payload)?;
+                self.step(place, None)
+            }
             LibraryEdit::BackupFound(folder) => self
                 .state
                 .put_backup_folder(place.author.stamp.edit().device, folder),
             LibraryEdit::Supports(level) => {
                 let device = place.author.stamp.edit().device;
                 self.state.put_supported(device, level);
+                if level >= FeatureLevel::OWN_PLACES {
+                    self.state.put_update(place.author.stamp)?;
+                }
                 Ok(())
             }
         }

@@ -13,6 +13,7 @@ use super::unlisted::{ALL_DAYS, visibility};
 use super::{Catalog, CatalogError, hash, tables};
 use crate::label::LabelKind;
 use crate::merge::{PENDING, Visibility};
+use crate::own_place::OwnPlace;
 use crate::payload::{ActionName, LibraryEdit, PhotoAdded};
 use crate::photo::{
     HistoryEntry, HistoryEvent, LabelCount, MonthCount, Photo, TimelineRow, Undone,
@@ -64,7 +65,7 @@ impl Snapshot {
     pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
         let rows = self.transaction.open_table(tables::PHOTOS)?;
         let edits = self.transaction.open_table(tables::EDITS)?;
-        let mut photos = Vec::with_capacity(ids.len());
+        let (mut photos, places) = (Vec::with_capacity(ids.len()), self.own_places()?);
         let unlisted = self.transaction.open_table(tables::UNLISTED)?;
         for id in ids {
             let visibility = visibility(&unlisted, id)?;
@@ -76,7 +77,13 @@ impl Snapshot {
             let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
             let reread = row.reread.map(words).transpose()?;
             let reread = reread.as_ref().map(redb::AccessGuard::value);
-            photos.push(record(words(row.facts)?.value(), reread, &row, visibility)?);
+            photos.push(record(
+                words(row.facts)?.value(),
+                reread,
+                &row,
+                visibility,
+                &places,
+            )?);
         }
         Ok(photos)
     }
@@ -396,6 +403,7 @@ fn record(
     reread: Option<&[u8]>,
     row: &PhotoRow,
     visibility: Visibility,
+    places: &[OwnPlace],
 ) -> Result<Photo, CatalogError> {
     let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
         return Err(CatalogError::Row("edits"));
@@ -418,6 +426,7 @@ fn record(
     };
     let fields = annotations.fields();
     let fields = fields.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let position = annotations.position().unwrap_or(facts.metadata.position);
     Ok(Photo {
         id: facts.id,
         import: facts.import,
@@ -426,7 +435,8 @@ fn record(
         size: facts.size,
         taken_at: row.taken_at(),
         taken_by_hand: annotations.taken_at().is_some(),
-        position: annotations.position().unwrap_or(facts.metadata.position),
+        position,
+        own_places: OwnPlace::around(places, position),
         metadata: facts.metadata,
         tags: labels(LabelKind::Tags),
         albums: labels(LabelKind::Albums),

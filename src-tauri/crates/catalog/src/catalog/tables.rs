@@ -13,7 +13,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 27;
+pub(super) const FORMAT: u64 = 28;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -124,6 +124,11 @@ pub(super) const HEARD_KEY: &str = "heard";
 pub(super) const ALBUMS_KEY: &str = "albums";
 pub(super) const FOLDERS_KEY: &str = "backup folders";
 pub(super) const WRITERS_KEY: &str = "writers";
+/// The [`crate::own_place::PlaceLog`], and the places that it results in.
+pub(super) const PLACE_LOG_KEY: &str = "place log";
+pub(super) const PLACES_KEY: &str = "places";
+/// The edit with which each device first announced [`FeatureLevel::OWN_PLACES`].
+pub(super) const UPDATES_KEY: &str = "updates";
 
 /// Keys of [`META`].
 pub(super) const META_FORMAT: &str = "format";

@@ -7,13 +7,16 @@ mod changes;
 mod items;
 mod month;
 mod people;
+mod place_consent;
 mod undoing;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::layers::ReadableTable;
 use super::pending::{self, BatchRow};
-use super::{Catalog, CatalogError, Snapshot};
+use super::{Catalog, CatalogError, Snapshot, tables};
 use crate::album::Album;
+use crate::label::LabelKind;
 use crate::merge::PENDING;
 use crate::payload::{ActionName, DecodedEdit, LibraryEdit};
 use crate::photo::{Action, ActionKind};
@@ -21,6 +24,7 @@ use crate::photo_id::PhotoId;
 use crate::settings::{NamedToken, TokenHash};
 pub use changes::Cursor;
 use kinfolio_metadata::Adjustments;
+pub use place_consent::{Naming, PlaceConsent};
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
 pub type Revision = u64;
@@ -115,6 +119,34 @@ impl View {
         Ok(self.album_log()?.albums(&self.renames()?))
     }
 
+    /// The labels of all photos, also of hidden and trashed ones, and those that were renamed or removed.
+    pub fn names_ever_used(&self, list: LabelKind) -> Result<BTreeSet<String>, CatalogError> {
+        let renames = self
+            .renames()?
+            .into_iter()
+            .filter(|(_, rename)| rename.list == list);
+        let mut names: BTreeSet<_> = renames.map(|(_, rename)| rename.from).collect();
+        let (table, mut last) = (
+            self.transaction.open_table(tables::LABELLED)?,
+            String::new(),
+        );
+        loop {
+            // The rows of each label are skipped.
+            let rest = (list.number(), last.as_str(), u64::MAX, &[0; 32])
+                ..(list.number() + 1, "", 0, &[0; 32]);
+            let next = table
+                .range(rest)?
+                .next()
+                .transpose()?
+                .map(|(key, _)| key.value().1.to_owned());
+            let Some(name) = next else {
+                return Ok(names);
+            };
+            names.insert(name.clone());
+            last = name;
+        }
+    }
+
     /// How a photo is shown. This is faster than reading its record.
     pub fn adjustments(&self, id: &PhotoId) -> Result<Adjustments, CatalogError> {
         Ok(self
@@ -155,6 +187,7 @@ impl View {
                     ActionKind::Reread
                 }
                 LibraryEdit::LabelMade { list, label } => ActionKind::LabelMade { list, label },
+                LibraryEdit::Place(change) => ActionKind::Place(change),
                 LibraryEdit::LabelMoved(moved) => {
                     action.photos += self.relabelled((height, index))?.len() as u64;
                     ActionKind::LabelMoved(moved)

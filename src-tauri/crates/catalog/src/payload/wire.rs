@@ -5,6 +5,7 @@
 
 mod album;
 mod change;
+mod place;
 mod reread;
 mod settings;
 mod taken;
@@ -162,6 +163,7 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
                 photos: ids_to_wire(photos),
             })
         }
+        LibraryEdit::Place(change) => place::to_wire(change),
         LibraryEdit::Settings(change) => {
             proto::library_edit::Edit::SettingsChanged(settings::to_wire(change))
         }
@@ -236,6 +238,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
                 is_on_own_disk: found.on_own_disk,
             })
         }
+        proto::library_edit::Edit::PlaceChanged(change) => place::from_wire(change)?,
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,
         proto::library_edit::Edit::LabelMoved(moved) => change::moved_from_wire(&moved)?,
         proto::library_edit::Edit::OriginalsVerified(verified) => LibraryEdit::Verified {

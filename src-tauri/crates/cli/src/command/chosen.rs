@@ -56,9 +56,9 @@ const ENDINGS: [&str; 38] = [
 ];
 
 /// The fields of the search language, and the prefix of custom fields.
-const FIELDS: [&str; 19] = [
-    "album", "camera", "device", "folder", "has", "in", "is", "iso", "lens", "near", "person",
-    "place", "rating", "tag", "taken", "text", "thing", "type", "field",
+const FIELDS: [&str; 20] = [
+    "album", "camera", "device", "folder", "has", "in", "is", "iso", "lens", "match", "near",
+    "person", "place", "rating", "tag", "taken", "text", "thing", "type", "field",
 ];
 
 /// Resolves the arguments to photos. Reports a name that several photos share.
@@ -128,7 +128,11 @@ impl QueryWords {
         if yes || (!asks && self.unnamed.is_none()) {
             return Ok(false);
         }
-        let parameters = [("q", self.query.as_str()), ("limit", "1")];
+        let parameters = [
+            ("q", self.query.as_str()),
+            ("limit", "1"),
+            ("forms", "false"),
+        ];
         let path = with_parameters("/api/v1/search", &parameters);
         let found = progress::waiting(api, api.get::<SearchResults>(&path))
             .await

@@ -65,6 +65,7 @@ pub(super) fn relabelled(label: Option<&MovedBody>) -> String {
     };
     match (from, to) {
         (None, Some(to)) => format!("created the {list} “{to}”"),
+        (Some(from), Some(to)) if from == to => format!("changed the {list} “{to}”"),
         (Some(from), Some(to)) => format!("renamed the {list} “{from}” to “{to}”"),
         (Some(from), None) => format!("removed the {list} “{from}”"),
         (None, None) => format!("changed a {list}"),

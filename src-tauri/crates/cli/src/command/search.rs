@@ -113,6 +113,9 @@ fn describe(results: &SearchResults) -> String {
         );
         push_line!(text, "{}", line.trim_end());
     }
+    for other in &results.did_you_mean {
+        push_line!(text, "Did you mean `{}`?", safe(&other.query));
+    }
     for phrase in results.phrases.iter().filter(|phrase| !phrase.quoted) {
         let words = safe(&phrase.text);
         match &phrase.term {

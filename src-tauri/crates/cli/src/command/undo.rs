@@ -63,6 +63,9 @@ fn describe(done: &UndoDone) -> String {
         (_, None) => "a change".to_owned(),
     };
     let mut text = match done.undone {
+        0 if done.what == UndoneWhat::Label && done.skipped == 0 => {
+            format!("Undone: {}", safe(&what))
+        }
         0 => format!("Nothing was left to undo in this change: {}", safe(&what)),
         undone => format!(
             "Undone on {}: {}",

@@ -62,6 +62,8 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "face-decisions",
             "fields",
             "fields/{name}",
+            "own-places",
+            "own-places/{name}",
             "searches",
             "searches/{name}",
             "ledger/entries",

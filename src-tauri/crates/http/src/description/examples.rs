@@ -46,6 +46,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
         ("path", _) => "/srv/photos".into(),
         ("version", _) => "small".into(),
         ("x" | "y", _) => 22.into(),
+        ("name", "own-places") => "Home".into(),
         ("name", "fields") => "Box".into(),
         ("name", _) => "Holidays".into(),
         ("height", _) if route.ends_with("/proof") => return None,
@@ -65,6 +66,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
 fn body(schema: &str) -> Option<Value> {
     Some(match schema {
         "NewLabel" => json!({ "name": "Holidays" }),
+        "OwnPlaceBody" => json!({ "name": "Home", "position": [53.556, 9.805], "radius_m": 200 }),
         "LabelChange" => json!({ "name": "Summer holidays" }),
         "FaceDecision" => json!({ "action": "name", "groups": [DEVICE[..16]], "name": "Anna" }),
         "BirthdayChange" => json!({ "birthday": "2015-06-01" }),

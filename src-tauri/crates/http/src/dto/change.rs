@@ -244,7 +244,7 @@ pub enum UndoneWhat {
 /// The change of a label.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct MovedBody {
-    /// `tag`, `album` or `person`.
+    /// `tag`, `album`, `person`, or `place` for one of the household's own places.
     pub list: String,
     /// The old name; `null` if the label was created.
     pub from: Option<String>,
@@ -278,6 +278,14 @@ pub(super) fn action_kind(
                 to: Some(label.clone()),
             };
             (UndoneWhat::Label, None, Some(made))
+        }
+        ActionKind::Place(change) => {
+            let changed = MovedBody {
+                list: "place".to_owned(),
+                from: change.from.clone(),
+                to: change.to.as_ref().map(|place| place.name.clone()),
+            };
+            (UndoneWhat::Label, None, Some(changed))
         }
         ActionKind::LabelMoved(moved) => (UndoneWhat::Label, None, Some(moved.into())),
     }

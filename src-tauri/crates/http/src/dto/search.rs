@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use kinfolio_library::query::{Facets, Found, Meaning, Phrase};
+use kinfolio_library::query::{Alternative, Facets, Found, Meaning, Phrase};
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
@@ -33,6 +33,10 @@ pub struct SearchParams {
     /// JPEG.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub group: bool,
+    /// `false`: plurals and parts of compound words count only if the query has `match:forms`, as in stored searches
+    /// and in queries that edit, export or delete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub forms: Option<bool>,
 }
 
 /// The order of results.
@@ -65,6 +69,24 @@ pub struct SearchResults {
     /// Everyday words in the query that have a meaning, such as `june 2011` or `5 stars`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub phrases: Vec<PhraseBody>,
+    /// Near misses of words that are exactly a person, a tag, an album or a country.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub did_you_mean: Vec<AlternativeBody>,
+}
+
+/// Another query that people may have meant.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AlternativeBody {
+    /// The word in which it differs.
+    pub word: String,
+    /// The whole query.
+    pub query: String,
+}
+
+impl From<Alternative> for AlternativeBody {
+    fn from(Alternative { word, query }: Alternative) -> Self {
+        Self { word, query }
+    }
 }
 
 impl SearchResults {
@@ -83,6 +105,7 @@ impl SearchResults {
             took_ms: begun.elapsed().as_secs_f64() * 1000.0,
             height: found.height,
             next: found.next,
+            did_you_mean: super::bodies(found.alternatives),
             facets: found.facets.map(Into::into),
             phrases: found.phrases.into_iter().map(Into::into).collect(),
         }

@@ -34,6 +34,7 @@ pub(crate) async fn search(
         limit: bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?,
         cursor: params.cursor,
         of_items: params.group,
+        forms: params.forms.unwrap_or(true),
         sort: params.sort.map(|sort| match sort {
             SortBy::Newest => Sort::Newest,
             SortBy::Oldest => Sort::Oldest,

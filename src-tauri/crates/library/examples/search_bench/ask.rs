@@ -126,6 +126,7 @@ async fn search(
     limit: usize,
 ) -> Result<Found, Box<dyn Error>> {
     let wanted = Wanted {
+        forms: true,
         of_items: false,
         query: text.to_owned(),
         limit,

@@ -67,6 +67,7 @@ pub(crate) async fn make(
     Ok(json!({
         "records": records,
         "blocks": blocks,
+        "naming_us": naming_us(world, records),
         "catalog_records_per_s": per_s(catalogued),
         "index_records_per_s": per_s(indexed),
         "records_per_s": per_s(catalogued + indexed),
@@ -84,17 +85,27 @@ fn write_records(path: &Path, world: &World, records: u64) -> std::io::Result<()
     out.flush()
 }
 
+/// The mean time to name the position of a photo, in microseconds. Its part of the data is unpacked already.
+fn naming_us(world: &World, records: u64) -> f64 {
+    let positions: Vec<_> = (0..records)
+        .step_by(10)
+        .filter_map(|n| world.photo(n).metadata.position)
+        .collect();
+    let began = Instant::now();
+    for at in &positions {
+        std::hint::black_box(kinfolio_places::place(at.lat, at.lon).name(None));
+    }
+    began.elapsed().as_secs_f64() * 1e6 / positions.len() as f64
+}
+
 /// A record for another engine. Its texts are folded like ours, so that both index the same words.
 fn line(photo: &PhotoAdded) -> Value {
     let fold_all = |labels: &[String]| labels.iter().map(|one| folded(one)).collect::<Vec<_>>();
     let at = photo.metadata.position;
-    let place = at
-        .and_then(|at| kinfolio_places::name(at.lat, at.lon))
-        .map_or_else(Vec::new, |place| {
-            let mut names = place.aliases();
-            names.insert(0, place.to_string());
-            fold_all(&names)
-        });
+    let areas = at
+        .into_iter()
+        .flat_map(|at| kinfolio_places::place(at.lat, at.lon).areas);
+    let place: Vec<_> = areas.map(|area| folded(area.name())).collect();
     json!({
         "id": photo.id,
         "name": folded(&photo.name),

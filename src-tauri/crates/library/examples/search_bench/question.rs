@@ -82,11 +82,17 @@ impl Kind {
     }
 
     /// Whether SQL can express the same query. For words it cannot: it has no typo tolerance and no
-    /// relevance order.
+    /// relevance order. For places it matches words, not whole names.
     pub(crate) fn means_the_same_in_sql(self) -> bool {
         !matches!(
             self,
-            Kind::Prefix(_) | Kind::Word | Kind::TwoWords | Kind::Typo | Kind::Phrase
+            Kind::Prefix(_)
+                | Kind::Word
+                | Kind::TwoWords
+                | Kind::Typo
+                | Kind::Phrase
+                | Kind::Place
+                | Kind::TagPlaceDate
         )
     }
 }
@@ -227,12 +233,12 @@ impl Asker {
             let place = photo
                 .metadata
                 .position
-                .and_then(|at| kinfolio_places::name(at.lat, at.lon));
+                .and_then(|at| kinfolio_places::place(at.lat, at.lon).name(None));
             let text = match self.prng.roll(8) {
                 0 => photo.name,
                 1 => photo.metadata.camera_model,
                 2 => photo.people.concat(),
-                3 | 4 => place.map_or_else(String::new, |place| place.to_string()),
+                3 | 4 => place.unwrap_or_default(),
                 5 => photo.tags.join(" "),
                 _ => photo.caption,
             };
@@ -288,8 +294,9 @@ impl Asker {
 
     /// One word from the name of the town at this position.
     fn place(&mut self, at: Position) -> String {
-        let shown = kinfolio_places::name(at.lat, at.lon)
-            .map_or_else(String::new, |place| place.to_string());
+        let shown = kinfolio_places::place(at.lat, at.lon)
+            .name(None)
+            .unwrap_or_default();
         let shown = folded(&shown);
         let words = shown.split(|c: char| !c.is_alphanumeric());
         let words: Vec<&str> = words.filter(|word| word.len() > 2).collect();

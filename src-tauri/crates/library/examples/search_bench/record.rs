@@ -159,8 +159,9 @@ impl World {
         };
         let towns: Vec<(f64, f64)> = include_str!("towns.txt").lines().filter_map(town).collect();
         let holidays = towns.iter().map(|&(lat, lon)| {
-            let shown =
-                kinfolio_places::name(lat, lon).map_or_else(String::new, |place| place.to_string());
+            let shown = kinfolio_places::place(lat, lon)
+                .name(None)
+                .unwrap_or_default();
             let mut parts = shown.split(", ").collect::<Vec<_>>();
             parts.reverse();
             format!("holiday/{}", parts.join("/"))

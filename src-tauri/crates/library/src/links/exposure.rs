@@ -4,7 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use kinfolio_catalog::{Change, LabelKind, LabelRename, LibraryEdit, Photo, PhotoId, View};
+use kinfolio_catalog::{
+    Change, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, Photo, PhotoId, View,
+};
 use kinfolio_core::error::Result;
 use kinfolio_core::selection::{Selection, selected};
 use kinfolio_core::{labels, query};
@@ -130,7 +132,7 @@ async fn of_rename(
         let settings = albums::settings(library)?;
         let searches = both.map(|name| settings.get(name)?.search.clone());
         for name in both {
-            files.extend(albums::photos(library, name).await?.iter().copied());
+            files.extend(albums::members(library, name).await?.all.iter().copied());
             if let Some(target) = targets.get_mut(name) {
                 target.name.clone_from(to);
                 target.searches = searches.iter().flatten().cloned().collect();
@@ -171,10 +173,13 @@ async fn of_files(
             for id in some {
                 shown.extend((separates || !view.is_part(&id)?).then_some(id));
             }
-            Ok(view.photos(&shown)?)
+            Ok((view.photos(&shown)?, view.own_places()?))
         });
-        let mut photos = read.await?;
-        photos.iter_mut().for_each(&change);
+        let (mut photos, places) = read.await?;
+        for photo in &mut photos {
+            change(photo);
+            photo.own_places = OwnPlace::around(&places, photo.position);
+        }
         photos.retain(is_shown);
         for (name, target) in &targets {
             let added = photos
@@ -183,13 +188,19 @@ async fn of_files(
             let mut after: HashSet<_> = added.map(|photo| photo.id).collect();
             // A search that fails, as after the removal of a field, shows visitors nothing. It must not block edits.
             for search in &target.searches {
-                let found = query::matching(everything.searcher(), search, photos.clone()).await;
+                let found = query::matching(
+                    everything.searcher(),
+                    search,
+                    photos.clone(),
+                    Naming::Current,
+                )
+                .await;
                 after.extend(found.unwrap_or_default());
             }
             if after.is_empty() {
                 continue;
             }
-            let before = albums::photos(library, name).await.unwrap_or_default();
+            let before = albums::shared(library, name).await.unwrap_or_default();
             for id in before.iter() {
                 after.remove(id);
             }

@@ -119,7 +119,7 @@ impl Visit {
         from: usize,
         limit: usize,
     ) -> Result<Found, LinkError> {
-        let all = albums::photos(library, &self.listed.album).await?;
+        let all = albums::shared(library, &self.listed.album).await?;
         let mut page = albums::page_of(library, all, from, limit).await?;
         page.photos.retain(is_shown);
         Ok(page)
@@ -138,7 +138,7 @@ impl Visit {
     /// # Errors
     /// The index fails.
     pub async fn zip(self, library: &Library) -> Result<ByteStream, LinkError> {
-        let photos = Selection::Ids(albums::photos(library, &self.listed.album).await?.to_vec());
+        let photos = Selection::Ids(albums::shared(library, &self.listed.album).await?.to_vec());
         let (purpose, download) = (
             self.purpose(),
             Download {
@@ -159,7 +159,7 @@ impl Visit {
     /// # Errors
     /// [`LinkError::NotShared`] for every other id, whether the library has it or not.
     pub async fn photo(&self, library: &Library, id: PhotoId) -> Result<Photo, LinkError> {
-        if !albums::photos(library, &self.listed.album)
+        if !albums::shared(library, &self.listed.album)
             .await?
             .contains(&id)
         {

@@ -78,6 +78,7 @@ impl Converting {
         let mut cursor = None;
         loop {
             let wanted = Wanted {
+                forms: false,
                 query: "is:video".to_owned(),
                 limit: PAGE,
                 cursor,

@@ -3,46 +3,76 @@
 
 use std::collections::BTreeSet;
 
-use kinfolio_catalog::{Cursor, Height, PhotoId, View};
+use kinfolio_catalog::{Cursor, Height, Naming, OwnPlace, PhotoId, View};
 use parking_lot::MutexGuard;
 use tantivy::query::TermSetQuery;
-use tantivy::{IndexReader, IndexWriter, TantivyError, Term};
+use tantivy::{IndexWriter, TantivyError};
 
 use super::{Index, IndexError, payload};
+use crate::compile::{token, within};
 use crate::filter::Filter;
-use crate::page::{self, SegmentRows};
+use crate::geo::Circle;
 use crate::query::{Flag, Sort};
-use crate::schema::Fields;
+use crate::vocabulary::for_each_term;
 use crate::words::WordCache;
+use crate::{page, place_terms};
 
 /// Number of photos read from the catalogue at a time.
 const FOLLOW_PHOTOS: usize = 2_000;
 /// Number of photos in a commit, so that a long rebuild can resume after a crash.
 const COMMIT_PHOTOS: usize = 100_000;
 
-/// Photos whose documents are marked as including pending edits.
-fn marked(
-    fields: &Fields,
-    reader: &IndexReader,
-    briefs: &SegmentRows,
-) -> Result<BTreeSet<PhotoId>, TantivyError> {
-    let term = Term::from_field_text(fields.flag, Flag::Pending.token());
-    let filter = Filter::Term(term);
-    let searcher = reader.searcher();
-    let mut found = BTreeSet::new();
-    let mut after = None;
-    loop {
-        let limit = page::PAGE_LIMIT_MAX;
-        let page = page::find(&searcher, briefs, &filter, Sort::Newest, after, limit)?;
-        found.extend(page.ids);
-        let Some(next) = page.next else {
-            return Ok(found);
-        };
-        after = page::cursor(&next, Sort::Newest).ok();
-    }
-}
-
 impl Index {
+    /// All photos whose documents match.
+    fn all(&self, filter: &Filter) -> Result<Vec<PhotoId>, TantivyError> {
+        let searcher = self.inner.reader.searcher();
+        let (mut found, mut after) = (Vec::new(), None);
+        loop {
+            let limit = page::PAGE_LIMIT_MAX;
+            let page = page::find(
+                &searcher,
+                &self.inner.briefs,
+                filter,
+                Sort::Newest,
+                after,
+                limit,
+            )?;
+            found.extend(page.ids);
+            let Some(next) = page.next else {
+                return Ok(found);
+            };
+            after = page::cursor(&next, Sort::Newest).ok();
+        }
+    }
+
+    /// The photos whose documents lack one of these places that they lie in, or have another one.
+    fn misplaced(&self, places: &[OwnPlace]) -> Result<Vec<PhotoId>, TantivyError> {
+        let fields = &self.inner.fields;
+        let (mut gone, mut wrong) = (BTreeSet::new(), Vec::new());
+        for segment in self.inner.reader.searcher().segment_readers() {
+            for_each_term(segment, fields.area, place_terms::OWN, |term| {
+                gone.extend([term.to_owned()]);
+            })?;
+        }
+        for place in places {
+            let term = place_terms::of_own(place);
+            let circle = Circle {
+                lat: place.centre.lat,
+                lon: place.centre.lon,
+                radius_m: place.radius_m.into(),
+            };
+            wrong.push(Filter::all([
+                Filter::Not(Box::new(token(fields.area, &term))),
+                within(fields, circle),
+            ]));
+            gone.remove(&term);
+        }
+        wrong.extend(gone.iter().map(|term| token(fields.area, term)));
+        match wrong.is_empty() {
+            true => Ok(Vec::new()),
+            false => self.all(&Filter::Any(wrong)),
+        }
+    }
     /// Indexes all changes since the last call; returns the new height. Later searches include them. If the index is
     /// ahead of its catalogue, it belongs to another history and is rebuilt.
     ///
@@ -104,6 +134,17 @@ impl Index {
             uncommitted += self.put_dropped(writer, view, cursor.height)?;
         }
         let was_empty = cursor.height.is_none();
+        let places = view.own_places()?;
+        let known = self.inner.own_places.lock().take();
+        if !was_empty && known.as_ref() != Some(&places) {
+            for ids in view
+                .in_import_order(self.misplaced(&places)?)?
+                .chunks(FOLLOW_PHOTOS)
+            {
+                self.put(writer, view, ids, true)?;
+                uncommitted += ids.len();
+            }
+        }
         let (mut done, all) = (0, view.count_changes(cursor)?);
         while cursor != view.cursor() {
             let (ids, upto) = view.changes(cursor, FOLLOW_PHOTOS)?;
@@ -133,6 +174,7 @@ impl Index {
             self.commit(writer, cursor)?;
         }
         *self.inner.cursor.lock() = cursor;
+        *self.inner.own_places.lock() = Some(places);
         Ok(cursor.height)
     }
 
@@ -144,7 +186,7 @@ impl Index {
         height: Option<Height>,
     ) -> Result<usize, IndexError> {
         let mut dropped = Vec::new();
-        for id in marked(&self.inner.fields, &self.inner.reader, &self.inner.briefs)? {
+        for id in self.all(&token(self.inner.fields.flag, Flag::Pending.token()))? {
             if !view.has_changed_since(&id, height)? {
                 dropped.push(id);
             }
@@ -179,7 +221,13 @@ impl Index {
                 parts => view.photos(parts)?,
             };
             let is_part = view.is_part(&photo.id)?;
-            index.add_document(fields.document_in_item(&photo, is_part, &parts, &mut cache))?;
+            index.add_document(fields.document_in_item(
+                &photo,
+                is_part,
+                &parts,
+                Naming::Current,
+                &mut cache,
+            ))?;
         }
         Ok(())
     }

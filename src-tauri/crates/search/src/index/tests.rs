@@ -4,8 +4,10 @@ mod items;
 mod large;
 mod library;
 mod pending;
+mod places;
 mod random;
 mod typed;
+mod words;
 
 use std::fs;
 use std::path::Path;
@@ -134,8 +136,7 @@ fn words_find_names_tags_and_cameras() {
     check(&library, "GREECE ", &["athens", "DSC_0001"]);
     check(&library, "gree", &["iceberg", "athens", "DSC_0001"]);
     check(&library, "holid ", &[]);
-    // The French name, with a typo.
-    check(&library, "gree ", &["athens", "DSC_0001"]);
+    check(&library, "grèce ", &["athens", "DSC_0001"]);
     check(&library, "cafe ", &["athens"]);
     check(&library, "CAFÉ", &["athens"]);
     check(&library, "strasse ", &["Geburtstag Straße"]);
@@ -158,9 +159,12 @@ fn fuzzy_matches_are_found_and_ranked_last() {
     check(&library, "greec ", &["athens", "DSC_0001"]);
     check(&library, "grxece ", &["athens", "DSC_0001"]);
     check(&library, "graace ", &[]);
-    // `bench` differs from `beach` by one typo, but exact matches come first, even if they are older.
-    check(&library, "bench ", &["letter", "DSC_0001"]);
-    check(&library, "beach", &["DSC_0001", "letter"]);
+    // `bench` and `beach` are both tags, so neither is a typo of the other.
+    check(&library, "bench ", &["letter"]);
+    check(&library, "beach", &["DSC_0001"]);
+    // Exact matches come first, even if they are older.
+    let named = Library::of([photo("bench", "2001-01-01"), photo("beach", "2002-01-01")]);
+    check(&named, "bench ", &["bench", "beach"]);
     check(&library, "\"beach\"", &["DSC_0001"]);
     // Typos are not allowed in numbers and short words.
     check(&library, "0002 ", &[]);

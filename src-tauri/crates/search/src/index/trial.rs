@@ -1,6 +1,6 @@
 //! Searches among records that are not in the index, such as photos as a change would leave them.
 
-use kinfolio_catalog::{Photo, PhotoId, View};
+use kinfolio_catalog::{Naming, Photo, PhotoId, View};
 use tantivy::directory::RamDirectory;
 use tantivy::tokenizer::TokenizerManager;
 use tantivy::{IndexReader, ReloadPolicy};
@@ -21,6 +21,7 @@ impl Index {
         view: &View,
         query: &Query,
         photos: &[Photo],
+        naming: Naming,
     ) -> Result<Vec<PhotoId>, IndexError> {
         if photos.is_empty() {
             return Ok(Vec::new());
@@ -36,12 +37,14 @@ impl Index {
         for photo in photos {
             let parts: Vec<_> = view.parts(&photo.id)?.iter().map(|part| part.id).collect();
             let parts = view.photos(&parts)?;
-            writer.add_document(fields.document_in_item(photo, false, &parts, &mut cache))?;
+            writer
+                .add_document(fields.document_in_item(photo, false, &parts, naming, &mut cache))?;
         }
         let reader = writer.finalize()?.reader_builder();
         let reader: IndexReader = reader.reload_policy(ReloadPolicy::Manual).try_into()?;
-        let filter = self.compiled(&self.inner.reader.searcher(), view, query)?;
         let (searcher, briefs) = (reader.searcher(), SegmentRows::default());
+        self.inner.vocabulary.lock().follow(&searcher, fields)?;
+        let filter = self.compiled(&self.inner.reader.searcher(), view, query)?;
         Ok(page::find(
             &searcher,
             &briefs,

@@ -17,6 +17,7 @@ kinfolio_messages::messages! {
     FIELD_NAMELESS = "the name of a field is missing before this `:`";
     FIELD_UNKNOWN = "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)";
     VALUE_MISSING = "a value is missing after `{field}:`";
+    MATCH = "`match:` takes `forms` or `words`";
     TAG_EMPTY_PART = "the tag has an empty part beside a `/`";
     OWN_NAMELESS = "the field's name is missing between `field.` and `:`";
     OWN_NOT_COMPARED = "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019";

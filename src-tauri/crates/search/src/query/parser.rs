@@ -9,17 +9,14 @@ use kinfolio_messages::Message;
 use super::{
     Meaning, Node, Phrase, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError, Words,
 };
-use super::{messages, phrases, value};
-use crate::fold;
+use super::{Query, TypedWord, messages, phrases, tokens_of, value};
+use crate::{fold, place_names};
 
 /// Maximum length of the query text in error messages, in characters.
 const SHOWN_CHARS: usize = 40;
 
-/// Parses a whole query; `None` if it is empty. Everyday words have a meaning only if `today` is given.
-pub(super) fn parse(
-    text: &str,
-    today: Option<Date>,
-) -> Result<(Option<Node>, Vec<Phrase>), QueryError> {
+/// Parses a whole query. Everyday words have a meaning only if `today` is given.
+pub(super) fn parse(text: &str, today: Option<Date>) -> Result<Query, QueryError> {
     let chars: Vec<char> = text.chars().collect();
     if chars.len() > QUERY_CHARS_MAX {
         let said = messages::TOO_LONG.with("length", chars.len());
@@ -31,15 +28,18 @@ pub(super) fn parse(
         terms: 0,
         depth: 0,
         today,
-        phrases: Vec::new(),
+        query: Query::default(),
     };
     parser.skip_space();
     if parser.peek().is_none() {
-        return Ok((None, Vec::new()));
+        return Ok(parser.query);
     }
     let root = parser.either()?;
     match parser.peek() {
-        None => Ok((Some(root), parser.phrases)),
+        None => Ok(Query {
+            root: Some(root),
+            ..parser.query
+        }),
         Some(_) => Err(closes_nothing(parser.at)),
     }
 }
@@ -73,7 +73,8 @@ struct Parser<'a> {
     terms: usize,
     depth: usize,
     today: Option<Date>,
-    phrases: Vec<Phrase>,
+    /// All that is noted beside the tree.
+    query: Query,
 }
 
 impl Parser<'_> {
@@ -121,7 +122,53 @@ impl Parser<'_> {
         let ends = |c: Option<&char>| {
             c.is_none_or(|&c| c.is_whitespace() || c == '(' || c == ')' || is_quote(c))
         };
-        self.chars[self.at..].starts_with(&['O', 'R']) && ends(self.chars.get(self.at + 2))
+        self.chars[self.at..].starts_with(&['O', 'R'])
+            && ends(self.chars.get(self.at + 2))
+            && !self.at_oregon()
+    }
+
+    /// Whether this `OR` follows a town in Oregon, after a comma or at the end.
+    fn at_oregon(&self) -> bool {
+        let row = self.row_before(self.at);
+        let words = [tokens_of(row), vec!["or".to_owned()]].concat();
+        let is_town = |length| {
+            kinfolio_places::is_well_known(&place_names::key(&words[words.len() - length..]))
+        };
+        let is_last = self.chars[self.at + 2..]
+            .iter()
+            .all(|&c| c.is_whitespace() || c == ')');
+        row.last()
+            .is_some_and(|word| is_last || word.text.ends_with(','))
+            && (2..=words.len().min(4)).any(is_town)
+    }
+
+    /// The row that a word at this position continues.
+    fn row_before(&self, at: usize) -> &[TypedWord] {
+        let is_beside = |last: &TypedWord| {
+            self.chars[last.at.end..at]
+                .iter()
+                .all(|c| c.is_whitespace())
+        };
+        let row = self.query.rows.last();
+        let row = row.filter(|row| {
+            row.last().is_some_and(is_beside) && !self.follows_minus(row[0].at.start)
+        });
+        row.map_or(&[], Vec::as_slice)
+    }
+
+    /// Notes the word that was just read.
+    fn note_word(&mut self, start: usize, text: &str) {
+        let word = TypedWord {
+            at: start..self.at,
+            text: text.to_owned(),
+            tokens: fold::tokens(text),
+            is_open: self.at == self.chars.len(),
+        };
+        let continues = !self.row_before(start).is_empty();
+        match self.query.rows.last_mut() {
+            Some(row) if continues => row.push(word),
+            _ => self.query.rows.push(vec![word]),
+        }
     }
 
     /// one = "-" one | "(" either ")" | quoted | field ":" value | word
@@ -159,13 +206,13 @@ impl Parser<'_> {
         let words: Result<Vec<_>, _> = (0..count).map(word).collect();
         let mut ways = match &meaning {
             Meaning::Term(term) => {
-                Vec::from_iter(parse(term, None).ok().and_then(|(root, _)| root))
+                Vec::from_iter(parse(term, None).ok().and_then(|query| query.root))
             }
             Meaning::NoSuchDay => Vec::new(),
         };
         if !is_excluded {
             let text = self.chars[start..self.at].iter().collect();
-            self.phrases.push(Phrase {
+            self.query.phrases.push(Phrase {
                 at: start,
                 text,
                 meaning,
@@ -185,7 +232,7 @@ impl Parser<'_> {
             && !self.follows_minus(at)
         {
             let text = text.to_owned();
-            self.phrases.push(Phrase {
+            self.query.phrases.push(Phrase {
                 at,
                 text,
                 meaning,
@@ -274,10 +321,17 @@ impl Parser<'_> {
             if c == ':' {
                 let value = self.value(&text)?;
                 self.count(start)?;
-                return value::field(start, &text, &value);
+                let node = value::field(start, &text, &value)?;
+                if let Node::Forms(count) = node {
+                    self.query.forms = Some(count);
+                } else if text.eq_ignore_ascii_case("place") && !value.quoted {
+                    self.note_word(start, &value.text);
+                }
+                return Ok(node);
             }
             text.push(c);
         }
+        self.note_word(start, &text);
         let last = self.at == self.chars.len();
         self.words(start, &text, last, true)
     }

@@ -4,6 +4,7 @@ use kinfolio_catalog::PhotoId;
 
 use super::{Node, Query, TextField, Words};
 use crate::fold;
+use crate::known_words::KnownWord;
 
 /// A text in the form in which patterns are looked for.
 #[derive(Clone, Debug, Default)]
@@ -110,7 +111,10 @@ impl Query {
         let is_more = |node: &Node| {
             !matches!(
                 node,
-                Node::And(_) | Node::Or(_) | Node::Words(Words { typos: true, .. })
+                Node::And(_)
+                    | Node::Or(_)
+                    | Node::Forms(_)
+                    | Node::Words(Words { typos: true, .. })
             )
         };
         let described = if root.any(&is_more) {
@@ -118,22 +122,29 @@ impl Query {
         } else {
             find(Asked::AboutAll)?
         };
-        root.recognise(&context.into_inner(), find)?;
+        root.recognise(&context.into_inner(), &self.known, find)?;
         root.or(described, Node::Ranked);
         Ok(())
     }
 }
 
 impl Node {
-    fn recognise<E>(&mut self, context: &[String], find: Find<'_, E>) -> Result<(), E> {
+    fn recognise<E>(
+        &mut self,
+        context: &[String],
+        known: &[KnownWord],
+        find: Find<'_, E>,
+    ) -> Result<(), E> {
         match self {
             Node::And(nodes) | Node::Or(nodes) => nodes
                 .iter_mut()
-                .try_for_each(|node| node.recognise(context, find))?,
-            Node::Not(node) => node.recognise(context, find)?,
+                .try_for_each(|node| node.recognise(context, known, find))?,
+            Node::Not(node) => node.recognise(context, known, find)?,
             Node::Words(words) if words.typos => {
                 let pattern = Pattern::new(words, context);
-                let mut photos = find(Asked::Person(&pattern))?;
+                let mut name = words.clone();
+                name.prefix &= !known.iter().any(|one| words.tokens == [one.word.as_str()]);
+                let mut photos = find(Asked::Person(&Pattern::new(&name, context)))?;
                 photos.extend(find(Asked::Thing(&pattern))?);
                 photos.extend(find(Asked::Text(&pattern))?);
                 self.or(photos, Node::Photos);

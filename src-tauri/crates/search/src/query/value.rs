@@ -35,6 +35,14 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "camera" => |value: &Value| within(TextField::Camera, value),
         "lens" => |value: &Value| within(TextField::Lens, value),
         "folder" => |value: &Value| within(TextField::Folder, value),
+        "match" => |value: &Value| match value.text.to_ascii_lowercase().as_str() {
+            "forms" => Ok(Node::Forms(true)),
+            "words" => Ok(Node::Forms(false)),
+            _ => Err(wrong(value.at, messages::MATCH)),
+        },
+        "place" if value.text.starts_with('/') => {
+            |value: &Value| Ok(Node::PlacePath(value.text.clone()))
+        }
         "place" => |value: &Value| within(TextField::Place, value),
         "iso" => |value: &Value| number(NumberField::Iso, value),
         "rating" => |value: &Value| number(NumberField::Rating, value),

@@ -27,7 +27,7 @@ impl Replay<'_> {
         for (at, added) in steps.into_iter().rev() {
             let photos = match added {
                 Some(id) => BTreeSet::from([id]),
-                None => self.photos_of(at)?,
+                None => self.photos_of(at, place.author.stamp)?,
             };
             let rescued = self.rescued_by(at, &photos)?;
             if !rescued.is_empty() {
@@ -118,8 +118,12 @@ impl Replay<'_> {
         Ok(Some((row.by, effective || is_rescued)))
     }
 
-    /// The photos that the edit at `at` affected, each once.
-    fn photos_of(&mut self, at: EditPosition) -> Result<BTreeSet<PhotoId>, CatalogError> {
+    /// The photos that the edit at `at` affected, each once. What it did besides is taken back by the edit `undo`.
+    fn photos_of(
+        &mut self,
+        at: EditPosition,
+        undo: Stamp,
+    ) -> Result<BTreeSet<PhotoId>, CatalogError> {
         let words = self.state.payload(at)?.ok_or(CatalogError::Row("edits"))?;
         match LibraryEdit::decode(&words) {
             Ok(
@@ -129,6 +133,10 @@ impl Replay<'_> {
             ) => Ok(photos.into_iter().collect()),
             Ok(LibraryEdit::LabelMade { .. } | LibraryEdit::LabelMoved(_)) => {
                 Ok(self.unmake(at)?.into_iter().collect())
+            }
+            Ok(LibraryEdit::Place(_)) => {
+                self.state.change_places(|log| log.undo(at, undo))?;
+                Ok(BTreeSet::new())
             }
             _ => Err(CatalogError::Row("edits")),
         }

@@ -95,6 +95,7 @@ impl Model {
             | LibraryEdit::Delivered { .. }
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::Supports(_) => return,
+            LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),
             LibraryEdit::PhotoAdded(photo) => {
                 let added = self.photos.insert(photo.id).then_some(photo.id);
                 let tags = photo.tags.iter();

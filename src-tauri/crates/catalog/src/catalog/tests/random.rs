@@ -184,6 +184,20 @@ pub(super) fn edit() -> impl Strategy<Value = LibraryEdit> {
                 is_on_own_disk
             }
         )),
+        (
+            prop::option::of("[ab]"),
+            prop::option::of("[ab]"),
+            10..20u32
+        )
+            .prop_map(|(from, name, radius_m)| {
+                let centre = crate::Position { lat: 1.0, lon: 2.0 };
+                let to = name.map(|name| crate::OwnPlace {
+                    name,
+                    centre,
+                    radius_m,
+                });
+                LibraryEdit::Place(crate::PlaceChange { from, to })
+            }),
         (1..4u8, 0..3u8).prop_map(|(device, action)| undo(device, action)),
         (ids, 0..9u64, 0..9u64, any::<bool>()).prop_map(|(missing, from, height, more)| {
             LibraryEdit::Verified {

@@ -158,7 +158,9 @@ proptest! {
             let (changed, cursor) = grown.changes(held.cursor(), usize::MAX).unwrap();
             prop_assert_eq!(cursor, grown.cursor());
             for id in (1..6).map(id).filter(|id| !changed.contains(id)) {
-                prop_assert_eq!(grown.photo(&id).unwrap(), held.photo(&id).unwrap());
+                // A change of an own place does not list the photos there.
+                let [now, before] = [&grown, &held].map(|view| view.photo(&id).unwrap().map(|photo| crate::Photo { own_places: Vec::new(), ..photo }));
+                prop_assert_eq!(now, before);
             }
             prop_assert_eq!(annotations(&held), saw);
         }

@@ -10,7 +10,8 @@ use crate::catalog::copies::read_members;
 use crate::catalog::household::{read_albums, read_or_default, read_settings, read_writers};
 use crate::catalog::layers::ReadableTable;
 use crate::catalog::{CatalogError, row, tables};
-use crate::merge::Author;
+use crate::merge::{Author, Stamp};
+use crate::own_place::PlaceLog;
 use crate::payload::BackupFolder;
 use crate::settings::{Settings, SettingsChange};
 
@@ -67,9 +68,35 @@ impl Tables<'_> {
     }
 
     pub(super) fn write_settings(&mut self, settings: &Settings) -> Result<(), CatalogError> {
-        let row = row::encode(settings, "settings")?;
-        self.settings.insert(tables::SETTINGS_KEY, row.as_slice())?;
+        self.put_row(tables::SETTINGS_KEY, settings)
+    }
+
+    fn put_row(&mut self, key: &str, value: &impl serde::Serialize) -> Result<(), CatalogError> {
+        self.settings
+            .insert(key, row::encode(value, "settings")?.as_slice())?;
         Ok(())
+    }
+
+    pub(in crate::catalog) fn change_places(
+        &mut self,
+        change: impl FnOnce(&mut PlaceLog),
+    ) -> Result<(), CatalogError> {
+        let mut log = read_or_default(&self.settings, tables::PLACE_LOG_KEY)?;
+        change(&mut log);
+        self.put_row(tables::PLACE_LOG_KEY, &log)?;
+        self.put_row(tables::PLACES_KEY, &log.places(|_| true))
+    }
+
+    /// Notes that the author of this edit names photos after areas.
+    pub(in crate::catalog) fn put_update(&mut self, by: Stamp) -> Result<(), CatalogError> {
+        let mut updates: Vec<Stamp> = read_or_default(&self.settings, tables::UPDATES_KEY)?;
+        if updates
+            .iter()
+            .all(|other| other.edit().device != by.edit().device)
+        {
+            updates.push(by);
+        }
+        self.put_row(tables::UPDATES_KEY, &updates)
     }
 
     pub(in crate::catalog) fn put_backup_folder(
@@ -79,11 +106,7 @@ impl Tables<'_> {
     ) -> Result<(), CatalogError> {
         let mut folders: BTreeMap<_, _> = read_or_default(&self.settings, tables::FOLDERS_KEY)?;
         folders.insert(device.0, folder);
-        self.settings.insert(
-            tables::FOLDERS_KEY,
-            row::encode(&folders, "settings")?.as_slice(),
-        )?;
-        Ok(())
+        self.put_row(tables::FOLDERS_KEY, &folders)
     }
 
     /// Applies a change of the settings and records its author. If it replaced a value that the author had not seen,
@@ -105,13 +128,11 @@ impl Tables<'_> {
         if !change.albums.is_empty() {
             let mut albums = read_albums(&self.settings)?;
             albums.write(author, std::mem::take(&mut change.albums), &renames);
-            let row = row::encode(&albums, "settings")?;
-            self.settings.insert(tables::ALBUMS_KEY, row.as_slice())?;
+            self.put_row(tables::ALBUMS_KEY, &albums)?;
         }
         let mut writers = read_writers(&self.settings)?;
         writers.write(author, &mut change);
-        let row = row::encode(&writers, "settings")?;
-        self.settings.insert(tables::WRITERS_KEY, row.as_slice())?;
+        self.put_row(tables::WRITERS_KEY, &writers)?;
         let mut settings = read_settings(&self.settings)?;
         settings
             .birthdays

@@ -76,6 +76,17 @@ impl Library {
         self.index.follow(&self.catalog.view().unwrap()).unwrap();
     }
 
+    /// Checks what each query finds, in any order. The names are separated by spaces.
+    #[track_caller]
+    pub(super) fn finds(&self, table: &[(&str, &str)]) {
+        let wrong = table.iter().filter_map(|(query, names)| {
+            let mut found = self.find(query);
+            found.sort();
+            (found.join(" ") != *names).then(|| format!("{query}: {found:?}, not {names}"))
+        });
+        assert_eq!(Vec::from_iter(wrong), [""; 0]);
+    }
+
     /// Adds a block without updating the index.
     pub(super) fn append(&mut self, edits: impl IntoIterator<Item = LibraryEdit>) {
         self.push(
@@ -143,10 +154,22 @@ impl Library {
             .unwrap()
     }
 
+    /// A query as the library prepares it.
+    pub(super) fn query(&self, text: &str) -> Query {
+        let mut query = Query::typed(text, TODAY).unwrap();
+        self.index
+            .know_words(&self.catalog.view().unwrap(), &mut query)
+            .unwrap();
+        query
+    }
+
     /// The matches of a query in the default order, as file names without extensions.
     pub(super) fn find(&self, query: &str) -> Vec<String> {
-        let sort = Query::typed(query, TODAY).unwrap().default_sort();
-        let page = self.page(query, sort, None, 10_000);
+        let (parsed, view) = (self.query(query), self.catalog.view().unwrap());
+        let page = self
+            .index
+            .search(&view, &parsed, parsed.default_sort(), None, 10_000)
+            .unwrap();
         assert_eq!(
             (page.total, page.next),
             (page.ids.len() as u64, None),

@@ -1,0 +1,58 @@
+//! The photos that a smart album's links do not show yet, because only a later change of place names brought them in.
+
+use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
+
+use kinfolio_catalog::PhotoId;
+use kinfolio_core::error::Result;
+use kinfolio_core::query;
+
+use crate::Library;
+
+/// Records that are in memory at a time.
+const PHOTOS_PER_STEP: usize = 2_000;
+
+/// Those of the album's photos that nobody has added, and that its search does not find by the agreed names.
+pub(super) async fn among(
+    library: &Library,
+    album: &str,
+    search: &str,
+    all: &[PhotoId],
+) -> Result<HashSet<PhotoId>> {
+    let (name, mut waiting) = (album.to_owned(), HashSet::new());
+    let consent = library
+        .read(move |view| Ok(view.place_consent(&name)?))
+        .await?;
+    let parsed = query::parse(library, search)?;
+    let depends_on_names = parsed.has_words() || parsed.names_place();
+    let Some(consent) = consent
+        .filter(|consent| depends_on_names && !consent.is_complete())
+        .map(Arc::new)
+    else {
+        return Ok(waiting);
+    };
+    let excludes = parsed.excludes_by_name();
+    for some in all.chunks(PHOTOS_PER_STEP) {
+        let (some, consent, name) = (some.to_vec(), consent.clone(), album.to_owned());
+        let doubtful = library.read(move |view| {
+            let mut doubtful = BTreeMap::<_, Vec<_>>::new();
+            for photo in view
+                .photos(&some)?
+                .into_iter()
+                .filter(|photo| !photo.albums.contains(&name))
+            {
+                if let Some((naming, photo)) = consent.as_agreed(view, photo, excludes)? {
+                    doubtful.entry(naming).or_default().push(photo);
+                }
+            }
+            Ok(doubtful)
+        });
+        for (naming, photos) in doubtful.await? {
+            waiting.extend(photos.iter().map(|photo| photo.id));
+            for id in query::matching(library.searcher(), search, photos, naming).await? {
+                waiting.remove(&id);
+            }
+        }
+    }
+    Ok(waiting)
+}

@@ -1,0 +1,91 @@
+//! The household's own places, and the smart albums that a change of place names concerns.
+
+use kinfolio_catalog::own_place::OWN_PLACES_MAX;
+use kinfolio_catalog::{FeatureLevel, LibraryEdit, OwnPlace, PlaceChange};
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::submit::{CommitState, send, undoable_context};
+use kinfolio_core::{features, query};
+use kinfolio_search::folded;
+
+use crate::error::EditError;
+use crate::{Library, albums};
+
+/// The own places by name.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn list(library: &Library) -> Result<Vec<OwnPlace>> {
+    let mut places = library.read(|view| Ok(view.own_places()?)).await?;
+    places.sort_by_cached_key(|place| folded(&place.name));
+    Ok(places)
+}
+
+/// Makes, changes or removes an own place. One undo reverts it.
+///
+/// # Errors
+/// The place is unknown or not valid, its name is taken, a device needs an update, or the ledger cannot write.
+pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitState> {
+    let change = change.checked()?;
+    let mut others = list(library).await?;
+    if let Some(name) = change.from.clone() {
+        let at = others.iter().position(|place| place.name == name);
+        others.remove(at.ok_or(EditError::PlaceUnknown { name })?);
+    } else if others.len() >= OWN_PLACES_MAX {
+        return Err(LibraryError::TooMany {
+            what: "places",
+            max: OWN_PLACES_MAX,
+        });
+    }
+    let wanted = change.to.as_ref().map(|place| folded(&place.name));
+    if let Some(OwnPlace { name, .. }) = others
+        .into_iter()
+        .find(|other| Some(folded(&other.name)) == wanted)
+    {
+        return Err(EditError::PlaceTaken { name }.into());
+    }
+    features::need(library, FeatureLevel::OWN_PLACES).await?;
+    let edit = LibraryEdit::Place(change).encode_on(undoable_context());
+    Ok(send(library, vec![edit]).await?.settled)
+}
+
+/// A smart album that people should look at. Setting its search again says that they have.
+#[derive(Clone, Debug)]
+pub struct Review {
+    /// Its name.
+    pub album: String,
+    /// Its search.
+    pub search: String,
+    /// Number of its photos that its links do not show until then.
+    pub waiting: usize,
+}
+
+/// The smart albums about places from before the update, and those whose links leave photos out.
+///
+/// # Errors
+/// The catalogue or the index cannot be read.
+pub async fn reviews(library: &Library) -> Result<Vec<Review>> {
+    let mut reviews = Vec::new();
+    for (album, settings) in albums::settings(library)?.iter() {
+        let (Some(search), name) = (settings.search.clone(), album.clone()) else {
+            continue;
+        };
+        let consent = library
+            .read(move |view| Ok(view.place_consent(&name)?))
+            .await?;
+        let (Some(consent), Ok(query)) = (consent, query::parse(library, &search)) else {
+            continue;
+        };
+        let waiting = match consent.is_complete() {
+            true => 0,
+            false => albums::members(library, album).await?.waiting(),
+        };
+        if waiting > 0 || consent.is_from_before_update() && query.names_place() {
+            reviews.push(Review {
+                album: album.clone(),
+                search,
+                waiting,
+            });
+        }
+    }
+    Ok(reviews)
+}

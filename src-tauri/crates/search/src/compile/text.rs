@@ -1,0 +1,217 @@
+//! Compiles the words of a query: what they match in texts and among places, and how well.
+
+use tantivy::query::{FuzzyTermQuery, PhraseQuery};
+use tantivy::schema::Field;
+use tantivy::{Score, Term};
+
+use super::{Compiler, token};
+use crate::filter::Filter;
+use crate::forms::{TYPO_CHARS_MIN, is_typo};
+use crate::known_words::KnownWord;
+use crate::parts::{self, ENDING_CHARS_MIN};
+use crate::place_names::{Fits, InRow};
+use crate::query::{Words, tokens_of};
+use crate::words::BEGINNING_CHARS_MAX;
+
+const SCORE_EXACT: Score = 4.0;
+const SCORE_FORM: Score = 3.0;
+const SCORE_PREFIX: Score = 2.0;
+const SCORE_PART: Score = 1.5;
+pub(super) const SCORE_TYPO: Score = 1.0;
+
+/// Kinds of match with their scores.
+type Ways = Vec<(Score, Filter)>;
+
+impl Compiler<'_> {
+    /// Words without a field.
+    pub(super) fn anywhere(&self, words: &Words) -> Filter {
+        let known = self
+            .query
+            .known
+            .iter()
+            .find(|known| words.tokens == [known.word.as_str()]);
+        let mut ways = self.in_text(self.fields.text, words, known);
+        // People rely on what a minus leaves out, so only other labels are taken from it.
+        if let Some(known) = known.filter(|_| self.is_excluding) {
+            let labels = any_of(self.fields.text, known.near.iter().map(|(word, _)| word));
+            let loosely = self.unscored_words(self.fields.text, words);
+            ways.push((
+                SCORE_TYPO,
+                Filter::all([loosely, Filter::Not(Box::new(labels))]),
+            ));
+        }
+        let is_unknown = known.is_none();
+        let as_place = Words {
+            prefix: words.prefix && is_unknown,
+            typos: words.typos && is_unknown,
+            ..words.clone()
+        };
+        ways.extend(self.as_place(&as_place, is_unknown));
+        if words.typos {
+            ways.extend(self.other_forms(&words.tokens.concat(), known));
+        }
+        ways.sort_by(|one, other| other.0.total_cmp(&one.0));
+        Filter::Tiers(ways)
+    }
+
+    /// The value of `place:`.
+    pub(super) fn in_place(&self, words: &Words) -> Filter {
+        let former = self.in_text(self.fields.former_place, words, None);
+        unscored(self.as_place(words, true).into_iter().chain(former))
+    }
+
+    pub(super) fn unscored_words(&self, field: Field, words: &Words) -> Filter {
+        unscored(self.in_text(field, words, None))
+    }
+
+    /// Consecutive words. If the last word may be incomplete, it need not directly follow the others.
+    fn in_text(&self, field: Field, words: &Words, known: Option<&KnownWord>) -> Ways {
+        let Some((last, others)) = words.tokens.split_last() else {
+            return Vec::new();
+        };
+        let mut ways = vec![(SCORE_EXACT, self.row(field, &words.tokens))];
+        if words.prefix {
+            let before = (!others.is_empty()).then(|| self.row(field, others));
+            let near = known
+                .into_iter()
+                .flat_map(|known| &known.near)
+                .filter(|(word, _)| word.starts_with(last));
+            let not_near = near.map(|(word, _)| Filter::Not(Box::new(token(field, word))));
+            ways.push((
+                SCORE_PREFIX,
+                Filter::all(
+                    before
+                        .into_iter()
+                        .chain([self.beginning(field, last)])
+                        .chain(not_near),
+                ),
+            ));
+        }
+        let is_word = others.is_empty() && last.chars().all(char::is_alphabetic);
+        if (words.typos || words.prefix) && !known.is_some_and(|known| known.is_name) {
+            let is_open = words.prefix && is_word && last.chars().count() >= ENDING_CHARS_MIN;
+            let part = match &parts::runs(&words.tokens)[..] {
+                [run] if is_open => self.beginning(field, run),
+                runs => self.row(field, runs),
+            };
+            ways.push((SCORE_PART, part));
+        }
+        if words.typos && known.is_none() && is_word && last.chars().count() >= TYPO_CHARS_MIN {
+            let mistyped = FuzzyTermQuery::new(Term::from_field_text(field, last), 1, true);
+            ways.push((SCORE_TYPO, self.by_tantivy(&mistyped)));
+        }
+        // A plural that counts as a typo or a completion of other words is no wrong result.
+        if known.is_some_and(|known| !known.is_name) && words.typos {
+            let allows_typos = last.chars().count() >= TYPO_CHARS_MIN;
+            let mut forms = self.vocabulary.forms.inflected(last);
+            forms.retain(|form| {
+                is_typo(last, form) && (allows_typos || words.prefix && form.starts_with(last))
+            });
+            ways.push((SCORE_TYPO, any_of(self.fields.described, forms)));
+        }
+        ways
+    }
+
+    /// Forms only ever add photos. So a search shows all that the same words would edit.
+    fn has_forms(&self) -> bool {
+        self.query.forms == Some(true) && !self.is_excluding
+    }
+
+    fn other_forms(&self, word: &str, known: Option<&KnownWord>) -> Ways {
+        if !self.has_forms() {
+            return Vec::new();
+        }
+        let forms = &self.vocabulary.forms;
+        let (mut inflected, mut compounds) = (forms.inflected(word), forms.compounds(word));
+        if let Some(known) = known.filter(|known| known.is_name && word.is_ascii()) {
+            // A name is found in "Omas Torte" and "Italienurlaub", but not in Johanna.
+            inflected.retain(|form| form.strip_suffix('s') == Some(word));
+            compounds.retain(|other| {
+                kinfolio_places::is_country(&known.word) && other.starts_with(word)
+            });
+        }
+        [(SCORE_FORM, inflected), (SCORE_PART, compounds)]
+            .map(|(score, words)| (score, any_of(self.fields.described, words)))
+            .into()
+    }
+
+    /// Photos that have an area for each of the words.
+    fn as_place(&self, words: &Words, may_be_beginning: bool) -> Ways {
+        let mut rows = Vec::new();
+        for row in &self.query.rows {
+            let is_open = row.last().is_some_and(|last| last.is_open);
+            for at in (0..row.len()).filter(|&at| row[at].tokens == words.tokens) {
+                rows.push((
+                    tokens_of(row),
+                    tokens_of(&row[..at]).len(),
+                    is_open && (may_be_beginning || at + 1 < row.len()),
+                ));
+            }
+        }
+        // A word that is repeated more often adds nothing but time.
+        rows.truncate(4);
+        if rows.is_empty() {
+            rows.push((words.tokens.clone(), 0, false));
+        }
+        let mut fits = vec![Fits::default(); words.tokens.len()];
+        for (row, first, is_open) in &rows {
+            for (nth, fits) in fits.iter_mut().enumerate() {
+                let asked = InRow {
+                    row,
+                    at: first + nth,
+                    is_open: words.prefix && nth + 1 == words.tokens.len(),
+                    completes_names: *is_open && self.has_forms(),
+                    typos: words.typos && words.tokens.len() == 1,
+                };
+                self.vocabulary.places.find(asked, fits);
+            }
+        }
+        let tiers = [SCORE_EXACT, SCORE_PREFIX, SCORE_TYPO]
+            .into_iter()
+            .enumerate();
+        let tiers = tiers.filter(|&(tier, _)| fits.iter().any(|fits| !fits[tier].is_empty()));
+        let up_to = |tier: usize| {
+            Filter::all(
+                fits.iter()
+                    .map(|fits| any_of(self.fields.area, fits[..=tier].iter().flatten())),
+            )
+        };
+        tiers.map(|(tier, score)| (score, up_to(tier))).collect()
+    }
+
+    /// Photos with a word that starts with this.
+    fn beginning(&self, field: Field, beginning: &str) -> Filter {
+        if field == self.fields.text && beginning.chars().count() <= BEGINNING_CHARS_MAX {
+            return token(self.fields.beginning, beginning);
+        }
+        let term = Term::from_field_text(field, beginning);
+        self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
+    }
+
+    /// Consecutive tokens.
+    fn row(&self, field: Field, tokens: &[String]) -> Filter {
+        match tokens {
+            [] => Filter::NOTHING,
+            [only] => token(field, only),
+            _ => {
+                let terms = tokens
+                    .iter()
+                    .map(|token| Term::from_field_text(field, token));
+                self.by_tantivy(&PhraseQuery::new(terms.collect()))
+            }
+        }
+    }
+}
+
+fn unscored(ways: impl IntoIterator<Item = (Score, Filter)>) -> Filter {
+    Filter::Any(ways.into_iter().map(|(_, way)| way).collect())
+}
+
+fn any_of(field: Field, texts: impl IntoIterator<Item: AsRef<str>>) -> Filter {
+    Filter::Terms(
+        texts
+            .into_iter()
+            .map(|text| Term::from_field_text(field, text.as_ref()))
+            .collect(),
+    )
+}

@@ -1,0 +1,83 @@
+//! Forms of words, and words that are no typos.
+
+use kinfolio_catalog::PhotoAdded;
+
+use super::library::{Library, at, photo, tags};
+
+fn tagged(all: &[&str]) -> Library {
+    Library::of((1..).zip(all).map(|(number, tag)| PhotoAdded {
+        tags: tags(&[tag]),
+        ..photo(&format!("{number}"), "2019-07-01")
+    }))
+}
+
+#[test]
+fn other_forms_are_found_only_where_they_are_asked_for() {
+    let long = format!("{}ทะเล", "พาหมาไป".repeat(10));
+    let pairs = [
+        ("babies", "baby"),
+        ("beach", "beaches"),
+        ("Häuser", "haus"),
+        ("child", "children"),
+        ("Hochzeitsfeier", "hochzeit"),
+        ("Kindergeburtstagskuchen", "geburtstag"),
+        ("Ski-Urlaub", "skiurlaub"),
+        ("Sommerfest", "sommer-fest"),
+        ("Zoobesuch", "zoo"),
+        ("가족여행", "여행"),
+        (&long, "ทะเล"),
+    ];
+    let library = tagged(&pairs.map(|(tag, _)| tag));
+    for (number, (_, typed)) in (1..).zip(pairs) {
+        library.finds(&[
+            (&format!("match:forms {typed} 2019"), &format!("{number}")),
+            (&format!("{typed} 2019"), ""),
+            (&format!("match:forms \"{typed}\""), ""),
+        ]);
+    }
+}
+
+#[test]
+fn the_exact_word_comes_before_its_plural_and_its_compounds() {
+    let library = tagged(&["Hund", "Hunde", "Hundekuchen", "vacation", "training"]);
+    assert_eq!(library.find("match:forms hund "), ["1", "2", "3"]);
+    library.finds(&[("hund ", "1 2"), ("match:forms (cat OR rain)", "")]);
+}
+
+#[test]
+fn near_misses_of_a_person_or_a_country_are_offered_and_not_found() {
+    let mut photos: Vec<_> = (1..)
+        .zip(["Anna", "Anne", "Hanna", "Annabel", "Rose"])
+        .map(|(number, name)| PhotoAdded {
+            people: tags(&[name]),
+            ..photo(&format!("{number}"), "2019-07-01")
+        })
+        .collect();
+    photos[0].metadata.position = at(53.34, -6.26);
+    photos[4].caption = "Annas babies".to_owned();
+    let library = Library::of(photos);
+    library.finds(&[
+        ("Anna ", "1"),
+        ("match:forms Anna", "1 5"),
+        ("-Anna ", "2 3 4"),
+        ("match:forms Rose -baby", "5"),
+        ("Anno", "1 2"),
+        ("Ann", "1 2 4 5"),
+        ("match:forms Rosens", ""),
+        ("Iceland", ""),
+    ]);
+    let offered = |text: &str| {
+        let found = library.index.alternatives(
+            &library.catalog.view().unwrap(),
+            &library.query(text),
+            text,
+        );
+        Vec::from_iter(found.unwrap().into_iter().map(|one| one.query))
+    };
+    assert_eq!(
+        offered("anna 2019"),
+        ["Annabel 2019", "Anne 2019", "Hanna 2019"]
+    );
+    assert_eq!(offered("Iceland"), ["Ireland"]);
+    assert_eq!(offered("Ireland"), [""; 0]);
+}

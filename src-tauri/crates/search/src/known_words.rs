@@ -1,0 +1,100 @@
+//! A word that is exactly a person, a tag, an album or a country is not a typo. Its near misses are offered, and not
+//! found: Anna is neither Anne nor Annabel.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinfolio_catalog::{CatalogError, LabelKind, View};
+
+use crate::fold;
+use crate::forms::is_typo;
+
+/// A word of a query that is spelled right.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct KnownWord {
+    pub(crate) word: String,
+    /// Whether it is a person or a country, which have no other forms.
+    pub(crate) is_name: bool,
+    /// Its near misses among the labels.
+    pub(crate) near: Vec<(String, LabelWord)>,
+}
+
+/// Another query that people may have meant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Alternative {
+    /// The word in which it differs.
+    pub word: String,
+    /// The whole query.
+    pub query: String,
+}
+
+/// A label of one word, or a word of a person's name.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct LabelWord {
+    pub(crate) written: String,
+    is_person: bool,
+    /// Whether the view lists it. One that is renamed, or only on hidden or trashed photos, is still no typo: the link
+    /// to Anna's photos must not begin to show Anne.
+    pub(crate) is_listed: bool,
+}
+
+/// All of them, by their normalised spellings.
+#[derive(Default)]
+pub(crate) struct LabelWords(BTreeMap<String, LabelWord>);
+
+impl LabelWords {
+    pub(crate) fn of(view: &View) -> Result<LabelWords, CatalogError> {
+        let mut words = LabelWords::default();
+        for list in LabelKind::ALL {
+            let listed: BTreeSet<_> = view
+                .labels(list)?
+                .into_iter()
+                .map(|label| label.name)
+                .collect();
+            for name in view.names_ever_used(list)?.union(&listed) {
+                words.add(name, list == LabelKind::People, listed.contains(name));
+            }
+        }
+        for place in view.own_places()? {
+            words.add(&place.name, false, true);
+        }
+        Ok(words)
+    }
+
+    fn add(&mut self, name: &str, is_person: bool, is_listed: bool) {
+        let separates = |letter: char| letter == '/' || is_person && !letter.is_alphanumeric();
+        for part in name
+            .split(separates)
+            .filter(|part| part.chars().all(char::is_alphabetic))
+        {
+            for word in fold::spellings(part)
+                .into_iter()
+                .filter(|tokens| tokens.len() == 1)
+                .flatten()
+            {
+                let known = self.0.entry(word).or_default();
+                if !known.is_listed {
+                    (known.written, known.is_listed) = (part.to_owned(), is_listed);
+                }
+                known.is_person |= is_person;
+            }
+        }
+    }
+
+    pub(crate) fn know(&self, word: &str) -> Option<KnownWord> {
+        let label = self.0.get(word);
+        let is_name = kinfolio_places::is_country(word) || label?.is_person;
+        let mut near = Vec::new();
+        for (spelling, other) in &self.0 {
+            if (is_typo(word, spelling) || other.is_person && spelling.starts_with(word))
+                && label.is_none_or(|own| own.written != other.written)
+            {
+                near.push((spelling.clone(), other.clone()));
+            }
+        }
+        Some(KnownWord {
+            word: word.to_owned(),
+            is_name,
+            near,
+        })
+    }
+}

@@ -1,0 +1,167 @@
+//! A change of place names shows no older photo through a link until somebody agrees.
+
+use std::collections::BTreeSet;
+
+use harness::http::Client;
+use harness::library::{Household, Node};
+use harness::program::Program;
+use serde_json::{Value, json};
+
+use super::{Visitor, link};
+use crate::adjustments::{change, gradient, upload};
+
+const HOME: [f64; 2] = [53.556, 9.805];
+const TIMES_SQUARE: [f64; 2] = [40.758, -73.9855];
+
+fn taken_at(client: &Client, blue: u8, position: [f64; 2]) -> String {
+    let id = upload(client, "photo.jpg", &gradient(blue));
+    assert_eq!(
+        change(client, &id, &json!({ "position": position })).status,
+        200
+    );
+    id
+}
+
+fn set_search(client: &Client, search: &str) {
+    let _ = client
+        .send(
+            "PATCH",
+            "/api/v1/albums/Lake/settings",
+            &json!({ "search": search }),
+        )
+        .is(200);
+}
+
+fn share(home: &Household, node: &Node, search: &str) -> String {
+    home.json(["albums", "add", "Lake"]);
+    set_search(&node.client(), search);
+    link(home, node, json!({})).0
+}
+
+fn reviews(client: &Client) -> Value {
+    client.get("/api/v1/place-reviews").is(200).json()["albums"].clone()
+}
+
+#[track_caller]
+fn sees(visitor: &Visitor, ids: &[&String]) {
+    assert_eq!(
+        BTreeSet::from_iter(&visitor.ids()),
+        ids.iter().copied().collect()
+    );
+}
+
+#[test]
+fn an_own_place_brings_new_photos_into_a_link_and_older_ones_wait() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let old = taken_at(&client, 10, HOME);
+    let visitor = Visitor::of(&node, &share(&home, &node, "cabin"), None);
+    let place = json!({ "name": "The cabin", "position": HOME, "radius_m": 200 });
+    let _ = client.send("POST", "/api/v1/own-places", &place).is(200);
+    client
+        .send("POST", "/api/v1/own-places", &place)
+        .is_problem(409, "place_taken");
+    let new = taken_at(&client, 60, HOME);
+
+    sees(&visitor, &[&new]);
+    assert_eq!(visitor.photo(&old, "small").status, 404);
+    assert!(
+        !visitor
+            .ask("GET", "/photos", b"")
+            .json()
+            .to_string()
+            .contains("cabin")
+    );
+    assert_eq!(
+        reviews(&client),
+        json!([{ "name": "Lake", "search": "cabin", "waiting": 1 }])
+    );
+    set_search(&client, "cabin");
+    sees(&visitor, &[&old, &new]);
+    assert_eq!(reviews(&client), json!([]));
+}
+
+#[test]
+fn photos_of_an_excluded_place_stay_out_when_its_name_is_undone_or_removed() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let (private, public) = (
+        taken_at(&client, 10, HOME),
+        taken_at(&client, 60, TIMES_SQUARE),
+    );
+    let visitor = Visitor::of(&node, &share(&home, &node, "is:video"), None);
+    let place = json!({ "name": "Home", "position": HOME, "radius_m": 200 });
+    let _ = client.send("POST", "/api/v1/own-places", &place).is(200);
+    set_search(&client, "-place:home");
+    assert_eq!(
+        home.json(["show", &private])["place"],
+        "Home, Hamburg, Germany"
+    );
+
+    assert_eq!(home.json(["undo"])["label"]["to"], "Home");
+    assert_eq!(home.json(["show", &private])["place"], "Hamburg, Germany");
+    sees(&visitor, &[&public]);
+    let _ = client.ask("POST", "/api/v1/redo", &[], b"").is(200);
+    home.finds("place:home", 1);
+    assert_eq!(reviews(&client), json!([]));
+
+    let _ = client
+        .ask("DELETE", "/api/v1/own-places/Home", &[], b"")
+        .is(200);
+    taken_at(&client, 110, HOME);
+    sees(&visitor, &[&public]);
+    assert_eq!(reviews(&client)[0]["waiting"], 2);
+}
+
+#[test]
+fn a_link_to_a_person_shows_nobody_else_once_her_photos_are_gone() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let edit = |id: &str, values| assert_eq!(change(&client, id, &values).status, 200);
+    let (anna, anne) = (taken_at(&client, 10, HOME), taken_at(&client, 60, HOME));
+    edit(&anna, json!({ "add_people": ["Anna"] }));
+    edit(&anne, json!({ "add_people": ["Anne"] }));
+    let visitor = Visitor::of(&node, &share(&home, &node, "Anna"), None);
+    sees(&visitor, &[&anna]);
+    for gone in ["trash", "hidden"] {
+        edit(&anna, json!({ gone: true }));
+        sees(&visitor, &[]);
+        home.json(["undo"]);
+    }
+    let _ = client
+        .send("PATCH", "/api/v1/people/Anna", &json!({ "name": "Oma" }))
+        .is(200);
+    sees(&visitor, &[]);
+}
+
+#[test]
+fn after_the_update_a_link_shows_what_it_showed_and_new_photos() {
+    let Some(released) = Program::released("088a1b0") else {
+        return;
+    };
+    let mut home = Household::found_with(&released);
+    let node = home.serve();
+    let yellowstone = [44.4605, -110.8281];
+    let (shown, unnamed) = (
+        taken_at(&node.client(), 10, TIMES_SQUARE),
+        taken_at(&node.client(), 60, yellowstone),
+    );
+    let secret = share(&home, &node, "place:usa");
+    sees(&Visitor::of(&node, &secret, None), &[&shown]);
+
+    let node = home.updated(node, &Program::built());
+    let (client, visitor) = (node.client(), Visitor::of(&node, &secret, None));
+    sees(&visitor, &[&shown]);
+    let new = taken_at(&client, 110, yellowstone);
+    sees(&visitor, &[&shown, &new]);
+    assert_eq!(
+        reviews(&client),
+        json!([{ "name": "Lake", "search": "place:usa", "waiting": 1 }])
+    );
+    set_search(&client, "place:usa");
+    sees(&visitor, &[&shown, &unnamed, &new]);
+    assert_eq!(reviews(&client), json!([]));
+}
