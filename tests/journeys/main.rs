@@ -20,6 +20,7 @@ mod networks;
 mod organise;
 mod people;
 mod phone;
+mod places;
 mod safety;
 mod sharing;
 mod steps;

@@ -19,6 +19,7 @@ import type { Page } from './navigation/pages';
 import { SavedSearches } from './search/saved.svelte';
 import { Organise } from './organise/organise.svelte';
 import { SearchState } from './search/search.svelte';
+import { normalised } from './search/tokens';
 import { PhotoActions } from './selection/actions.svelte';
 import { DragState } from './selection/drag.svelte';
 import { SelectionState } from './selection/selection.svelte';
@@ -113,7 +114,12 @@ export class App {
     this.timeline = new TimelineState(backend, trouble);
     this.onThisDay = new OnThisDay(backend);
     this.phone = new FamilyPhone(backend, { trouble, answered: () => void (this.online || this.check()) });
-    this.search = new SearchState(backend, trouble, (query) => this.navigation.noteSearch(query));
+    this.search = new SearchState(
+      backend,
+      trouble,
+      (query) => this.navigation.noteSearch(query),
+      (query) => this.saved.list.some((one) => normalised(one.query) === query),
+    );
     this.saved = new SavedSearches(backend, {
       notify: (text, tone, action) => this.notify(text, tone, action),
       trouble,

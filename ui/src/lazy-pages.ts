@@ -4,6 +4,7 @@ import { PAGES } from './navigation/pages';
 
 /** Those that are not in the table of pages. */
 export const lazyPages = {
+  ownPlace: new LazyComponent(() => import('./places/OwnPlaceDialog.svelte')),
   viewer: new LazyComponent(() => import('./viewer/Viewer.svelte')),
   results: new LazyComponent(() => import('./search/Results.svelte')),
   question: new LazyComponent(() => import('./selection/Question.svelte')),

@@ -29,6 +29,7 @@ import type {
   InvitationOptions,
   LabelList,
   OwnField,
+  OwnPlaceBody,
   PhotoSelection,
   SavedSearch,
   SearchOptions,
@@ -118,9 +119,9 @@ export class HttpClient {
 
   search = async (
     q: string,
-    { limit, cursor, sort = 'newest', signal }: SearchOptions,
+    { limit, cursor, sort = 'newest', forms = false, signal }: SearchOptions,
   ): Promise<SearchPage> => {
-    const query = { q, limit, sort, cursor: cursor ?? undefined, group };
+    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms };
     return pageOf(await data(api.GET('/api/v1/search', { params: { query }, signal })));
   };
 
@@ -216,7 +217,17 @@ export class HttpClient {
       data(api.DELETE(`/api/v1/${list}/{name}`, { params: { path: { name }, query: { share } } })),
     );
 
-  places = async () => (await data(api.GET('/api/v1/places'))).places;
+  placeTree = async () => (await data(api.GET('/api/v1/place-tree'))).places;
+  placeReviews = async () => (await data(api.GET('/api/v1/place-reviews'))).albums;
+  ownPlaces = async () => (await data(api.GET('/api/v1/own-places'))).places;
+
+  /** Makes an own place, or changes the one with this name. */
+  savePlace = (body: OwnPlaceBody, name?: string) =>
+    name === undefined
+      ? state(api.POST('/api/v1/own-places', { body }))
+      : state(api.PATCH('/api/v1/own-places/{name}', { ...at({ name }), body }));
+
+  removePlace = (name: string) => state(api.DELETE('/api/v1/own-places/{name}', at({ name })));
   cameras = async () => (await data(api.GET('/api/v1/cameras'))).cameras;
   fields = async () => (await data(api.GET('/api/v1/fields'))).fields;
 

@@ -4,6 +4,7 @@
  * `[lat, lon]` in degrees, ids and hashes lower-case hex.
  */
 import type {
+  AlternativeBody,
   BackupLocation,
   ExportJob,
   FacetsBody,
@@ -86,6 +87,8 @@ export type Bounds = [number, number, number, number];
 export type Sort = 'newest' | 'oldest' | 'relevance';
 
 export interface SearchOptions {
+  /** Whether plurals and parts of compound words count. Without it, a query means the same as in an edit. */
+  forms?: boolean;
   limit: number;
   cursor?: string | null;
   /** The default is newest first. */
@@ -100,6 +103,7 @@ export interface SearchPage {
   /** Common values of all results. Only with the first page. */
   facets: FacetsBody | null;
   phrases?: Phrase[];
+  did_you_mean?: AlternativeBody[];
 }
 
 export type Phrase = PhraseBody;

@@ -16,6 +16,8 @@ const ACTING: ReadonlySet<keyof Backend> = new Set([
   'makeLabel',
   'renameLabel',
   'removeLabel',
+  'savePlace',
+  'removePlace',
   'upload',
   'undo',
 ] as const);

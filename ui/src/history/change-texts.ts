@@ -57,10 +57,16 @@ function aboutLabel(about: 'label' | 'undo.label', { list, from, to }: Label): s
   const kind = t(LISTS[list] ?? 'label.tag');
   if (typeof from !== 'string') return t(`${about}.made`, { kind, to: to ?? '' });
   if (typeof to !== 'string') return t(`${about}.removed`, { kind, from });
+  if (from === to) return t(`${about}.changed`, { kind, to });
   return t(`${about}.renamed`, { kind, from, to });
 }
 
-const LISTS: Record<string, Key> = { tag: 'label.tag', album: 'label.album', person: 'label.person' };
+const LISTS: Record<string, Key> = {
+  tag: 'label.tag',
+  album: 'label.album',
+  person: 'label.person',
+  place: 'field.position',
+};
 
 /** The display name of a field. A field that this version does not know keeps its API name. */
 export function fieldName(field: string): string {

@@ -18,6 +18,7 @@ import { status } from './de/status';
 import { map } from './de/map';
 import { organise } from './de/organise';
 import { people } from './de/people';
+import { places } from './de/places';
 import { preferences } from './de/preferences';
 import { search } from './de/search';
 import { selection } from './de/selection';
@@ -61,4 +62,5 @@ export const de: Catalogue = {
   ...share,
   ...edit,
   ...people,
+  ...places,
 };

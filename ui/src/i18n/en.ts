@@ -18,6 +18,7 @@ import { status } from './en/status';
 import { map } from './en/map';
 import { organise } from './en/organise';
 import { people } from './en/people';
+import { places } from './en/places';
 import { preferences } from './en/preferences';
 import { search } from './en/search';
 import { selection } from './en/selection';
@@ -59,4 +60,5 @@ export const en = {
   ...share,
   ...edit,
   ...people,
+  ...places,
 } as const;

@@ -3,6 +3,8 @@
   import { messageOf } from '../backend/backend';
   import Icon from '../design/Icon.svelte';
   import { t, type Key } from '../i18n/i18n';
+  import Lazy from '../design/Lazy.svelte';
+  import { lazyPages } from '../lazy-pages';
   import Grid from '../timeline/Grid.svelte';
   import type { Panel } from './map.svelte';
 
@@ -29,6 +31,13 @@
   const title = $derived(shared ?? t(TITLES[panel.kind]));
   const answered = $derived(found.answered === panel.query);
 
+  let isNaming = $state(false);
+
+  function endNaming() {
+    isNaming = false;
+    return () => (isNaming = true);
+  }
+
   function onKey(event: KeyboardEvent) {
     if (event.key !== 'Escape' || event.defaultPrevented) return;
     event.preventDefault();
@@ -47,6 +56,10 @@
     {#if panel.kind === 'box'}
       <button class="button" data-testid="map-side-search" onclick={() => search.type(panel.query)}>
         <Icon name="search" size={17} />{t('map.side.search')}
+      </button>
+    {:else if panel.kind === 'group'}
+      <button class="button" data-testid="map-side-name" onclick={() => (isNaming = true)}>
+        <Icon name="pin" size={17} />{t('places.name')}
       </button>
     {/if}
     <button
@@ -81,6 +94,13 @@
     </div>
   {/if}
 </aside>
+{#if isNaming}
+  <Lazy
+    component={lazyPages.ownPlace}
+    props={{ query: panel.query, onclose: endNaming }}
+    withdraw={endNaming}
+  />
+{/if}
 
 <style>
   aside {

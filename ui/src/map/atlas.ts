@@ -20,9 +20,7 @@ export async function atlas(detail: Detail): Promise<Atlas> {
 }
 
 export async function gazetteer(): Promise<Gazetteer> {
-  const language = texts.language === 'de' ? import('../i18n/de/towns') : import('../i18n/en/towns');
-  const [packed, { towns: own }] = await Promise.all([read(townsUrl), language]);
-  const all = new Towns(packed, own);
+  const all = new Towns(await read(townsUrl), texts.language);
   return { all, index: await TownIndex.of(all, pauses()) };
 }
 

@@ -1,20 +1,15 @@
 /**
- * Prepares the towns from GeoNames for the map and the place search. It runs when the UI is built. The app uses only
+ * Prepares the library's towns for the map and the place search. It runs when the UI is built. The app uses only
  * its output (`towns.ts`).
  */
 // The file extension is needed to run without a bundler.
+import type { KnownTown } from './place-file.ts';
 import { clamp, TILE, toWorld, worldSize, type Point } from './projection.ts';
 import { plain, withoutDots } from './spelling.ts';
 import { packTowns, type Town } from './towns.ts';
 
 /** Smaller towns are stored with their usual name only. */
 const OTHERS_FROM = 15_000;
-/** Abandoned, destroyed and historical places. */
-const GONE = new Set(['PPLH', 'PPLQ', 'PPLW', 'PPLCH']);
-/** Capitals count as if they had more people, and so do regional capitals. */
-const SEATS: Record<string, number> = { PPLC: 4, PPLA: 1.5 };
-/** Parts of a town count as small towns, because their population is often that of the whole town. */
-const PART = { share: 0.05, most: 20_000 };
 const LARGE = 1_000_000;
 const MIDDLING = 100_000;
 
@@ -37,24 +32,22 @@ interface Settlement extends Town {
   weight: number;
 }
 
-export function gazetteer(geonames: string): Uint8Array {
-  const towns = settlements(geonames).sort((a, b) => b.weight - a.weight);
+export function gazetteer(known: readonly KnownTown[]): Uint8Array {
+  const towns = known.map(settlement).sort((a, b) => b.weight - a.weight);
   assignZooms(towns);
   const atLeast = (weight: number) => towns.filter((town) => town.weight >= weight).length;
   return packTowns(towns, [atLeast(LARGE), atLeast(MIDDLING)]);
 }
 
-/** Parses the table `cities500`. Its columns are described at download.geonames.org/export/dump. */
-export function settlements(geonames: string): Settlement[] {
-  return geonames.split('\n').flatMap((line) => {
-    const [, name = '', , others = '', lat, lon, , kind = '', country = '', , , , , , people] =
-      line.split('\t');
-    if (name === '' || GONE.has(kind)) return [];
-    const lives = Number(people);
-    const weight = kind === 'PPLX' ? Math.min(PART.most, lives * PART.share) : lives * (SEATS[kind] ?? 1);
-    const known = lives >= OTHERS_FROM ? otherNames(name, others.split(',')) : [];
-    return { name, others: known, country, at: toWorld([Number(lat), Number(lon)]), weight, from: 0 };
-  });
+function settlement({
+  names: [name = '', ...all],
+  german,
+  country,
+  position,
+  weight,
+}: KnownTown): Settlement {
+  const others = weight >= OTHERS_FROM ? otherNames(name, all) : [];
+  return { name, others, german, country, at: toWorld(position), weight, from: 0 };
 }
 
 /**
@@ -63,11 +56,8 @@ export function settlements(geonames: string): Settlement[] {
  */
 export function otherNames(name: string, others: readonly string[]): string[] {
   const letters = (text: string) => withoutDots(plain(text));
-  // Transcriptions from other scripts start with a small letter, and airport codes are three capitals.
-  const written = others.filter((other) => /^\p{Lu}[\p{Script=Latin}\p{M}\s'’.-]+$/u.test(other));
   const kept = [letters(name)];
-  return written
-    .filter((other) => !/^[A-Z]{3}$/.test(other))
+  return [...others]
     .sort((a, b) => letters(b).length - letters(a).length || accents(b) - accents(a))
     .filter((other) => {
       const own = letters(other);

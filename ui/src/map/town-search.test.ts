@@ -1,12 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { towns as german } from '../i18n/de/towns';
 import { TownSearch } from './town-search';
 import { readTowns } from './test-towns';
 
 let townSearch: TownSearch;
 
 beforeAll(async () => {
-  townSearch = await TownSearch.of(readTowns(german), () => undefined);
+  townSearch = await TownSearch.of(readTowns('de'), () => undefined);
 });
 
 describe('town search results', () => {

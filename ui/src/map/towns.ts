@@ -1,7 +1,7 @@
 /**
  * The file format of the towns, sorted by importance. Pure. It starts with the length (four bytes) of a JSON with
- * country names. Then come columns with the position, the first zoom for a label and the country of each town. The rest
- * is a line of names per town, separated by tabs.
+ * countries and German names. Then come columns with the position, the first zoom for a label and the country of each
+ * town. The rest is a line of names per town, separated by tabs.
  */
 import type { Point } from './projection';
 
@@ -9,6 +9,8 @@ export interface Town {
   name: string;
   /** Other names in Latin letters. */
   others: readonly string[];
+  /** Empty if it is unknown or the same. */
+  german: string;
   /** The ISO 3166-1 code with two letters. */
   country: string;
   at: Point;
@@ -19,6 +21,8 @@ export interface Town {
 interface Head {
   count: number;
   countries: string[];
+  /** By the number of the town. */
+  german: [number, string][];
   /** The number of large towns, and of large and medium ones together. */
   sizes: [number, number];
 }
@@ -30,10 +34,11 @@ const LINE = 10;
 export function packTowns(towns: readonly Town[], sizes: [number, number]): Uint8Array {
   const countries = [...new Set(towns.map(({ country }) => country))].sort();
   const numbers = new Map(countries.map((code, index) => [code, index]));
-  const head: Head = { count: towns.length, countries, sizes };
+  const german = towns.flatMap((town, at): Head['german'] => (town.german ? [[at, town.german]] : []));
+  const head: Head = { count: towns.length, countries, german, sizes };
   // Columns of four-byte values must start at a multiple of four.
   const json = JSON.stringify(head);
-  const text = new TextEncoder().encode(json.padEnd(Math.ceil(json.length / 4) * 4));
+  const text = new TextEncoder().encode(json + ' '.repeat(4 - (new TextEncoder().encode(json).length % 4)));
   const length = new Uint8Array(Uint32Array.of(text.length).buffer);
   const columns = [
     Float32Array.from(towns, ({ at }) => at.x),
@@ -68,8 +73,7 @@ export class Towns {
   private readonly own: ReadonlyMap<number, string>;
   private readonly written = new Map<number, string>();
 
-  /** `own` maps usual names to names in the user's language. It applies to the most important town with that name. */
-  constructor(packed: ArrayBuffer, own: Readonly<Record<string, string>> = {}) {
+  constructor(packed: ArrayBuffer, language = 'en') {
     const length = new Uint32Array(packed, 0, 1)[0] ?? 0;
     this.head = JSON.parse(this.decoder.decode(new Uint8Array(packed, 4, length))) as Head;
     const { count } = this.head;
@@ -83,7 +87,7 @@ export class Towns {
     this.lines = new Uint32Array(count + 1);
     for (let at = 0, town = 0; town < count; at += 1)
       if (this.names[at] === LINE) this.lines[(town += 1)] = at + 1;
-    this.own = this.known(own);
+    this.own = new Map(language === 'de' ? this.head.german : []);
   }
 
   /** The label for the map. Cached, because it is drawn often. */
@@ -126,18 +130,5 @@ export class Towns {
   /** The lines of names of these towns. */
   text(first: number, end: number): string {
     return this.decoder.decode(this.names.subarray(this.lines[first], this.lines[Math.min(end, this.count)]));
-  }
-
-  private known(own: Readonly<Record<string, string>>): Map<number, string> {
-    const rest = new Map(Object.entries(own));
-    const found = new Map<number, string>();
-    for (let town = 0; town < this.count && rest.size > 0; town += 1) {
-      const [usual] = this.namesOf(town);
-      const name = rest.get(usual);
-      if (name === undefined) continue;
-      found.set(town, name);
-      rest.delete(usual);
-    }
-    return found;
   }
 }

@@ -37,6 +37,13 @@ export const PAGES = table([
     drop: (actions) => actions.ask('place'),
   },
   {
+    name: 'places',
+    icon: 'pin',
+    keys: 'g o',
+    load: () => import('../places/Places.svelte'),
+    needsPhotos: true,
+  },
+  {
     name: 'people',
     icon: 'people',
     keys: 'g e',
@@ -110,7 +117,10 @@ const LABELLED = ['album', 'tag'] as const;
 
 export type PlainName = (typeof PAGES)[number]['name'];
 export type LabelledName = (typeof LABELLED)[number];
-export type Page = { name: PlainName } | { name: LabelledName; label: string } | PersonPage;
+export type Page = { name: PlainName } | { name: LabelledName; label: string } | PersonPage | PlacePage;
+
+/** A country, region or town on the page Places. Its URL is `#/places/PATH`. */
+export type PlacePage = { name: 'places'; path: string };
 
 /** The page of a person, or of a group of faces without a name. Its URL is `#/people/GROUP`. */
 export type PersonPage = { name: 'person'; group: string };
@@ -126,6 +136,7 @@ export function pageOf(hash: string): Page {
   const labelled = LABELLED.find((known) => known === name);
   const label = decoded(rest.join('/'));
   if (name === 'people' && label) return { name: 'person', group: label };
+  if (name === 'places' && label) return { name, path: `/${label}` };
   return labelled && label ? { name: labelled, label } : FIRST;
 }
 
@@ -149,6 +160,7 @@ export function addressOf(page: Page, searched = '', photo = ''): string {
 }
 
 function placeOf(page: Page): string {
+  if ('path' in page) return `#/places${page.path.split('/').map(encodeURIComponent).join('/')}`;
   if ('group' in page) return `#/people/${encodeURIComponent(page.group)}`;
   return 'label' in page ? `#/${page.name}/${encodeURIComponent(page.label)}` : `#/${page.name}`;
 }

@@ -5,9 +5,9 @@
   import Menu from '../design/Menu.svelte';
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
-  import { addressOf, type Page } from '../navigation/pages';
+  import type { Page } from '../navigation/pages';
   import { dropTarget } from '../selection/drag.svelte';
-  import { placeholder } from '../timeline/placeholder';
+  import CoverLink from './CoverLink.svelte';
   import { menuOf, type Ask } from './menu';
 
   interface Props {
@@ -17,24 +17,20 @@
 
   const { album, onask }: Props = $props();
   const app = getApp();
-  const { backend } = app;
   const { glances } = app.organise;
 
   let seen = $state(false);
-  let failed = $state(false);
 
   const page = $derived<Page & { label: string }>({ name: 'album', label: album.name });
   const query = $derived(album.query);
   const glance = $derived(glances.at(query));
   const total = $derived(album.search ? (glance?.value.total ?? album.count) : album.count);
-  const cover = $derived(total > 0 && !failed ? (album.cover ?? glance?.value.row ?? null) : null);
-  const blurred = $derived(cover ? placeholder(cover.thumbhash) : null);
+  const cover = $derived(total > 0 ? (album.cover ?? glance?.value.row ?? null) : null);
   const count = $derived(t('app.photos', { count: total }));
   const marks = $derived([
     ...(album.search ? [t('album.is.smart')] : []),
     ...(album.shared ? [t('album.is.shared')] : []),
   ]);
-  const newest = $derived(glance?.value.row?.id);
 
   // Runs again when the preview becomes stale and after a reconnect.
   $effect(() => {
@@ -42,10 +38,6 @@
       seen && app.online && (album.count > 0 || !!album.search) && (glance === null || glance.stale);
     if (wanted) glances.want(query);
     return () => glances.forgo(query);
-  });
-
-  $effect(() => {
-    if (app.online && newest) failed = false;
   });
 
   const onto = $derived({
@@ -60,30 +52,15 @@
   use:nearViewport={(now) => (seen = now)}
   use:dropTarget={onto}
 >
-  <a
-    href={addressOf(page)}
-    draggable="false"
-    aria-label={t('organise.labelled', { name: album.name, count: [count, ...marks].join(', ') })}
-    title={album.name}
-    onclick={(event) => app.follow(event, page)}
-  >
-    <span class="cover" style:background-image={blurred ? `url("${blurred}")` : undefined}>
-      {#if cover && cover.kind !== 'file'}
-        <img
-          src={backend.thumbnailUrl(cover.id, 256, cover.adjusted)}
-          alt=""
-          decoding="async"
-          draggable="false"
-          data-testid="album-cover"
-          onerror={() => (failed = true)}
-        />
-      {:else if glance || album.count === 0}
-        <Icon name={cover ? 'files' : 'album'} size={34} />
-      {/if}
-    </span>
-    <strong dir="auto">{album.name}</strong>
-    <small>{[texts.number(total), ...marks].join(' · ')}</small>
-  </a>
+  <CoverLink
+    {page}
+    name={album.name}
+    label={t('organise.labelled', { name: album.name, count: [count, ...marks].join(', ') })}
+    note={[texts.number(total), ...marks].join(' · ')}
+    {cover}
+    icon={glance || album.count === 0 ? 'album' : null}
+    testid="album-cover"
+  />
   <div class="more">
     <Menu
       testid="album-menu"
@@ -106,58 +83,6 @@
   li:global(.drop-over) {
     outline: 3px solid var(--accent);
     outline-offset: 3px;
-  }
-
-  a {
-    display: grid;
-    border-radius: var(--radius-control);
-    color: var(--ink);
-    text-decoration: none;
-  }
-
-  .cover {
-    position: relative;
-    display: grid;
-    place-items: center;
-    aspect-ratio: 4 / 3;
-    overflow: hidden;
-    border-radius: var(--radius-control);
-    background: var(--paper-sunken) center / cover no-repeat;
-    box-shadow: inset 0 0 0 1px var(--line);
-    color: var(--ink-faint);
-  }
-
-  img {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    object-fit: cover;
-    transition: scale var(--calm);
-  }
-
-  a:hover img {
-    scale: 1.03;
-  }
-
-  /* Similar album names often differ only at the end. */
-  strong {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-    margin-top: var(--space-2);
-    margin-inline-end: 36px;
-    overflow: hidden;
-    font-weight: 600;
-    line-height: 1.35;
-    overflow-wrap: anywhere;
-  }
-
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    font-variant-numeric: tabular-nums;
   }
 
   .more {

@@ -10,6 +10,8 @@ export interface QueryPreview {
   /** The newest photo, or the newest file if there is no photo. Null if nothing is found. */
   row: Row | null;
   total: number;
+  /** The years with results, the latest first. */
+  years: string[];
 }
 
 export class QueryPreviews {
@@ -17,8 +19,9 @@ export class QueryPreviews {
 
   constructor(backend: Backend, trouble: (error: unknown) => void) {
     this.asked = new RequestCache(async (query) => {
-      const { photos, total } = await backend.search(query, { limit: LOOKED_AT });
-      return { row: photos.find(({ kind }) => kind !== 'file') ?? photos[0] ?? null, total };
+      const { photos, total, facets } = await backend.search(query, { limit: LOOKED_AT });
+      const years = facets?.years.map(({ name }) => name) ?? [];
+      return { row: photos.find(({ kind }) => kind !== 'file') ?? photos[0] ?? null, total, years };
     }, trouble);
   }
 

@@ -71,6 +71,14 @@
     >
       {#if !search.fault}{summary}{/if}
     </p>
+    {#if found.alternatives.length > 0 && !search.fault}
+      <p class="alternatives" data-testid="did-you-mean">
+        {t('search.did.you.mean')}
+        {#each found.alternatives as { word, query } (query)}
+          <button dir="auto" onclick={() => search.type(query)}>{word}</button>
+        {/each}
+      </p>
+    {/if}
     {#if phone.current}<PhraseChips />{/if}
     {#if hasWords(search.text) && !isRanked(search.text) && found.total > 1 && !search.fault}
       <div class="order" role="group" aria-label={t('search.sort')}>
@@ -125,7 +133,7 @@
         grid={found.grid}
         testid="results"
         label={t('search.results')}
-        query={found.answered ?? ''}
+        query={search.selecting}
         total={found.total}
       />
     </div>
@@ -138,6 +146,25 @@
 </div>
 
 <style>
+  .bar:has(.alternatives) {
+    flex-wrap: wrap;
+    row-gap: 0;
+    padding-block: var(--space-2);
+  }
+
+  .alternatives {
+    flex-basis: 100%;
+    order: 1;
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  .alternatives button {
+    padding: var(--space-1);
+    color: var(--ink);
+    text-decoration: underline;
+  }
+
   .results {
     position: absolute;
     inset: 0;

@@ -16,7 +16,7 @@
   }
 
   const { query, name, rename = false, onclose }: Props = $props();
-  const { saved } = getApp();
+  const { saved, search, backend } = getApp();
 
   // The dialog is created again for each search.
   // svelte-ignore state_referenced_locally
@@ -38,9 +38,12 @@
     return false;
   }
 
-  function act() {
+  async function act() {
     if (rename && name !== null) return saved.rename({ name, query }, wanted);
-    return saved.save({ name: wanted, query });
+    // A stored search has other forms of its words only if it says so, which older versions cannot read.
+    const { answered, total } = search.found;
+    const needsForms = answered === query && (await backend.search(query, { limit: 1 })).total !== total;
+    return saved.save({ name: wanted, query: needsForms ? search.selecting : query });
   }
 </script>
 

@@ -21,6 +21,7 @@ const ICONS: Record<Field, IconName> = {
   text: 'text',
   about: 'improve',
   like: 'alike',
+  match: 'text',
   place: 'pin',
   camera: 'camera',
   lens: 'camera',

@@ -1,6 +1,6 @@
 /** The results of a query: pages of rows in their own grid, and facets. Follows changes of the library. */
 import { isAbort, type Backend } from '../backend/backend';
-import type { BackendEvent, Facets, Phrase, Row, SearchPage, Sort } from '../backend/types';
+import type { AlternativeBody, BackendEvent, Facets, Phrase, Row, SearchPage, Sort } from '../backend/types';
 import { GridState } from '../timeline/grid.svelte';
 
 const PAGE = 300;
@@ -14,6 +14,8 @@ export class Found {
   facets = $state.raw<Facets | null>(null);
   /** The everyday words in that query. */
   phrases = $state.raw<readonly Phrase[]>([]);
+  /** What people may have meant instead. */
+  alternatives = $state.raw<readonly AlternativeBody[]>([]);
   busy = $state(false);
   /** The error instead of results. */
   fault = $state.raw<{ error: unknown } | null>(null);
@@ -71,6 +73,7 @@ export class Found {
     this.total = 0;
     this.facets = null;
     this.phrases = [];
+    this.alternatives = [];
     this.round += 1;
     this.rows = [];
     this.next = null;
@@ -117,6 +120,7 @@ export class Found {
     this.total = page.total;
     this.facets = page.facets;
     this.phrases = page.phrases ?? [];
+    this.alternatives = page.did_you_mean ?? [];
     this.rows = page.photos;
     this.next = page.next;
     this.show();

@@ -27,6 +27,7 @@ export const FIELDS = [
   'folder',
   'device',
   'like',
+  'match',
 ] as const;
 
 export type Field = (typeof FIELDS)[number];
@@ -49,6 +50,7 @@ export const VALUES: Partial<Record<Field, readonly string[]>> = {
     'square',
     'panorama',
   ],
+  match: ['forms', 'words'],
   type: ['photo', 'raw', 'video', 'file', 'jpeg', 'heic', 'png'],
   rating: ['5', '>=4', '>=3', '0'],
   iso: ['<=200', '>=800', '>=3200'],

@@ -1,6 +1,6 @@
 /** Search as you type: the content of the search box, as chips and text, and the results. */
 import { BackendError, messageOf, type Backend } from '../backend/backend';
-import type { BackendEvent, Phrase, Sort } from '../backend/types';
+import type { BackendEvent, Phrase, SearchOptions, Sort } from '../backend/types';
 import { Found } from './found.svelte';
 import { switched } from './phrases';
 import { chipAt, markWrong, type Marked } from './query';
@@ -15,6 +15,7 @@ import {
   sameThing,
   split,
   termOf,
+  tokenise,
   written,
   type Term,
 } from './tokens';
@@ -45,12 +46,29 @@ export class SearchState {
   private debounce: ReturnType<typeof setTimeout> | undefined;
 
   private readonly note: (query: string) => void;
+  /** Whether the results include other forms of the words. Those of a stored search do not. */
+  private hasForms = $state(false);
+  private readonly isStored: (query: string) => boolean;
 
   /** `note` is called with the current search, and with an empty string when it ends. */
-  constructor(backend: Backend, trouble: (error: unknown) => void, note: (query: string) => void) {
+  constructor(
+    backend: Backend,
+    trouble: (error: unknown) => void,
+    note: (query: string) => void,
+    isStored: (query: string) => boolean = () => false,
+  ) {
     this.note = note;
+    this.isStored = isStored;
+    const search = async (query: string, options: SearchOptions) => {
+      const forms =
+        !this.isStored(query) &&
+        tokenise(query).some(({ kind, text }) => kind === 'word' || /^place:[^"]/i.test(text));
+      const page = await backend.search(query, { ...options, forms });
+      if (!options.signal?.aborted && !options.cursor) this.hasForms = forms;
+      return page;
+    };
     // The search box shows errors in the query.
-    this.found = new Found(backend, (error) => {
+    this.found = new Found({ search }, (error) => {
       if (!isBadQuery(error)) trouble(error);
     });
   }
@@ -63,6 +81,11 @@ export class SearchState {
     const { chips, typed } = split(query);
     this.chips = chips;
     this.typed = typed;
+  }
+
+  /** The query with which an edit or an export gets the photos that are shown. */
+  get selecting(): string {
+    return (this.hasForms ? 'match:forms ' : '') + (this.found.answered ?? '');
   }
 
   /** Whether results replace the page. */

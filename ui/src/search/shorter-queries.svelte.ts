@@ -32,7 +32,7 @@ export class ShorterQueries {
   private async count(parts: readonly { part: string; query: string }[], signal: AbortSignal): Promise<void> {
     for (const { part, query } of parts) {
       try {
-        const { total } = await this.backend.search(query, { limit: 1, signal });
+        const { total } = await this.backend.search(query, { limit: 1, forms: true, signal });
         if (signal.aborted) return;
         if (total > 0) this.found = [...this.found, { part, query, total }];
       } catch (error) {

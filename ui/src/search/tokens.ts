@@ -197,7 +197,9 @@ function next(query: string, at: number, before: TokenKind | undefined): Token {
   if (first === ')') return token('close', at + 1);
   if (first === '-') return token('minus', at + 1);
   if (QUOTE.test(first)) return token('quoted', ...quotedEnd(query, at));
-  if (before !== 'minus' && OR.test(query.slice(at, at + 3))) return token('or', at + 2);
+  // In "Portland, OR" it is a state.
+  const isState = () => /,\s+OR\s*$/.test(query) && query.slice(at).trim() === 'OR';
+  if (before !== 'minus' && !isState() && OR.test(query.slice(at, at + 3))) return token('or', at + 2);
   const ends = (c: string) => SPACE.test(c) || c === '(' || c === ')' || QUOTE.test(c);
   const colon = until(at, (c) => c === ':' || ends(c));
   if (query.charAt(colon) !== ':') return token('word', colon);

@@ -1,14 +1,18 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import { t } from '../i18n/i18n';
+  import PlaceReviews from '../places/PlaceReviews.svelte';
   import Grid from './Grid.svelte';
   import OnThisDayStrip from './OnThisDayStrip.svelte';
   import Scrubber from './Scrubber.svelte';
 
-  const { timeline, onThisDay } = getApp();
+  const app = getApp();
+  const { timeline, onThisDay } = app;
 </script>
 
 <div class="page">
+  <!-- Its request waits until the first photos are shown. -->
+  {#if app.ledger}<PlaceReviews />{/if}
   {#if onThisDay.visible}<OnThisDayStrip />{/if}
   <div class="timeline">
     {#if timeline.ready || !timeline.fault}

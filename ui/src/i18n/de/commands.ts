@@ -4,6 +4,7 @@ import type { In } from '../i18n';
 
 export const commands: In<typeof english> = {
   'page.photos': 'Fotos',
+  'page.places': 'Orte',
   'page.map': 'Karte',
   'page.people': 'Personen',
   'page.favorites': 'Favoriten',

@@ -159,6 +159,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'In diesem Ordner wurde eine Wiederherstellung unterbrochen. Setzen Sie sie fort, oder wählen Sie einen anderen Ordner.',
   restored_elsewhere:
     'Dieser Haushalt wurde auf einem anderen Gerät wiederhergestellt und wird dort weitergeführt. Treten Sie ihm mit einer Einladung von dort bei.',
+  place_unknown: 'Diesen Ort gibt es nicht mehr. Benennen Sie ihn noch einmal.',
+  place_taken: 'Einen Ort mit diesem Namen gibt es schon. Wählen Sie einen anderen Namen.',
   search_unknown: 'Diese gespeicherte Suche gibt es nicht mehr. Speichern Sie sie noch einmal.',
   token_needed_again: 'Geben Sie dafür den Zugangscode noch einmal ein.',
   token_too_short: 'Der Zugangscode ist zu kurz. Verwenden Sie mindestens 16 Zeichen.',

@@ -35,6 +35,7 @@ export const libraryMessages: Record<MessageText, string> = {
   'there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)':
     'es gibt kein Feld `{given}`; die Felder sind {fields} (Wörter mit Doppelpunkt in Anführungszeichen setzen)',
   'a value is missing after `{field}:`': 'nach `{field}:` fehlt ein Wert',
+  '`match:` takes `forms` or `words`': 'nach `match:` steht `forms` oder `words`',
   'the tag has an empty part beside a `/`': 'neben einem `/` im Tag fehlt ein Name',
   "the field's name is missing between `field.` and `:`":
     'zwischen `field.` und `:` fehlt der Name des Feldes',

@@ -31,7 +31,7 @@ export const preferences: In<typeof english> = {
   'prefs.about.data': 'Enthaltene Daten',
   'prefs.about.map': 'Karte',
   'prefs.about.places': 'Ortsnamen',
-  'prefs.about.zones': 'Zeitzonen',
+  'prefs.about.zones': 'Grenzen und Zeitzonen',
   'prefs.about.free': 'gemeinfrei',
   'fields.title': 'Eigene Felder',
   'fields.lead':

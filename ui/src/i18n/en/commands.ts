@@ -1,6 +1,7 @@
 /** Texts of commands, pages and the keyboard map, in English. */
 export const commands = {
   'page.photos': 'Photos',
+  'page.places': 'Places',
   'page.map': 'Map',
   'page.people': 'People',
   'page.favorites': 'Favourites',

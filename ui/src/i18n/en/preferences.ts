@@ -28,7 +28,7 @@ export const preferences = {
   'prefs.about.data': 'Included data',
   'prefs.about.map': 'Map',
   'prefs.about.places': 'Place names',
-  'prefs.about.zones': 'Time zones',
+  'prefs.about.zones': 'Borders and time zones',
   'prefs.about.free': 'public domain',
   'fields.title': 'Custom fields',
   'fields.lead':

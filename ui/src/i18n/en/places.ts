@@ -1,0 +1,30 @@
+/** The page Places, and the household's own places. */
+export const places = {
+  'places.back': 'Back to the larger area',
+  'places.gone': 'There are no photos under this name any more',
+  'places.failed': 'The places could not be loaded: {reason}',
+  'places.own': 'Your own places',
+  'places.name': 'Name a place',
+  'places.change': 'Change “{name}”',
+  'places.example': 'Home, Grandma’s, The cabin',
+  'places.radius': 'Radius',
+  'places.pick': 'Click on the map to set the centre.',
+  'places.count': {
+    one: '{count} photo gets this name, and so do later ones from there.',
+    other: '{count} photos get this name, and so do later ones from there.',
+  },
+  'places.remove': 'Remove name',
+  'places.saved': 'The place “{name}” is saved.',
+  'places.removed': 'The name “{name}” is removed. The photos stay.',
+  'places.unsaved': 'Nothing was changed: {reason}',
+  'places.review': 'Names of places have changed, so the smart album “{name}” may have other photos now.',
+  'places.review.waiting': {
+    one: 'Its link leaves out {count} photo until you agree.',
+    other: 'Its link leaves out {count} photos until you agree.',
+  },
+  'places.review.open': 'Open the album',
+  'places.review.share': 'Share the whole album',
+  'places.review.fine': 'That is fine',
+  'label.changed': 'changed the {kind} “{to}”',
+  'undo.label.changed': 'Undone: the {kind} “{to}” is as it was.',
+} as const;

@@ -1,0 +1,114 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import type { Album, Row } from '../backend/types';
+  import Icon, { type IconName } from '../design/Icon.svelte';
+  import { addressOf, type Page } from '../navigation/pages';
+  import { placeholder } from '../timeline/placeholder';
+
+  interface Props {
+    page: Page;
+    name: string;
+    /** The line below the name. */
+    note: string;
+    /** What screen readers say instead of both. */
+    label?: string;
+    cover: Row | NonNullable<Album['cover']> | null;
+    /** Shown if there is no cover. Null while it is being loaded. */
+    icon: IconName | null;
+    /** That of the picture. */
+    testid: string;
+  }
+
+  const { page, name, note, label, cover, icon, testid }: Props = $props();
+  const app = getApp();
+
+  let failed = $state(false);
+
+  const id = $derived(cover?.id);
+  const shown = $derived(failed ? null : cover);
+  const blurred = $derived(shown && placeholder(shown.thumbhash));
+
+  $effect(() => {
+    if (app.online && id) failed = false;
+  });
+</script>
+
+<!-- A link to an album or a place, with one of its photos. -->
+<a
+  href={addressOf(page)}
+  draggable="false"
+  aria-label={label}
+  title={name}
+  onclick={(event) => app.follow(event, page)}
+>
+  <span class="cover" style:background-image={blurred ? `url("${blurred}")` : undefined}>
+    {#if shown && shown.kind !== 'file'}
+      <img
+        src={app.backend.thumbnailUrl(shown.id, 256, shown.adjusted)}
+        alt=""
+        decoding="async"
+        draggable="false"
+        data-testid={testid}
+        onerror={() => (failed = true)}
+      />
+    {:else if icon}
+      <Icon name={shown ? 'files' : icon} size={34} />
+    {/if}
+  </span>
+  <strong dir="auto">{name}</strong>
+  <small>{note}</small>
+</a>
+
+<style>
+  a {
+    display: grid;
+    border-radius: var(--radius-control);
+    color: var(--ink);
+    text-decoration: none;
+  }
+
+  .cover {
+    position: relative;
+    display: grid;
+    place-items: center;
+    aspect-ratio: 4 / 3;
+    overflow: hidden;
+    border-radius: var(--radius-control);
+    background: var(--paper-sunken) center / cover no-repeat;
+    box-shadow: inset 0 0 0 1px var(--line);
+    color: var(--ink-faint);
+  }
+
+  img {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    object-fit: cover;
+    transition: scale var(--calm);
+  }
+
+  a:hover img {
+    scale: 1.03;
+  }
+
+  /* Similar album names often differ only at the end. */
+  strong {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    margin-top: var(--space-2);
+    margin-inline-end: 36px;
+    overflow: hidden;
+    font-weight: 600;
+    line-height: 1.35;
+    overflow-wrap: anywhere;
+  }
+
+  small {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    font-variant-numeric: tabular-nums;
+  }
+</style>

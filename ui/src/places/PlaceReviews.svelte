@@ -1,0 +1,84 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { getApp } from '../app.svelte';
+  import type { PlaceReview } from '../backend/types';
+  import { t, texts } from '../i18n/i18n';
+  import { attempt } from '../organise/album-items';
+
+  const app = getApp();
+
+  let reviews = $state.raw<readonly PlaceReview[]>([]);
+  /** The running request and those that have been asked for since. One more request serves them all. */
+  let wanted = 0;
+
+  onMount(() => {
+    void load();
+    // A change of an own place names no photos.
+    return app.listen((event) => void (event.type === 'photos' && !event.ids && load()));
+  });
+
+  async function load() {
+    if (++wanted > 1) return;
+    try {
+      reviews = await app.backend.placeReviews();
+    } catch (error) {
+      app.trouble(error);
+    }
+    const isOutdated = wanted > 1;
+    wanted = 0;
+    if (isOutdated) await load();
+  }
+
+  function agree(album: string) {
+    attempt(app, async () => {
+      // Somebody may have changed the search since it was listed.
+      const search = (await app.backend.placeReviews()).find(({ name }) => name === album)?.search;
+      if (search) await app.organise.arrange(album, { search });
+      await load();
+    });
+  }
+</script>
+
+<!-- The smart albums that may have other photos since names of places have changed. -->
+{#if reviews.length > 0}
+  <ul data-testid="place-reviews">
+    {#each reviews as { name, waiting } (name)}
+      <li>
+        <p>
+          {t('places.review', { name: texts.isolated(name) })}
+          {#if waiting > 0}{t('places.review.waiting', { count: waiting })}{/if}
+        </p>
+        <button class="button" onclick={() => app.show({ name: 'album', label: name })}
+          >{t('places.review.open')}</button
+        >
+        <button class="button" data-testid="place-review-agree" onclick={() => agree(name)}>
+          {t(waiting > 0 ? 'places.review.share' : 'places.review.fine')}
+        </button>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    flex: none;
+    max-height: 30vh;
+    margin: 0;
+    padding: 0;
+    overflow-y: auto;
+    background: var(--accent-soft);
+  }
+
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-4);
+  }
+
+  p {
+    flex: 1 1 300px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { scriptedBackend } from '../testing/backend';
+import { SearchState } from './search.svelte';
+
+it.each([
+  ['baby 2019', true, 'match:forms baby 2019'],
+  ['tag:baby', false, 'tag:baby'],
+  ['stored words', false, 'stored words'],
+])('selecting all results of %s means the photos that are shown', async (query, forms, selecting) => {
+  const backend = scriptedBackend({ photos: 1 });
+  const ignore = () => undefined;
+  const search = new SearchState(backend, ignore, ignore, (text) => text === 'stored words');
+  search.text = query;
+  await search.run();
+  expect(backend.search).toHaveBeenCalledWith(query, expect.objectContaining({ forms }));
+  expect(search.selecting).toBe(selecting);
+});
