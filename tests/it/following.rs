@@ -41,8 +41,9 @@ fn a_client_that_was_offline_gets_every_change() {
     let mut stream = events(&node, &token, "");
     let last = stream.find_map(id).unwrap();
     let (first, second) = (add(&node, "first"), add(&node, "second"));
-    // The photos of a block come after its id.
-    assert_eq!(stream.find_map(id).unwrap(), last);
+    // The photos of a block come after its id. The event for `seen` may arrive only now.
+    let height = |id: &str| id.parse::<u64>().unwrap();
+    assert!(height(&stream.find_map(id).unwrap()) <= height(&last));
     home.run(["edit", &first, "--trash", "on"]).succeeded();
     node.kill();
 

@@ -111,8 +111,11 @@ fn encryption_cannot_be_switched_on_a_non_empty_bucket() {
             let trouble = told["trouble"].as_str().unwrap_or_default();
             trouble.contains("empty location")
         });
-        let said = home.run(["status"]).succeeded().stdout;
-        assert!(said.contains(told["trouble"].as_str().unwrap()), "{said}");
+        // Another worker may still report that the folder was away.
+        eventually("the command says so too", || {
+            let said = home.run(["status"]).succeeded().stdout;
+            said.contains(told["trouble"].as_str()?).then_some(())
+        });
         home.json(["household", "--encrypt-bucket", now]);
         bucket(&home, "it is well again", well);
 
