@@ -4,6 +4,8 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
+use kinfolio_common::files;
+use kinfolio_common::platform::System;
 use kinfolio_library::layout;
 use sha2::{Digest, Sha256};
 
@@ -35,13 +37,39 @@ impl Launch {
         })
     }
 
-    /// File name of the entry; each library has its own.
-    pub fn file_name(&self) -> String {
+    /// The name of the entry; each library has its own.
+    pub fn id(&self) -> String {
         let Some(data) = &self.data else {
-            return format!("{ID}.desktop");
+            return ID.to_owned();
         };
         let digest = Sha256::digest(data.as_os_str().as_encoded_bytes());
-        format!("{ID}.{}.desktop", hex::encode(&digest[..8]))
+        format!("{ID}.{}", hex::encode(&digest[..8]))
+    }
+
+    /// File name of the entry on Linux.
+    pub fn file_name(&self) -> String {
+        format!("{}.desktop", self.id())
+    }
+
+    /// The program and its arguments, escaped for a desktop entry, a property list or the registry.
+    ///
+    /// # Errors
+    /// A path is not valid UTF-8.
+    pub fn words(&self, system: System) -> io::Result<Vec<String>> {
+        let word = |path| {
+            text(path).map(|path| match system {
+                System::Linux => quoted(path),
+                System::MacOs => path.replace('&', "&amp;").replace('<', "&lt;"),
+                // A single backslash would escape the quote.
+                System::Windows if path.ends_with('\\') => format!("\"{path}\\\""),
+                System::Windows => format!("\"{path}\""),
+            })
+        };
+        let mut words = vec![word(&self.program)?];
+        if let Some(data) = &self.data {
+            words.extend(["--data".to_owned(), word(data)?]);
+        }
+        Ok(words)
     }
 
     /// "Kinfolio", followed by the library's folder if it is not the default one.
@@ -59,11 +87,7 @@ impl Launch {
     /// # Errors
     /// A path is not valid UTF-8, which desktop entries require.
     pub fn entry(&self, more: &str, lines: &[(&str, &str)]) -> io::Result<String> {
-        let mut command = quoted(text(&self.program)?);
-        if let Some(data) = &self.data {
-            command.push_str(" --data ");
-            command.push_str(&quoted(text(data)?));
-        }
+        let command = self.words(System::Linux)?.join(" ");
         let title = self.title();
         let command = format!("{command} {more}");
         let mut entry = String::from("[Desktop Entry]\nType=Application\nVersion=1.5\n");
@@ -91,7 +115,7 @@ pub fn write(path: &Path, content: &[u8]) -> io::Result<()> {
 /// # Errors
 /// The file system returns an error. The message includes the path.
 pub fn remove(path: &Path) -> io::Result<()> {
-    kinfolio_common::files::ignore_missing(fs::remove_file(path)).map_err(|error| at(path, &error))
+    files::ignore_missing(files::remove_file(path)).map_err(|error| at(path, &error))
 }
 
 /// One of the user's own folders, if it was found.
@@ -134,6 +158,22 @@ fn escaped(value: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn paths_are_escaped_as_each_system_reads_them() {
+        let launch = Launch {
+            program: "Zoë & Ben/app".into(),
+            data: Some(r"E:\".into()),
+        };
+        assert_eq!(
+            System::ALL.map(|system| launch.words(system).unwrap().join(" ")),
+            [
+                r#""Zoë & Ben/app" --data "E:\\""#,
+                r"Zoë &amp; Ben/app --data E:\",
+                r#""Zoë & Ben/app" --data "E:\\""#
+            ]
+        );
+    }
 
     fn launch(program: &str, data: Option<&str>) -> Launch {
         Launch {

@@ -58,7 +58,9 @@ impl DesktopIntegration {
             version: env!("CARGO_PKG_VERSION"),
             background: self.background,
             tray: tray::is_shown(),
-            open_with: open_with::is_enabled(&launch)?,
+            open_with: open_with::IS_OPTIONAL
+                .then(|| open_with::is_enabled(&launch))
+                .transpose()?,
             at_login: at_login::is_enabled(&launch)?,
         })
     }
@@ -68,7 +70,7 @@ impl DesktopIntegration {
         if let Some(enabled) = request.keep_in_tray {
             self.kept_in_tray.store(enabled, Ordering::Relaxed);
         }
-        if let Some(enabled) = request.open_with {
+        if let Some(enabled) = request.open_with.filter(|_| open_with::IS_OPTIONAL) {
             open_with::set_enabled(&launch, enabled)?;
         }
         if let Some(enabled) = request.at_login {
@@ -95,8 +97,8 @@ struct Told {
     background: bool,
     /// Whether the desktop shows a tray.
     tray: bool,
-    /// Whether file managers offer this library for photos.
-    open_with: bool,
+    /// Whether file managers offer this library for photos. `None` where the installation decides that.
+    open_with: Option<bool>,
     /// Whether the app starts at login.
     at_login: bool,
 }

@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock};
 use axum::extract::State;
 use axum::routing::post;
 use axum::{Json, Router};
+use kinfolio_common::files;
 use kinfolio_http::Problem;
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::edit::Selection;
@@ -64,7 +65,7 @@ async fn begin(
     let window = drag.window.get().ok_or_else(closing)?;
     let _alone = drag.exporting.lock().await;
     let folder = std::path::absolute(library.layout().dragged()).map_err(failed)?;
-    let removed = kinfolio_common::files::ignore_missing(tokio::fs::remove_dir_all(&folder).await);
+    let removed = files::ignore_missing(files::nonblocking::remove_dir_all(&folder).await);
     removed.map_err(failed)?;
     let request = Request {
         photos: Selection::Ids(photos.ids),
@@ -144,6 +145,12 @@ fn offer(window: &WebviewWindow, files: &[PathBuf]) {
     ];
 }
 
-/// Other platforms have no drag out of the window yet.
+/// Continues the drag of the mouse with these files.
 #[cfg(not(target_os = "linux"))]
-fn offer(_window: &WebviewWindow, _files: &[PathBuf]) {}
+fn offer(window: &WebviewWindow, files: &[PathBuf]) {
+    let icon = drag::Image::Raw(include_bytes!("../../icons/32x32.png").to_vec());
+    let files = drag::DragItem::Files(files.to_vec());
+    if let Err(error) = drag::start_drag(window, files, icon, |_, _| (), drag::Options::default()) {
+        tracing::warn!(%error, "the photos could not be dragged out of the window");
+    }
+}

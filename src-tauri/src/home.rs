@@ -3,11 +3,11 @@
 //! Code that needs the library waits here for it. Creating and closing the library also happens here. This module
 //! does not depend on windows.
 
-use std::fs;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use axum::Router;
+use kinfolio_common::files;
 use kinfolio_common::platform::socket;
 use kinfolio_http::log::{self, Logging};
 use kinfolio_http::{Access, serve};
@@ -138,12 +138,15 @@ impl LibraryHost {
             _ => return Ok(None),
         };
         self.stage.send_replace(Stage::Opening);
-        let _ = fs::remove_file(library.layout().socket());
+        let _ = files::remove_file(library.layout().socket());
         library.close().await;
         *log = None;
-        // The folder is locked until the last request has ended, so the app could not open it again.
+        // Windows renames the folder only after its last user has closed its files. The rename waits for that.
+        drop(library);
+        let layout = Layout::new(&self.data);
+        let aside = spawn_blocking(move || layout.set_aside()).await;
         self.stage.send_replace(Stage::NoLibrary);
-        Layout::new(&self.data).set_aside().map(Some)
+        aside?.map(Some)
     }
 
     /// The check words that the user has to compare before the current join continues.
@@ -279,7 +282,7 @@ impl LibraryHost {
         let mut log = self.moving.lock().await;
         if let Stage::Open(open) = self.stage.send_replace(Stage::Closing) {
             // Remove the socket first, so that no client connects to a library that is closing.
-            let _ = fs::remove_file(open.library.layout().socket());
+            let _ = files::remove_file(open.library.layout().socket());
             open.library.close().await;
         }
         tracing::info!("ended");

@@ -4,6 +4,9 @@
 //! this process ([`protocol`]). The page controls menu, tray and notifications, because it has the translated texts.
 //! The shell does not depend on what the API's routes do, how photos are stored, or what the page looks like.
 
+// Otherwise Windows opens a console beside the window.
+#![windows_subsystem = "windows"]
+
 mod at_login;
 mod desktop_entry;
 mod desktop_integration;

@@ -39,6 +39,9 @@ const TYPES: [&str; 28] = [
     "video/x-msvideo",
 ];
 
+/// On Windows the installer registers the app, and on macOS its `Info.plist` does.
+pub const IS_OPTIONAL: bool = cfg!(target_os = "linux");
+
 const ICON: &[u8] = include_bytes!("../../icons/128x128.png");
 
 /// Whether file managers offer this library's app.

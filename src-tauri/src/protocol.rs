@@ -7,16 +7,27 @@
 use axum::Router;
 use axum::body::Body;
 use http_body_util::BodyExt;
+use kinfolio_common::platform::System;
+use tauri::Url;
 use tauri::http::header::{CONTENT_SECURITY_POLICY, CONTENT_TYPE};
 use tauri::http::uri::PathAndQuery;
 use tauri::http::{HeaderMap, HeaderValue, Request, Response, StatusCode, Uri};
 use tower::ServiceExt;
 
-/// The scheme; the page's origin is `kinfolio://localhost`.
+/// The scheme of the page.
 pub const SCHEME: &str = "kinfolio";
 
 /// The page's start URL.
 pub const START: &str = "kinfolio://localhost/";
+
+/// Whether the window may go to this address. WebView2 has no custom schemes, so wry gives the page another origin.
+pub fn is_own_page(system: System, url: &Url) -> bool {
+    let (scheme, host) = match system {
+        System::Windows => ("http", "kinfolio.localhost"),
+        System::Linux | System::MacOs => (SCHEME, "localhost"),
+    };
+    url.scheme() == scheme && url.authority() == host
+}
 
 /// The router's response to a request of the page.
 pub async fn answer(router: Router, request: Request<Vec<u8>>) -> Response<Vec<u8>> {
@@ -76,6 +87,24 @@ mod tests {
     use axum::routing::any;
 
     use super::*;
+
+    #[test]
+    fn the_window_stays_at_the_origin_of_its_system() {
+        for (url, expected) in [
+            (START, [true, true, false]),
+            ("http://kinfolio.localhost/#/map", [false, false, true]),
+            ("http://kinfolio.localhost:8080/", [false; 3]),
+            ("http://kinfolio.localhost.example.org/", [false; 3]),
+            ("http://kinfolio.localhost@example.org/", [false; 3]),
+            ("file:///C:/a.jpg", [false; 3]),
+        ] {
+            assert_eq!(
+                System::ALL.map(|system| is_own_page(system, &url.parse().unwrap())),
+                expected,
+                "{url}"
+            );
+        }
+    }
 
     async fn check(method: &str, uri: &str, body: &[u8], expect: (u16, &str)) {
         let router = Router::new()

@@ -11,9 +11,9 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::routing::get;
 use axum::{Json, Router};
-use kinfolio_common::platform::StopSignals;
+use kinfolio_common::platform::{StopSignals, System};
 use kinfolio_library::LibraryError;
-use tauri::async_runtime::spawn;
+use tauri::async_runtime::{block_on, spawn};
 use tauri::http::{Request, Response};
 use tauri::webview::NewWindowResponse;
 use tauri::{
@@ -56,7 +56,19 @@ pub fn run(options: Options) -> ExitCode {
     desktop.opened_files.add(&options.paths, &here);
     match build(&data, &desktop) {
         Ok((app, home)) => {
-            let code = app.run_return(move |app, event| on_event(app, event, &home));
+            let code = app.run_return(move |app, event| match event {
+                #[cfg(target_os = "macos")]
+                RunEvent::Reopen { .. } => single::raise(app),
+                #[cfg(target_os = "macos")]
+                RunEvent::Opened { urls } => {
+                    let paths =
+                        Vec::from_iter(urls.iter().filter_map(|url| url.to_file_path().ok()));
+                    desktop.opened_files.add(&paths, &here);
+                    events::tell_handed(app);
+                    single::raise(app);
+                }
+                event => seal_on_exit(app, event, &home),
+            });
             ExitCode::from(u8::try_from(code).unwrap_or(1))
         }
         Err(error) => {
@@ -87,6 +99,9 @@ fn build(
         StateFlags::SIZE | StateFlags::POSITION | StateFlags::MAXIMIZED | StateFlags::FULLSCREEN;
     let starting = Arc::clone(&home);
     let (opening, closing) = (Arc::clone(desktop), Arc::clone(desktop));
+    let mut context = tauri::generate_context!();
+    let usual = kinfolio_library::layout::default_folder();
+    context.config_mut().identifier = single::app_id(System::CURRENT, data, usual.as_deref());
     let app = tauri::Builder::default()
         .plugin(single::per_library(data, Arc::clone(desktop)))
         .plugin(
@@ -115,7 +130,7 @@ fn build(
             drag.window.get_or_init(|| window);
             Ok(())
         })
-        .build(tauri::generate_context!())?;
+        .build(context)?;
     Ok((app, home))
 }
 
@@ -170,7 +185,7 @@ fn open_window(app: &AppHandle, visible: bool) -> tauri::Result<tauri::WebviewWi
         .visible(visible)
         .initialization_script(languages())
         // Links in captions or names must not lead out of the app.
-        .on_navigation(|to| to.scheme() == protocol::SCHEME)
+        .on_navigation(|to| protocol::is_own_page(System::CURRENT, to))
         .on_new_window(|_to, _features| NewWindowResponse::Deny)
         .build()
 }
@@ -261,17 +276,18 @@ fn fit_menu(window: &Window) -> tauri::Result<()> {
 }
 
 /// Delays the exit until the library is sealed.
-fn on_event(app: &AppHandle, event: RunEvent, home: &Arc<LibraryHost>) {
-    let RunEvent::ExitRequested { code, api, .. } = event else {
-        return;
-    };
-    if home.is_closed() {
-        return;
+fn seal_on_exit(app: &AppHandle, event: RunEvent, home: &Arc<LibraryHost>) {
+    match event {
+        RunEvent::ExitRequested { code, api, .. } if !home.is_closed() => {
+            api.prevent_exit();
+            let (app, home) = (app.clone(), Arc::clone(home));
+            spawn(async move {
+                home.close().await;
+                app.exit(code.unwrap_or(0));
+            });
+        }
+        // The shutdown of Windows and Quit in the Dock do not ask first.
+        RunEvent::Exit if !home.is_closed() => block_on(home.close()),
+        _ => {}
     }
-    api.prevent_exit();
-    let (app, home) = (app.clone(), Arc::clone(home));
-    spawn(async move {
-        home.close().await;
-        app.exit(code.unwrap_or(0));
-    });
 }

@@ -1,17 +1,18 @@
 //! Runs one app per library: a second start passes its files to the running app and raises its window.
 //!
-//! This is only a convenience, over the session bus. The library's own lock keeps two processes out of one library,
-//! with or without a session bus.
+//! This is only a convenience. The library's own lock keeps two processes out of one library.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use clap::Parser;
+use kinfolio_common::platform::System;
 use sha2::{Digest, Sha256};
 use tauri::plugin::TauriPlugin;
 use tauri::{AppHandle, Manager, Wry};
 
+use crate::desktop_entry::ID;
 use crate::desktop_integration::DesktopIntegration;
 use crate::events;
 use crate::options::Options;
@@ -38,7 +39,7 @@ pub fn per_library(data: &Path, desktop: Arc<DesktopIntegration>) -> TauriPlugin
 }
 
 /// Brings the window to the front, also if it is minimised.
-fn raise(app: &AppHandle) {
+pub fn raise(app: &AppHandle) {
     let Some(window) = app.get_webview_window(WINDOW) else {
         return;
     };
@@ -49,14 +50,19 @@ fn raise(app: &AppHandle) {
     }
 }
 
+/// The app's identifier. Outside Linux the plugin knows instances only by it, so each further library has its own.
+pub fn app_id(system: System, data: &Path, usual: Option<&Path>) -> String {
+    match system == System::Linux || usual.map(resolved) == Some(resolved(data)) {
+        true => ID.to_owned(),
+        false => bus_name(data),
+    }
+}
+
 /// A name on the session bus that is the same for every spelling of a folder's path.
 fn bus_name(data: &Path) -> String {
     let folder = resolved(data);
     let digest = Sha256::digest(folder.as_os_str().as_encoded_bytes());
-    format!(
-        "app.kinfolio.desktop.library_{}",
-        hex::encode(&digest[..16])
-    )
+    format!("{ID}.library_{}", hex::encode(&digest[..16]))
 }
 
 /// Resolves links and dots, as far as the folder exists.
@@ -74,6 +80,16 @@ fn resolved(data: &Path) -> PathBuf {
 mod tests {
     use super::*;
 
+    #[test]
+    fn a_further_library_has_an_identifier_of_its_own_except_on_linux() {
+        let are_usual = |data: &str| {
+            System::ALL.map(|system| app_id(system, data.as_ref(), Some("usual".as_ref())) == ID)
+        };
+        assert_eq!(are_usual("./usual"), [true; 3]);
+        assert_eq!(are_usual("other"), [true, false, false]);
+    }
+
+    #[cfg(unix)]
     #[test]
     fn one_library_has_one_name_however_its_path_is_written() {
         let folder = tempfile::tempdir().unwrap();

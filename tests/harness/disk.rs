@@ -4,8 +4,6 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use caps::{CapSet, Capability};
-
 use crate::skip;
 
 /// A file system of its own; unmounted when dropped.
@@ -102,7 +100,10 @@ fn run_or_skip(program: &str, args: &[&str], last: &Path) -> Option<()> {
 ///
 /// # Panics
 /// The system refuses.
+#[cfg(target_os = "linux")]
 pub fn obey_file_rights() {
+    use caps::{CapSet, Capability};
+
     for right in [
         Capability::CAP_DAC_OVERRIDE,
         Capability::CAP_DAC_READ_SEARCH,
@@ -115,7 +116,18 @@ pub fn obey_file_rights() {
     }
 }
 
+/// Makes a file look as if it were only in OneDrive, to a program that follows Windows' rules.
+///
+/// # Panics
+/// The system refuses.
+pub fn mark_online_only(file: &Path) {
+    run("chmod", &["+t"], file).expect("a file of this test");
+}
+
 fn run(program: &str, args: &[&str], last: &Path) -> Result<(), String> {
+    if !cfg!(target_os = "linux") {
+        return Err("tests mount disks only on Linux".to_owned());
+    }
     let output = Command::new(program).args(args).arg(last).output();
     match output {
         Ok(output) if output.status.success() => Ok(()),

@@ -7,7 +7,6 @@
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
@@ -79,12 +78,13 @@ impl Client {
     /// A connection on which nothing was sent yet.
     fn connect(&self) -> Box<dyn Stream> {
         match &self.socket {
+            #[cfg(unix)]
             Some(path) => {
-                let stream = UnixStream::connect(path).expect("a node");
+                let stream = std::os::unix::net::UnixStream::connect(path).expect("a node");
                 stream.set_read_timeout(Some(TIMEOUT)).expect("a socket");
                 Box::new(stream)
             }
-            None => {
+            _ => {
                 let stream = TcpStream::connect(&self.address).expect("a node");
                 stream.set_read_timeout(Some(TIMEOUT)).expect("a socket");
                 Box::new(stream)

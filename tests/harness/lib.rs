@@ -1,5 +1,6 @@
 //! What the tests share: the product's own programs, started as its users start them.
 
+#[cfg(unix)]
 pub mod desktop;
 pub mod disk;
 pub mod emulator;
@@ -12,11 +13,14 @@ pub mod network;
 pub mod pictures;
 pub mod prng;
 pub mod program;
+#[cfg(unix)]
 pub mod session;
 pub mod skip;
 pub mod three;
 pub mod tools;
+#[cfg(unix)]
 pub mod videos;
+#[cfg(unix)]
 pub mod vision;
 
 use std::time::{Duration, Instant};

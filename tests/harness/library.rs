@@ -49,6 +49,8 @@ pub struct Ran {
 /// A node that serves; killed when dropped.
 pub struct Node {
     child: Child,
+    /// The signal that asks it to end.
+    stop_signal: &'static str,
     /// The address of its API.
     pub address: String,
     /// Its one line on stdout.
@@ -81,7 +83,9 @@ impl Household {
         Self::nowhere_with(&Program::built())
     }
 
-    fn nowhere_with(program: &Program) -> Self {
+    /// The same with another program.
+    #[must_use]
+    pub fn nowhere_with(program: &Program) -> Self {
         let dir = TempDir::new().expect("a temporary folder");
         let root = dir.path().join("library");
         Self::at(dir, root, program.clone())
@@ -179,6 +183,12 @@ impl Household {
     /// Runs `program` from now on; a node that runs stays as it is.
     pub fn install(&mut self, program: &Program) {
         self.program = program.clone();
+    }
+
+    /// Whether Wine runs its program. Then tests cannot reach its socket.
+    #[must_use]
+    pub fn is_in_wine(&self) -> bool {
+        self.program.is_in_wine()
     }
 
     /// The library's folder.
@@ -384,6 +394,8 @@ impl Household {
         let token = std::fs::read_to_string(self.root.join("api-token")).expect("a token");
         Node {
             child,
+            // Wine passes only this one on, as Ctrl+C.
+            stop_signal: if self.is_in_wine() { "INT" } else { "TERM" },
             address,
             ready,
             token: token.trim().to_owned(),
@@ -450,7 +462,7 @@ impl Node {
 
     /// Ends it as a service manager does.
     pub fn terminate(mut self) -> ExitStatus {
-        self.signal("TERM");
+        self.signal(self.stop_signal);
         wait(&mut self.child)
     }
 
@@ -509,7 +521,7 @@ pub fn flip(path: &Path) {
     let mut bytes = fs::read(path).expect("a file");
     let at = bytes.len() / 2;
     bytes[at] ^= 4;
-    fs::remove_file(path).expect("its folder can be written");
+    kinfolio_common::files::remove_file(path).expect("its folder can be written");
     fs::write(path, bytes).expect("its folder can be written");
 }
 

@@ -1,8 +1,7 @@
 //! The `kinfolio` programs that devices of a test run: the one built from this source, and released
 //! ones.
 
-use std::fs::{self, File, Permissions};
-use std::os::unix::fs::PermissionsExt;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::{Mutex, OnceLock};
@@ -15,6 +14,24 @@ use crate::skip;
 pub struct Program(PathBuf);
 
 impl Program {
+    /// The program in this file. Wine runs one whose name ends with `.exe`.
+    #[must_use]
+    pub fn at(path: impl Into<PathBuf>) -> Self {
+        Self(path.into())
+    }
+
+    /// The program for Windows in `make test-platforms`. Otherwise the one for Linux, which follows Windows' rules.
+    #[must_use]
+    pub fn windows() -> Self {
+        std::env::var_os("KINFOLIO_WINDOWS_BIN").map_or_else(Self::built, Self::at)
+    }
+
+    /// Whether Wine runs it.
+    #[must_use]
+    pub fn is_in_wine(&self) -> bool {
+        self.0.extension().is_some_and(|ending| ending == "exe")
+    }
+
     /// As built from this source: `KINFOLIO_BIN`, or beside this test; built now if it is missing.
     #[must_use]
     pub fn built() -> Self {
@@ -50,6 +67,10 @@ impl Program {
     #[must_use]
     pub fn command(&self) -> Command {
         let mut command = Command::new(&self.0);
+        if self.is_in_wine() {
+            command = Command::new("wine");
+            command.arg(&self.0);
+        }
         for (name, _) in std::env::vars_os() {
             let shown = name.to_string_lossy();
             let ours = ["KINFOLIO_", "AZURE_", "AWS_"];
@@ -61,6 +82,7 @@ impl Program {
             command.env(profiles, "/dev/null");
         }
         command.env("KINFOLIO_PHONES", "127.0.0.1:0");
+        command.env("KINFOLIO_WINDOWS_RULES", "on");
         command.stdin(Stdio::null()).env("XDG_STATE_HOME", state());
         command
     }
@@ -119,7 +141,9 @@ fn unpacked(packed: &Path, commit: &str) -> PathBuf {
         "{} cannot be unpacked: install xz-utils or python3",
         packed.display()
     );
-    fs::set_permissions(&part, Permissions::from_mode(0o755)).expect("a file of its own");
+    #[cfg(unix)]
+    fs::set_permissions(&part, std::os::unix::fs::PermissionsExt::from_mode(0o755))
+        .expect("a file of its own");
     fs::rename(&part, &program).expect("the build folder can be written");
     program
 }

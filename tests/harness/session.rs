@@ -10,6 +10,9 @@ use crate::desktop::{App, Desktop, Failure, Group, Page};
 use crate::library::{Household, Node, state};
 use crate::tools::free_port;
 
+/// Where the window on Windows has its page. That window is a Chromium too, so the journeys use its origin.
+const WINDOWS_HOST: &str = "kinfolio.localhost";
+
 /// Which of the two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -62,8 +65,8 @@ impl UiSession {
             Kind::Window => Self::at_a_window(household, preferences)?,
             Kind::Browser | Kind::FullBrowser => {
                 let node = household.serve();
-                let (page, chromium) = Chromium::start(kind, preferences)?;
-                page.go(&format!("http://{}/", node.address))?;
+                let (page, chromium) = Chromium::start(kind, preferences, Some(&node))?;
+                page.go(&format!("http://{WINDOWS_HOST}/"))?;
                 page.show_on_this_day(false)?;
                 sign_in(&page, node.token())?;
                 let running = Running::Browser {
@@ -224,10 +227,14 @@ impl Chromium {
     /// # Errors
     /// It is not installed, or does not start.
     pub fn open(preferences: Preferences) -> Result<(Page, Self), Failure> {
-        Self::start(Kind::Browser, preferences)
+        Self::start(Kind::Browser, preferences, None)
     }
 
-    fn start(kind: Kind, preferences: Preferences) -> Result<(Page, Self), Failure> {
+    fn start(
+        kind: Kind,
+        preferences: Preferences,
+        node: Option<&Node>,
+    ) -> Result<(Page, Self), Failure> {
         let profile = TempDir::new()?;
         let port = free_port();
         let mut command = Command::new("chromedriver");
@@ -250,6 +257,12 @@ impl Chromium {
             format!("--lang={language}"),
             format!("--user-data-dir={}", profile.path().display()),
         ];
+        args.extend(node.map(|node| {
+            format!(
+                "--host-resolver-rules=MAP {WINDOWS_HOST}:80 {}",
+                node.address
+            )
+        }));
         let mut options = json!({ "prefs": { "intl.accept_languages": language } });
         let mut browser = "chrome";
         if kind == Kind::Browser

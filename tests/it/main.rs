@@ -59,6 +59,7 @@ mod outsiders;
 mod packaging;
 mod peers;
 mod phones;
+mod platforms;
 mod proof;
 mod purged;
 mod put_back;

@@ -82,8 +82,7 @@ fn the_desktop_file_offers_the_same_types_as_the_app() {
 
 #[test]
 fn code_for_one_operating_system_is_in_the_platform_module() {
-    // These have no counterpart for Windows yet.
-    let exceptions = ["http/src/socket.rs", "cli/src/command/serve/api.rs"];
+    let exceptions = ["common/src/files.rs", "build.rs", "conformance.rs"];
     let mut found = Vec::new();
     for path in sources() {
         let is_in = |folder: &str| path.iter().any(|part| part == folder);
@@ -93,15 +92,22 @@ fn code_for_one_operating_system_is_in_the_platform_module() {
         }
         let text = fs::read_to_string(&path).unwrap();
         let code = text.split("#[cfg(test)]").next().unwrap();
-        if ["os::unix", "signal::unix", "os::windows"]
-            .iter()
-            .any(|name| code.contains(name))
+        if [
+            "os::unix",
+            "signal::unix",
+            "os::windows",
+            "fs::rename",
+            "fs::remove_file",
+            "fs::remove_dir_all",
+        ]
+        .iter()
+        .any(|name| code.contains(name))
         {
             found.push(path);
         }
     }
     assert!(
         found.is_empty(),
-        "use kinfolio_common::platform in {found:?}"
+        "use `platform` or `files` of kinfolio_common in {found:?}"
     );
 }

@@ -270,6 +270,29 @@ fn files_and_lines_are_not_too_long() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
+/// On Windows and macOS, the import of `grid.svelte` would find `Grid.svelte` before `grid.svelte.ts`.
+#[test]
+fn no_names_in_the_ui_differ_only_in_case() {
+    let (mut paths, mut seen) = (
+        vec![root().join("ui/src")],
+        std::collections::HashSet::new(),
+    );
+    while let Some(path) = paths.pop() {
+        if path.is_dir() {
+            paths.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));
+        } else {
+            assert!(
+                seen.insert(
+                    path.to_string_lossy()
+                        .trim_end_matches(".ts")
+                        .to_lowercase()
+                ),
+                "{path:?}"
+            );
+        }
+    }
+}
+
 #[test]
 fn no_module_is_forgotten() {
     let sources = sources();

@@ -53,11 +53,10 @@ fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
         return Ok(());
     }
 
-    let address = page.eval("return location.host")?;
-    let program = Client::new(address.as_str().unwrap_or_default(), Some(&token));
+    let program = Client::new(session.address().unwrap_or_default(), Some(&token));
     assert_eq!(program.get("/api/v1/session").json()["scope"], "read");
     click(page, "sign-in-code")?;
-    // No phone could open 127.0.0.1.
+    // No phone could open this address.
     until_said(page, "secret-dialog", "only on this computer")?;
     assert!(page.all("[data-testid=secret-dialog] img")?.is_empty());
     let url = secret(&session, "sign-in-code")?;

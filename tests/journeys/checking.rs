@@ -25,6 +25,9 @@ fn home_with_card() -> (Household, std::path::PathBuf) {
 fn a_dropped_card_is_checked_imported_and_checked_from_its_receipt() -> Result<(), Failure> {
     let (home, card) = home_with_card();
     put(&home.folder("Scans/Invoice.pdf"), b"%PDF-1.4");
+    let online = home.folder("Online/IMG_0009.PNG");
+    put(&online, &small(&mut Prng::new(2)));
+    harness::disk::mark_online_only(&online);
     let session = UiSession::at(
         Kind::Window,
         home,
@@ -56,6 +59,12 @@ fn a_dropped_card_is_checked_imported_and_checked_from_its_receipt() -> Result<(
     assert_eq!(faults(page)?, [""; 0]);
     session.picture("check")?;
     page.click(&page.wait("[data-testid=check] .icon-button")?)?;
+    click(page, "import-close")?;
+    session.drop_files(&[online])?;
+    until_said(page, "import-panel", "1 file is only in OneDrive or iCloud")?;
+    session.picture("receipt-online-only")?;
+    click(page, "import-download")?;
+    page.wait("[data-testid=import-receipt][data-added='1'][data-rejected='0']")?;
     click(page, "import-close")?;
     open_page(page, "settings")?;
     page.wait(&named("watched-left-out"))?;

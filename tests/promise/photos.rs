@@ -325,19 +325,41 @@ impl World {
             fs::write(file, &photo.bytes).expect("a file");
         }
         let device = &mut self.devices[at];
-        let body = json!({ "paths": [folder] });
-        let answer = device
-            .home
-            .at_socket()
-            .send("POST", "/api/v1/imports", &body);
         let what = format!("{} imports {CARD_PHOTOS} pictures from a card", device.name);
-        if answer.status != 202 {
-            return format!("{what}: {}", refused(&answer));
+        let mut command = None;
+        if device.home.is_in_wine() {
+            let import = command.insert(
+                device
+                    .home
+                    .command(["import"])
+                    .arg(&folder)
+                    .spawn()
+                    .unwrap(),
+            );
+            let has_begun = harness::library::eventually("the import begins or is refused", || {
+                let has_ended = import.try_wait().unwrap().is_some();
+                let imports = device.client().get("/api/v1/imports").json().to_string();
+                let is_listed = imports.contains(&format!("card {}\"", step.number));
+                (is_listed || has_ended).then_some(is_listed)
+            });
+            if !has_begun {
+                return format!("{what}: refused");
+            }
+        } else {
+            let answer = device.home.at_socket().send(
+                "POST",
+                "/api/v1/imports",
+                &json!({ "paths": [folder] }),
+            );
+            if answer.status != 202 {
+                return format!("{what}: {}", refused(&answer));
+            }
         }
         let mut prng = Prng::new(step.roll);
         std::thread::sleep(Duration::from_millis(prng.below(WORK_MS_MAX)));
         let (node, _) = device.on.take().expect("it is on");
         node.kill();
+        command.as_mut().map(harness::library::wait);
         let card = Card {
             device: number,
             pocket: folder.with_extension("pocket"),

@@ -160,9 +160,9 @@ fn expect_sum(receipt: &Value, pictures: u64, others: &[&str]) {
         "{receipt}"
     );
     assert!(
-        others
+        others.iter().all(|name| listed
             .iter()
-            .all(|name| listed.iter().any(|path| path.ends_with(name))),
+            .any(|path| path.replace('\\', "/").ends_with(name))),
         "{receipt}"
     );
 }
@@ -170,7 +170,7 @@ fn expect_sum(receipt: &Value, pictures: u64, others: &[&str]) {
 fn watch(device: &Device, folder: &Path) -> Option<()> {
     (device.ledger()["restored"] != true).then_some(())?;
     let switch = |option| ran(device.home.command(["import", option]).arg(folder)).succeeded();
-    let status = || device.home.ask_node("/api/v1/watched")["folders"][0].clone();
+    let status = || device.home.json(["import", "--watch"])["folders"][0].clone();
     switch("--watch");
     until("the watched folder is read", || {
         Some(status())
@@ -239,7 +239,7 @@ fn webdav(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {
     let other = format!("{number}.pdf");
     send(&other, b"%PDF-1.4")?;
     assert!(
-        listed(&device.home.ask_node("/api/v1/phones"))
+        listed(&device.client().get("/api/v1/phones").json())
             .iter()
             .any(|path| path.ends_with(&other))
     );

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, TIMEOUT, ran};
+use harness::program::Program;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
@@ -177,7 +178,12 @@ impl World {
         };
         let name = format!("PC {}", self.made + 1);
         let invited = host.home.run(["invite"].iter().chain(options));
-        let newcomer = Household::nowhere();
+        let program = if self.made % 2 == 1 {
+            Program::windows()
+        } else {
+            Program::built()
+        };
+        let newcomer = Household::nowhere_with(&program);
         let join = ["join", invited.stdout.trim(), "--device", &name];
         if invited.code != Some(0) || ran(&mut newcomer.command(join)).code != Some(0) {
             return false;

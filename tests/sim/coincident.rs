@@ -24,7 +24,7 @@ fn concurrent_writes_never_diverge_or_livelock() {
     eprintln!(
         "nodes  blocks  ballots/block  duels  blocks/s  edits/s  single writer  all at one device"
     );
-    let most = std::env::var_os("KINFOLIO_SOAK").map_or(1_000, |_| 10_000);
+    let most = harness::size(1_000, 10_000);
     for (voters, heights) in [(3, most), (5, most / 5), (7, most / 10)] {
         let run = |writers| {
             let plan = Plan::quiet(voters as u64, voters);

@@ -62,7 +62,10 @@ mutants! {
 
 #[test]
 fn no_violation_is_found_without_a_mutant() {
-    assert_eq!(find(|seed| Plan::harsh(seed, None), 200, ""), None);
+    assert_eq!(
+        find(|seed| Plan::harsh(seed, None), harness::size(50, 200), ""),
+        None
+    );
 }
 
 #[test]
@@ -72,7 +75,14 @@ fn a_restored_disk_that_votes_is_caught() {
     let found = find(|seed| Plan::put_back(seed, mutant), SEEDS_MAX, sign);
     eprintln!("{found:?}");
     assert!(found.is_some());
-    assert_eq!(find(|seed| Plan::put_back(seed, None), 50, sign), None);
+    assert_eq!(
+        find(
+            |seed| Plan::put_back(seed, None),
+            harness::size(10, 50),
+            sign
+        ),
+        None
+    );
 }
 
 #[test]
@@ -81,7 +91,11 @@ fn a_disk_rollback_with_no_start_in_between_is_safe_only_if_the_log_end_is_recor
     eprintln!("{found:?}");
     assert!(found.is_some());
     assert_eq!(
-        find(|seed| Plan::put_back_unseen(seed, true), 100, ""),
+        find(
+            |seed| Plan::put_back_unseen(seed, true),
+            harness::size(40, 100),
+            ""
+        ),
         None
     );
 }

@@ -76,12 +76,20 @@ impl Display {
             .env("HOME", &self.home)
             .env("LANG", "C.UTF-8")
             .env("KINFOLIO_PHONES", "127.0.0.1:0")
+            .env("KINFOLIO_WINDOWS_RULES", "on")
             // Otherwise each test would scan GStreamer's plugins and compile the shaders again.
             .env("GST_REGISTRY", state().join("gstreamer.bin"))
             .env("MESA_SHADER_CACHE_DIR", state())
             // No screen reader listens here.
             .env("NO_AT_BRIDGE", "1")
             .env("GTK_A11Y", "none");
+        // Without a graphics card, compositing takes a third of a test's time. Only videos do not play without it.
+        let plays_videos = std::thread::current()
+            .name()
+            .is_none_or(|test| test.starts_with("videos::"));
+        if !plays_videos && crate::size(true, false) {
+            command.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
+        }
         command
     }
 }

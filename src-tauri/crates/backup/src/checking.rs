@@ -5,12 +5,12 @@
 //! copy, another disk or another provider by now. A scrub, or a reason for doubt such as a missing marker, also hashes
 //! a random sample. Its progress is saved for each backup, so it continues after a restart or a swap of disks.
 
-use std::fs;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId};
 use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
+use kinfolio_common::files;
 use kinfolio_common::random;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::backup_name::address_of;
@@ -112,7 +112,7 @@ async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
         }
     }
     if sampled_to.is_some() {
-        fs::remove_file(&path).doing("remove", &path)?;
+        files::remove_file(&path).doing("remove", &path)?;
     }
     Ok(lost)
 }

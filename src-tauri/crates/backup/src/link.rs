@@ -201,7 +201,8 @@ impl Link {
     }
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
-        let awaited = finding::folder_of(url).filter(|folder| !folder.is_dir());
+        let awaited =
+            finding::folder_of(url).filter(|folder| folder.is_absolute() && !folder.is_dir());
         let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
         let mut state = self.lock();

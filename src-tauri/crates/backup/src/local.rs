@@ -108,7 +108,9 @@ fn candidates(folder: &Path, disks: &[PathBuf]) -> impl Iterator<Item = PathBuf>
         .components()
         .filter(|name| matches!(name, Component::Normal(_)))
         .collect();
-    let ends = (1..=names.len()).map(move |skipped| PathBuf::from_iter(&names[skipped..]));
+    // The disk's own name is left out. On Windows that is the drive, which is not among the names.
+    let ends = (usize::from(cfg!(unix))..=names.len())
+        .map(move |skipped| PathBuf::from_iter(&names[skipped..]));
     ends.flat_map(move |end| {
         disks
             .iter()
@@ -123,7 +125,12 @@ mod tests {
     #[test]
     fn a_folder_of_another_drive_letter_is_looked_for_on_each_disk() {
         let disks = ["/media/usb".into()];
-        let found: Vec<_> = super::candidates("/E:/Backups/Kinfolio".as_ref(), &disks).collect();
+        let folder = if cfg!(windows) {
+            r"E:\Backups\Kinfolio"
+        } else {
+            "/E:/Backups/Kinfolio"
+        };
+        let found: Vec<_> = super::candidates(folder.as_ref(), &disks).collect();
         assert_eq!(
             found,
             [

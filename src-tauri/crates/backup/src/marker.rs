@@ -25,7 +25,16 @@ const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it 
 const PLACEHOLDER: &str = ".kinfolio-chosen";
 
 /// Entries that a new file system has by itself.
-const NOBODYS: [&str; 3] = ["lost+found", "System Volume Information", ".Trash-1000"];
+const NOBODYS: [&str; 8] = [
+    "lost+found",
+    ".Trash-1000",
+    "System Volume Information",
+    "$RECYCLE.BIN",
+    ".DS_Store",
+    ".fseventsd",
+    ".Spotlight-V100",
+    ".Trashes",
+];
 
 /// Length of a disk's id in bytes.
 const ID_BYTES: usize = 4;

@@ -195,6 +195,8 @@ pub async fn restore(
     let last = restoring.next().saturating_sub(1);
     let last = taken.blocks(last, 1).map_err(LibraryError::Node)?;
     let as_of_ms = last.first().map(|last| last.header().timestamp_ms);
+    // Its open files would keep Windows from renaming the ledger.
+    drop(taken);
     let ledger = restoring.finish(device).map_err(failed)?;
     others.extend(newest.others);
     let noted = Noted {

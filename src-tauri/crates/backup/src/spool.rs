@@ -9,7 +9,7 @@ use std::path::Path;
 use bytes::Bytes;
 use futures_util::Stream;
 use kinfolio_catalog::{CHECKPOINT_FORMAT, Snapshot};
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::write_durably;
 use kinfolio_core::layout::Layout;
@@ -105,7 +105,7 @@ pub(crate) fn is_there(layout: &Layout) -> bool {
 /// Deletes the files, starting with the manifest: without it, the content is ignored.
 pub(crate) fn clear(layout: &Layout) -> Result<()> {
     for path in [layout.spooled_manifest(), layout.spooled()] {
-        ignore_missing(fs::remove_file(&path)).doing("remove", &path)?;
+        ignore_missing(files::remove_file(&path)).doing("remove", &path)?;
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use std::str::FromStr;
 use std::sync::{Arc, Once};
 use std::time::Duration;
 
+use kinfolio_common::platform::System;
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::azure::{AzureConfigKey, MicrosoftAzureBuilder};
 use object_store::path::Path;
@@ -82,16 +83,15 @@ impl FromStr for Address {
             return Err(bad("its name contains a quote or a brace"));
         }
         let place = match (url.scheme(), host.is_empty()) {
-            ("file", true) => {
-                let folder = url
-                    .to_file_path()
-                    .map_err(|()| bad("it is not a folder on this computer"))?;
+            ("file", false) if !cfg!(windows) => {
+                return Err(bad("it needs three slashes: file:///folder"));
+            }
+            ("file", _) => {
                 return short(Self {
-                    place: Place::Folder(folder),
+                    place: Place::Folder(folder_at(&url)),
                     prefix: Path::default(),
                 });
             }
-            ("file", false) => return Err(bad("it needs three slashes: file:///folder")),
             ("az", false) => Place::Azure(host),
             ("s3", false) => Place::S3(host),
             ("az", true) => return Err(bad("the container is missing: az://container/prefix")),
@@ -101,6 +101,25 @@ impl FromStr for Address {
         let prefix = Path::from_url_path(url.path())
             .map_err(|_| bad("its prefix is not a valid object name"))?;
         short(Self { place, prefix })
+    }
+}
+
+/// The folder of a `file:` URL. That of another system keeps its portable path.
+fn folder_at(url: &Url) -> PathBuf {
+    url.to_file_path().unwrap_or_else(|()| {
+        let path = percent_encoding::percent_decode_str(url.path()).decode_utf8_lossy();
+        System::CURRENT
+            .native_path(&path)
+            .unwrap_or_else(|| path.into_owned())
+            .into()
+    })
+}
+
+fn portable(folder: &std::path::Path) -> String {
+    let path = folder.to_string_lossy();
+    match folder.is_absolute() {
+        true => System::CURRENT.portable_path(&path),
+        false => path.into_owned(),
     }
 }
 
@@ -116,7 +135,7 @@ fn short(address: Address) -> Result<Address, BucketError> {
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.place {
-            Place::Folder(folder) => write!(f, "file://{}", escaped(&folder.to_string_lossy())),
+            Place::Folder(folder) => write!(f, "file://{}", escaped(&portable(folder))),
             Place::Azure(container) => write!(f, "az://{container}"),
             Place::S3(bucket) => write!(f, "s3://{bucket}"),
         }?;
@@ -134,9 +153,8 @@ fn escaped(path: &str) -> String {
         let next_two = path.as_bytes().get(at + 1..at + 3);
         let is_misread = match character {
             '%' => next_two.is_some_and(|next| next.iter().all(u8::is_ascii_hexdigit)),
-            '\\' => cfg!(unix),
             ' ' => at + 1 == path.len(),
-            other => matches!(other, '#' | '?') || other.is_ascii_control(),
+            other => matches!(other, '#' | '?' | '\\') || other.is_ascii_control(),
         };
         match is_misread {
             true => format!("%{:02X}", u32::from(character)),
@@ -157,6 +175,12 @@ impl Address {
             Place::Folder(folder) => Some(folder),
             Place::Azure(_) | Place::S3(_) => None,
         }
+    }
+
+    /// Whether it is a folder of Windows on another system, or the reverse. Here that folder has another path.
+    pub fn is_of_other_system(&self) -> bool {
+        self.folder()
+            .is_some_and(|folder| System::CURRENT.native_path(&portable(folder)).is_none())
     }
 
     /// Opens the store behind this address with the settings in `variables`. Sends no request.
@@ -183,7 +207,8 @@ impl Address {
         let variables = Variables::new(variables);
         match &self.place {
             Place::Folder(folder) => {
-                if !folder.is_dir() {
+                // Windows would look for a path of Linux on the current drive.
+                if !folder.is_absolute() || !folder.is_dir() {
                     return Err(BucketError::NoSuchBucket {
                         bucket: self.to_string(),
                     });
@@ -270,13 +295,28 @@ mod tests {
         check("az://photos", Ok("az://photos"));
         check("az://photos/", Ok("az://photos"));
         check("s3://photos/our/home/", Ok("s3://photos/our/home"));
-        check("file://mnt/nas", Err("three slashes"));
+        for same in [
+            "file:///E:/My Backup",
+            "file:///E:/",
+            "file:///UNC/nas/photos/a",
+            "file:///mnt/Ü%5C%23",
+        ] {
+            check(same, Ok(same));
+        }
         check("s3:///prefix", Err("bucket is missing"));
         check("az://", Err("container is missing"));
         check("https://a.blob.core.windows.net/c", Err("or begin with"));
-        check("/mnt/usb/../nas/", Ok("file:///mnt/nas"));
-        check("/mnt/Über 100% Fotos", Ok("file:///mnt/Über 100% Fotos"));
-        check("/mnt/#2?/%41\\", Ok("file:///mnt/%232%3F/%2541%5C"));
+        if cfg!(windows) {
+            check(r"E:\usb\..\Über #2\", Ok("file:///E:/Über %232"));
+            check(r"\\?\E:\Backup", Ok("file:///E:/Backup"));
+            check(r"\\nas\photos\a", Ok("file:///UNC/nas/photos/a"));
+            check("file://nas/photos", Ok("file:///UNC/nas/photos"));
+        } else {
+            check("file://mnt/nas", Err("three slashes"));
+            check("/mnt/usb/../nas/", Ok("file:///mnt/nas"));
+            check("/mnt/Über 100% Fotos", Ok("file:///mnt/Über 100% Fotos"));
+            check("/mnt/#2?/%41\\", Ok("file:///mnt/%232%3F/%2541%5C"));
+        }
         check("mnt/nas", Err("whole path"));
         check("az://me:hunter2@photos/x", Err("password"));
         check(&format!("s3://photos/{}", "x".repeat(90)), Err("100 bytes"));

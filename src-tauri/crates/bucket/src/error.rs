@@ -242,6 +242,13 @@ const WHERE_IT_WAS_GIVEN: &str =
 
 /// What to do if the bucket does not exist.
 fn repair(bucket: &str) -> String {
+    if bucket
+        .parse()
+        .is_ok_and(|address: crate::Address| address.is_of_other_system())
+    {
+        return " or is not mounted: connect its disk. It has another path on this PC, so you may have to choose the \
+            same folder here once, in the app or with `kinfolio household --bucket`".to_owned();
+    }
     let made = match bucket.starts_with("file:") {
         true => " or is not mounted: create that folder or mount its disk",
         false => ": create it",

@@ -9,7 +9,7 @@ use std::path::Path as Folder;
 use std::sync::atomic::Ordering;
 
 use bytes::Bytes;
-use kinfolio_common::platform::inherit_access;
+use kinfolio_common::platform::{System, inherit_access};
 use object_store::path::Path;
 
 use crate::bucket::Bucket;
@@ -17,9 +17,6 @@ use crate::error::{self, BucketError};
 
 /// The file that a writer locks.
 const LOCK: &str = "kinfolio-lock";
-
-/// The system's error number for a hard link on FAT and exFAT.
-const EPERM: i32 = 1;
 
 impl Bucket {
     /// Creates a small object in the folder. Returns false if it already exists.
@@ -33,7 +30,9 @@ impl Bucket {
         let lacks_links = &self.abilities.lacks_links;
         if !lacks_links.load(Ordering::Relaxed) {
             match self.put_conditionally(at, bytes.clone()).await {
-                Err(error) if error::system(&error).is_some_and(|error| is_no_link(&error)) => {}
+                Err(error)
+                    if error::system(&error)
+                        .is_some_and(|error| System::CURRENT.lacks_hard_links(&error)) => {}
                 created => return created.map_err(|error| self.error_writing(real, &error)),
             }
         }
@@ -58,10 +57,6 @@ impl Bucket {
         let (store, source) = ("folder", error.into());
         self.error_writing(path, &object_store::Error::Generic { store, source })
     }
-}
-
-fn is_no_link(error: &io::Error) -> bool {
-    error.kind() == io::ErrorKind::Unsupported || error.raw_os_error() == Some(EPERM)
 }
 
 /// Waits for the folder's lock. It ends with the returned file, or with the process.

@@ -25,7 +25,22 @@ use usage::Usage;
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
+/// What Linux gives to the main thread. Windows gives it 1 MB, which the largest commands exceed.
+const STACK_BYTES: usize = 8 << 20;
+
 fn main() -> ExitCode {
+    match std::thread::Builder::new()
+        .stack_size(STACK_BYTES)
+        .spawn(run)
+    {
+        Ok(thread) => thread
+            .join()
+            .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+        Err(source) => Failure::Runtime(source).report(),
+    }
+}
+
+fn run() -> ExitCode {
     let usage = match Usage::read(std::env::args_os()) {
         Ok(usage) => usage,
         Err(error) => {

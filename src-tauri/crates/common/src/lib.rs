@@ -6,6 +6,7 @@ mod id;
 pub mod limits;
 pub mod platform;
 pub mod power;
+pub mod text;
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

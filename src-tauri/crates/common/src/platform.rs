@@ -1,29 +1,37 @@
 //! What differs between operating systems: access rights, the identity of files, reads and writes at a position,
 //! paths as bytes, disks, signals and the library's socket. Each system has a file with the same functions.
+//! Decisions that need no call to the system are methods of [`System`], so that every system can test all of them.
 
 mod disks;
+mod names;
 #[cfg(feature = "tokio")]
 mod signals;
 #[cfg(feature = "tokio")]
 pub mod socket;
+mod system;
 #[cfg(unix)]
 mod unix;
 #[cfg(windows)]
 mod windows;
+pub(crate) mod windows_rules;
 
 pub use disks::{is_same_file_system, mounted_disks};
 #[cfg(feature = "tokio")]
 pub use signals::StopSignals;
 #[cfg(unix)]
-use unix as system;
+use unix as native;
 #[cfg(windows)]
-use windows as system;
+use windows as native;
+#[cfg(windows)]
+pub(crate) use windows::is_on_battery;
 
-pub use system::{
-    create_private_folder, file_id, file_id_at, host_name, inherit_access, make_read_only,
-    path_from_bytes, private_file, read_exact_at, restrict_access, special_file, sync_folder,
-    write_all_at,
+pub use names::is_reserved_name;
+pub use native::{
+    command, create_private_folder, file_id, file_id_at, host_name, inherit_access, is_online_only,
+    make_read_only, path_from_bytes, private_file, read_exact_at, restrict_access, special_file,
+    sync_folder, write_all_at,
 };
+pub use system::{System, bundled_folders};
 
 /// Identifies a file or folder, whatever its name is. A copy has another id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

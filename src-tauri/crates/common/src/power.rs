@@ -6,18 +6,15 @@ use std::process::Command;
 
 /// Whether it does. A computer that does not say counts as plugged in. This may start a program.
 pub fn is_on_battery() -> bool {
-    let says = |program: &str, arguments: &[&str], word: &str| {
-        let output = Command::new(program).args(arguments).output();
-        output.is_ok_and(|output| String::from_utf8_lossy(&output.stdout).contains(word))
-    };
-    const WINDOWS: &str = "(Get-CimInstance Win32_Battery).BatteryStatus -contains 1";
     match std::env::consts::OS {
-        "macos" => says("pmset", &["-g", "batt"], "'Battery Power'"),
-        "windows" => says(
-            "powershell",
-            &["-NoProfile", "-WindowStyle", "Hidden", "-Command", WINDOWS],
-            "True",
-        ),
+        "macos" => {
+            let output = Command::new("/usr/bin/pmset").args(["-g", "batt"]).output();
+            output.is_ok_and(|output| {
+                String::from_utf8_lossy(&output.stdout).contains("'Battery Power'")
+            })
+        }
+        #[cfg(windows)]
+        "windows" => crate::platform::is_on_battery(),
         _ => {
             let folder = std::env::var_os("KINFOLIO_POWER_SUPPLY");
             is_discharging(

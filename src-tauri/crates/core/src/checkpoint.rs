@@ -9,13 +9,14 @@
 //! downloaded and checked before it asks for a vote. Changes that the user makes in the meantime
 //! are based on what is shown, and stay pending.
 
+use std::io;
 use std::path::Path;
 use std::time::Duration;
-use std::{fs, io};
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_catalog::{Catalog, CheckpointReceiver};
+use kinfolio_common::files;
 use kinfolio_node::{Invitation, save_shown_height};
 use tokio::sync::mpsc;
 
@@ -128,10 +129,10 @@ pub(crate) fn clear_false(layout: &Layout) -> Result<()> {
         return Ok(());
     }
     for folder in [layout.index(), layout.catalog()] {
-        fs::remove_dir_all(&folder).doing("remove", &folder)?;
+        files::remove_dir_all(&folder).doing("remove", &folder)?;
     }
     save_shown_height(layout.root(), None).map_err(LibraryError::Node)?;
-    fs::remove_file(&mark).doing("remove", &mark)
+    files::remove_file(&mark).doing("remove", &mark)
 }
 
 /// Verifies the shown checkpoint, if there is one, while the chain arrives. Returns false if the
@@ -186,11 +187,11 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
         let equal = own.state_hash()? == here.catalog().state_hash()?;
         drop(own);
         let proof = layout.rebuilt_catalog();
-        fs::remove_dir_all(&proof).doing("remove", &proof)?;
+        files::remove_dir_all(&proof).doing("remove", &proof)?;
         let unproven = layout.unproven();
         let marked = match equal {
-            true => fs::remove_file(&unproven),
-            false => fs::rename(&unproven, layout.rejected_checkpoint()),
+            true => files::remove_file(&unproven),
+            false => files::rename(&unproven, layout.rejected_checkpoint()),
         };
         marked.doing("remove", &unproven)?;
         Ok(equal)

@@ -94,7 +94,7 @@ struct Wanted {
 
 impl Wanted {
     fn read(path: &str) -> Self {
-        let mut parts: Vec<_> = path.split('/').collect();
+        let mut parts: Vec<_> = path.split(std::path::is_separator).collect();
         let name = parts.pop().unwrap_or_default();
         // It is unknown where `..` leads.
         let after = parts.iter().rposition(|part| *part == "..");
@@ -183,7 +183,10 @@ mod tests {
         check("x/../holiday/Canon.jpg", "Canon.jpg", &["holiday"]);
         check("../Canon.jpg", "Canon.jpg", &[]);
         check("holiday/", "", &["holiday"]);
-        check("a\\b.jpg", "a\\b.jpg", &[]);
+        match cfg!(windows) {
+            true => check("a\\b.jpg", "b.jpg", &["a"]),
+            false => check("a\\b.jpg", "a\\b.jpg", &[]),
+        }
     }
 
     fn owned(parts: &[&str]) -> Vec<String> {

@@ -5,6 +5,8 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use kinfolio_common::files;
+use kinfolio_common::platform::System;
 pub(crate) use kinfolio_common::platform::restrict_access;
 
 use crate::error::{Code, FeatureError};
@@ -30,6 +32,24 @@ pub enum FolderError {
         /// The library's folder.
         path: PathBuf,
     },
+    /// The system cannot say where the folder is. Some virtual drives cannot, and neither can Wine for long paths.
+    #[error(
+        "the system cannot resolve the path {path} ({source}): choose a shorter path, or another disk"
+    )]
+    Unresolved {
+        /// The folder for the new library.
+        path: PathBuf,
+        /// The system's error.
+        source: io::Error,
+    },
+    /// A cloud program would replace files while they are in use, or remove them from the disk.
+    #[error(
+        "{path} is synced by OneDrive, iCloud or a similar program, which would damage a library: choose a folder outside of it"
+    )]
+    InCloud {
+        /// The folder for the new library.
+        path: PathBuf,
+    },
     /// The folder's file system gives its files other numbers at each mount.
     #[error(
         "{path} is on a disk with exFAT, FAT or another file system without hard links, where a library would count as copied after each mount: choose another disk; this one can be the backup"
@@ -45,6 +65,8 @@ impl FeatureError for FolderError {
         match self {
             Self::OpenToOthers { .. } => Code::Conflict("open_to_others"),
             Self::Forbidden { .. } => Code::Conflict("of_other_account"),
+            Self::Unresolved { .. } => Code::Conflict("path_unresolved"),
+            Self::InCloud { .. } => Code::Conflict("cloud_folder"),
             Self::FileSystem { .. } => Code::Conflict("file_system"),
         }
     }
@@ -53,22 +75,23 @@ impl FeatureError for FolderError {
 /// The files that [`check_file_system`] creates and removes. A crash may leave them behind.
 pub(crate) const LINK_CHECK: [&str; 2] = ["link-check", "link-check.2"];
 
-/// The system's error number for a hard link on FAT and exFAT.
-const EPERM: i32 = 1;
-
-/// Checks that the file system of `folder` has hard links. Those without have no lasting inode
-/// numbers either, and by these a device tells its library from a copy.
+/// Checks that no cloud program manages `folder`, and that its file system has hard links. Those without have no
+/// lasting inode numbers either, and by these a device tells its library from a copy.
 pub(crate) fn check_file_system(folder: &Path) -> Result<(), FolderError> {
+    let path = folder.to_path_buf();
+    match folder.canonicalize() {
+        Err(source) if cfg!(windows) => return Err(FolderError::Unresolved { path, source }),
+        Ok(real) if System::of_files().is_cloud_folder(&real.to_string_lossy()) => {
+            return Err(FolderError::InCloud { path });
+        }
+        _ => {}
+    }
     let [file, link] = LINK_CHECK.map(|name| folder.join(name));
     // Whatever else fails here fails again with the library's first file, and is reported then.
     let linked = fs::write(&file, "").map(|()| fs::hard_link(&file, &link));
-    let _ = (fs::remove_file(file), fs::remove_file(link));
+    let _ = (files::remove_file(file), files::remove_file(link));
     match linked {
-        Ok(Err(error))
-            if error.kind() == io::ErrorKind::Unsupported
-                || error.raw_os_error() == Some(EPERM) =>
-        {
-            let path = folder.to_path_buf();
+        Ok(Err(error)) if System::CURRENT.lacks_hard_links(&error) => {
             Err(FolderError::FileSystem { path })
         }
         _ => Ok(()),

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use kinfolio_catalog::{Revision, View};
-use kinfolio_common::files::is_disk_full;
+use kinfolio_common::files::{self, is_disk_full};
 use tokio::sync::watch;
 
 use crate::error::{Code, LibraryError, Result};
@@ -67,7 +67,7 @@ fn has_no_room(root: &Path) -> bool {
     let probe = root.join(".room");
     let written = std::fs::write(&probe, [0; PROBE_BYTES]);
     // If the file could not be created, there is nothing to delete.
-    let _ = std::fs::remove_file(&probe);
+    let _ = files::remove_file(&probe);
     written.is_err_and(|error| is_disk_full(&error))
 }
 

@@ -4,6 +4,7 @@
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::files;
 use kinfolio_common::platform;
 use kinfolio_node::{
     Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer, NodeError,
@@ -165,9 +166,9 @@ fn leave(layout: &Layout, was_there: bool) -> Result<()> {
     let root = layout.root();
     let failed = |path: &Path, source| LibraryError::io("remove", path, source);
     let identity = root.join(IDENTITY_FOLDER);
-    fs::remove_dir_all(&identity).map_err(|source| failed(&identity, source))?;
+    files::remove_dir_all(&identity).map_err(|source| failed(&identity, source))?;
     for path in [layout.joining(), layout.lock()] {
-        fs::remove_file(&path).map_err(|source| failed(&path, source))?;
+        files::remove_file(&path).map_err(|source| failed(&path, source))?;
     }
     match was_there {
         true => Ok(()),
@@ -179,7 +180,7 @@ fn leave(layout: &Layout, was_there: bool) -> Result<()> {
 /// folder a library.
 pub fn make_library(layout: &Layout, mark: &Path) -> Result<()> {
     let settings = layout.settings();
-    fs::rename(mark, &settings)
+    files::rename(mark, &settings)
         .and_then(|()| platform::sync_folder(layout.root()))
         .doing("write", &settings)
 }
@@ -196,8 +197,8 @@ pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File> {
             continue;
         }
         let removed = match path.is_dir() {
-            true => fs::remove_dir_all(&path),
-            false => fs::remove_file(&path),
+            true => files::remove_dir_all(&path),
+            false => files::remove_file(&path),
         };
         removed.doing("remove", &path)?;
     }

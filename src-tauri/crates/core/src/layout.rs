@@ -3,6 +3,8 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::files;
+
 use crate::error::{LibraryError, Result};
 use crate::folder_access::FolderError;
 
@@ -177,7 +179,7 @@ impl Layout {
                 .strftime("-until-%Y-%m-%d-%H%M%S")
                 .to_string(),
         );
-        std::fs::rename(&root, &aside)
+        files::rename(&root, &aside)
             .and_then(|()| std::fs::create_dir(&root))
             .map_err(failed)?;
         Ok(aside.into())
@@ -193,7 +195,21 @@ pub fn device_name() -> String {
 
 /// The default location of a library: in the user's data folder.
 pub fn default_folder() -> Option<PathBuf> {
-    dirs::data_dir().map(|data| data.join("kinfolio"))
+    Some(folder_among(
+        &dirs::data_local_dir()?,
+        &dirs::data_dir()?,
+        Path::exists,
+    ))
+}
+
+/// Only Windows has two data folders. It may copy the roaming one to a server, so new libraries are in the other.
+fn folder_among(local: &Path, roaming: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
+    let earlier = roaming.join("kinfolio");
+    if exists(&Layout::new(&earlier).settings()) {
+        earlier
+    } else {
+        local.join("kinfolio")
+    }
 }
 
 /// The file, outside any library, that records which folder a device ran in last. `None` if the
@@ -202,4 +218,29 @@ pub fn folder_marks() -> Option<PathBuf> {
     let state = dirs::state_dir().map(|state| state.join("kinfolio/devices"));
     // macOS and Windows have no folder for state. On macOS, `kinfolio` in this one is the library.
     state.or_else(|| dirs::data_local_dir().map(|data| data.join("kinfolio-state/devices")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_new_library_is_in_local_data_and_an_existing_one_stays_where_it_is() {
+        let (linux, macos) = (".local/share", "Library/Application Support");
+        for (local, roaming) in [
+            (linux, linux),
+            (macos, macos),
+            ("AppData/Local", "AppData/Roaming"),
+        ] {
+            let (local, roaming) = (Path::new(local), Path::new(roaming));
+            assert_eq!(
+                folder_among(local, roaming, |_| false),
+                local.join("kinfolio")
+            );
+            assert_eq!(
+                folder_among(local, roaming, |path| path.starts_with(roaming)),
+                roaming.join("kinfolio")
+            );
+        }
+    }
 }

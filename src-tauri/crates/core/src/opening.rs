@@ -1,12 +1,13 @@
 //! Opens a library: takes its lock, starts its node, brings its catalogue to the chain's tip, and
 //! starts the background tasks.
 
-use std::fs::{self, File};
+use std::fs::File;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 use kinfolio_catalog::{Catalog, CatalogError, Settings};
+use kinfolio_common::files;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{NetworkOptions, Node, RestorePermission};
 use kinfolio_photos::{ConvertedVideos, OriginalStore, PreviewStore};
@@ -85,7 +86,7 @@ impl Stores {
         let settings = DeviceSettings::read(&layout.settings())?;
         checkpoint::clear_false(&layout)?;
         // What cannot be deleted only takes room.
-        let _ = std::fs::remove_dir_all(layout.scratch());
+        let _ = files::remove_dir_all(layout.scratch());
         let root = layout.root();
         let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
         let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;
@@ -269,7 +270,7 @@ fn open_catalog(
     match attempt() {
         Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {
             tracing::warn!(%error, "rebuilding the catalogue from the ledger");
-            fs::remove_dir_all(&folder).doing("remove", &folder)?;
+            files::remove_dir_all(&folder).doing("remove", &folder)?;
             attempt()
         }
         result => result,

@@ -34,7 +34,8 @@ impl Token {
     /// The file cannot be read, or holds fewer than 16 characters.
     pub fn read(path: &Path) -> Result<Self> {
         let text = std::fs::read(path).doing("read", path)?;
-        let token = str::from_utf8(&text).unwrap_or_default().trim();
+        let text = kinfolio_common::text::decode(&text).unwrap_or_default();
+        let token = text.trim();
         if token.len() < 16 {
             return Err(LibraryError::TokenTooShort {
                 path: path.to_path_buf(),
@@ -57,6 +58,7 @@ impl Token {
 
 #[cfg(test)]
 mod tests {
+    #[cfg(unix)]
     use std::os::unix::fs::PermissionsExt;
 
     use super::*;
@@ -66,6 +68,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("api-token");
         let made = Token::create(&path).unwrap();
+        #[cfg(unix)]
         assert_eq!(
             std::fs::metadata(&path).unwrap().permissions().mode() & 0o777,
             0o600

@@ -3,6 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::files;
 use tokio::fs::{self, File};
 use tokio::io::AsyncWriteExt;
 
@@ -40,8 +41,9 @@ impl Part {
     /// Moves it to its place, and replaces an existing file.
     pub(crate) async fn put(mut self, to: &Path) -> io::Result<()> {
         self.file.flush().await?;
-        self.file.sync_all().await?;
-        fs::rename(&self.path, to).await
+        let file = self.file.try_clone().await?.into_std().await;
+        tokio::task::spawn_blocking(move || files::sync(&file)).await??;
+        files::nonblocking::rename(&self.path, to).await
     }
 }
 
@@ -49,6 +51,6 @@ impl Drop for Part {
     fn drop(&mut self) {
         // Best effort: if the file was moved, it is no longer here. If it could not be written,
         // that earlier error is the one to report.
-        let _ = std::fs::remove_file(&self.path);
+        let _ = files::remove_file(&self.path);
     }
 }

@@ -57,7 +57,7 @@ impl FromStr for Template {
     type Err = ParseTemplateError;
 
     fn from_str(text: &str) -> Result<Template, ParseTemplateError> {
-        let parts = text.split('/').map(|part| match part {
+        let parts = text.split(std::path::is_separator).map(|part| match part {
             "" | "." | ".." => Err(ParseTemplateError::Part),
             part => pieces(part),
         });
@@ -148,6 +148,10 @@ fn name_of(text: &str, number: u32, id: &str) -> String {
     let plain: String = text.chars().map(|c| if odd(c) { '_' } else { c }).collect();
     let plain = plain.trim().trim_end_matches('.').trim_start_matches('.');
     let plain = if plain.is_empty() { id } else { plain };
+    let plain = &*match kinfolio_common::platform::is_reserved_name(plain) {
+        true => format!("_{plain}"),
+        false => plain.to_owned(),
+    };
     let (stem, ext) = match plain.rsplit_once('.') {
         Some((stem, ext)) if ext.len() <= 16 => (stem, format!(".{ext}")),
         _ => (plain, String::new()),
@@ -185,6 +189,8 @@ mod tests {
         check("a:b*c?.jpg", 1, "a_b_c_.jpg");
         check("\u{202e}gpj.exe\n", 1, "\u{202e}gpj.exe_");
         check(".hidden", 1, "hidden");
+        check("Con", 1, "_Con");
+        check("aux.MP.jpg", 2, "_aux (2).MP.jpg");
         assert!(name_of(&"ä".repeat(300), 12, "x").len() < 240);
     }
 

@@ -41,6 +41,8 @@ pub struct Request {
     pub tags: Vec<String>,
     /// Albums for the photo of every file, even if the photo already exists.
     pub albums: Vec<String>,
+    /// Whether files that are only in OneDrive or iCloud are downloaded.
+    pub download: bool,
 }
 
 /// The status of an import. Once it is done, `added + duplicate + left_out + rejected = found`.
@@ -72,6 +74,8 @@ pub struct Job {
     pub left: u64,
     /// Files that could not be imported.
     pub rejected: FileList,
+    /// How many of those are only in OneDrive or iCloud.
+    pub online_only: u64,
     /// Files that were left out on purpose.
     pub left_out: FileList,
     /// Files that were imported, although some of their data could not be read.
@@ -162,6 +166,7 @@ impl Job {
             rejected: FileList::default(),
             left_out: FileList::default(),
             warned_count: 0,
+            online_only: 0,
             warned: Vec::new(),
             bytes: 0,
             seconds: 0.0,
@@ -209,6 +214,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     let (plan, waiting) = ingest
         .blocking(move || {
             let plan = Plan {
+                download: request.download,
                 id,
                 seen: SourceSnapshot::at(&request.paths),
                 paths: request.paths,
@@ -246,6 +252,7 @@ pub(crate) async fn automatically(
         paths,
         tags,
         albums,
+        download,
     }: Request,
 ) -> Job {
     let plan = Plan {
@@ -253,6 +260,7 @@ pub(crate) async fn automatically(
         paths,
         tags,
         albums,
+        download,
         seen: SourceSnapshot::default(),
         is_automatic: true,
     };

@@ -1,11 +1,10 @@
 //! Deletes the catalogue and the search index, and rebuilds them from the ledger.
 
-use std::fs;
 use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
 
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::lock;
 use kinfolio_core::layout::Layout;
@@ -48,7 +47,7 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed> {
     {
         let _lock = lock(&layout)?;
         for folder in [layout.catalog(), layout.index()] {
-            ignore_missing(fs::remove_dir_all(&folder)).doing("delete", &folder)?;
+            ignore_missing(files::remove_dir_all(&folder)).doing("delete", &folder)?;
         }
     }
     let library = Library::open_reporting(root, None, reporter).await?;

@@ -7,7 +7,7 @@ use std::{fs, io};
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_common::random;
 use kinfolio_core::error::{Code, IoContext, LibraryError, Result};
 use tokio::io::AsyncWriteExt;
@@ -129,7 +129,9 @@ pub async fn add(
         name: name.to_owned(),
         why,
     })?;
-    Ok(tokio::fs::rename(&part.0, to).await.map_err(failed)?)
+    Ok(files::nonblocking::rename(&part.0, to)
+        .await
+        .map_err(failed)?)
 }
 
 /// The same for a file on this machine, which is copied.
@@ -156,7 +158,7 @@ pub async fn copy(library: &Library, name: &str, from: &Path) -> Result<(), Stre
 /// The name is not valid, or the file cannot be deleted.
 pub async fn remove(library: &Library, name: &str) -> Result<(), StreetsError> {
     let path = path(library, name)?;
-    let removed = ignore_missing(tokio::fs::remove_file(&path).await);
+    let removed = ignore_missing(files::nonblocking::remove_file(&path).await);
     Ok(removed.doing("delete", &path)?)
 }
 
@@ -202,6 +204,6 @@ struct Part(PathBuf);
 impl Drop for Part {
     fn drop(&mut self) {
         // If it was moved, it is no longer here.
-        let _ = fs::remove_file(&self.0);
+        let _ = files::remove_file(&self.0);
     }
 }

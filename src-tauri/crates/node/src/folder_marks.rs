@@ -19,6 +19,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use kinfolio_chain::DeviceId;
+use kinfolio_common::files;
 use kinfolio_common::platform;
 
 use crate::IDENTITY_FOLDER;
@@ -135,7 +136,7 @@ pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
         hex::encode(kinfolio_common::random::<8>())
     ));
     let written = fs::create_dir_all(folder).and_then(|()| fs::write(&probe, "probe"));
-    let removed = fs::remove_file(&probe);
+    let removed = files::remove_file(&probe);
     written.and(removed).map_err(|source| NodeError::NoRecord {
         folder: folder.to_path_buf(),
         source: Box::new(io("could not write into", folder)(source)),

@@ -8,6 +8,7 @@ use kinfolio_chain::config::{NAME_BYTES_MAX, is_legible};
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{Ballot, Record, Store};
 use kinfolio_chain::{Block, Founding, Incarnation, Member, Owner, RecoveryKey, Role};
+use kinfolio_common::files;
 use kinfolio_common::{now_ms, random};
 
 use crate::LEDGER_FOLDER;
@@ -120,23 +121,25 @@ pub(crate) fn write(root: &Path, records: &[Record]) -> Result<(), NodeError> {
     for record in records {
         store.append(record)?;
     }
-    store.seal()?;
-    appear(root)
+    appear(root, store)
 }
 
 /// Creates an unfinished log, replacing one that was never finished.
 pub(crate) fn begin_draft(root: &Path) -> Result<DiskStore, NodeError> {
     let draft = root.join(DRAFT_FOLDER);
     if draft.exists() {
-        std::fs::remove_dir_all(&draft).map_err(io("could not remove", &draft))?;
+        files::remove_dir_all(&draft).map_err(io("could not remove", &draft))?;
     }
     Ok(DiskStore::create(&draft)?)
 }
 
-/// Turns the sealed log into the ledger.
-pub(crate) fn appear(root: &Path) -> Result<(), NodeError> {
+/// Seals the unfinished log, and turns it into the ledger.
+pub(crate) fn appear(root: &Path, mut draft: DiskStore) -> Result<(), NodeError> {
+    draft.seal()?;
+    // Windows does not rename a folder with an open file.
+    drop(draft);
     let ledger = root.join(LEDGER_FOLDER);
-    let appeared = std::fs::rename(root.join(DRAFT_FOLDER), &ledger);
+    let appeared = files::rename(root.join(DRAFT_FOLDER), &ledger);
     appeared.map_err(io("could not create", &ledger))?;
     identity::sync_folder(root)
 }

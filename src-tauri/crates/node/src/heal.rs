@@ -16,6 +16,7 @@ use kinfolio_chain::store::salvage::{self, OrphanedBlocks, Salvage};
 use kinfolio_chain::store::unsynced_tail::UnsyncedTail;
 use kinfolio_chain::store::{LogEnd, MissingVotes, StoreError};
 use kinfolio_chain::{Batch, ChainState, Height, Role, Summary};
+use kinfolio_common::files;
 
 use crate::error::{NodeError, io};
 use crate::{LEDGER_FOLDER, identity};
@@ -154,7 +155,7 @@ pub(crate) fn heal(
         }
     };
     if draft.exists() {
-        std::fs::remove_dir_all(&draft).map_err(io("could not remove", &draft))?;
+        files::remove_dir_all(&draft).map_err(io("could not remove", &draft))?;
     }
     salvage.rebuild(&files, &ledger, &draft, &founding)?;
     identity::sync_folder(root)?;
@@ -308,13 +309,13 @@ fn free_place(root: &Path, fault: LedgerFault) -> PathBuf {
 
 fn set_aside(root: &Path, ledger: &Path, fault: LedgerFault) -> Result<PathBuf, NodeError> {
     let kept = free_place(root, fault);
-    std::fs::rename(ledger, &kept).map_err(io("could not move away", ledger))?;
+    files::rename(ledger, &kept).map_err(io("could not move away", ledger))?;
     identity::sync_folder(root)?;
     Ok(kept)
 }
 
 fn take_place(root: &Path, draft: &Path) -> Result<(), NodeError> {
     let ledger = root.join(LEDGER_FOLDER);
-    std::fs::rename(draft, &ledger).map_err(io("could not create", &ledger))?;
+    files::rename(draft, &ledger).map_err(io("could not create", &ledger))?;
     identity::sync_folder(root)
 }

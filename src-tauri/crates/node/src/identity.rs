@@ -228,7 +228,7 @@ pub(crate) fn clear_candidate(root: &Path) -> Result<(), NodeError> {
 /// Removes a marker file if it exists.
 fn unmark(root: &Path, file: &str) -> Result<(), NodeError> {
     let path = root.join(IDENTITY_FOLDER).join(file);
-    ignore_missing(std::fs::remove_file(&path)).map_err(io("could not remove", &path))
+    ignore_missing(files::remove_file(&path)).map_err(io("could not remove", &path))
 }
 
 /// Saves that users see the state at `height` here, although the ledger does not reach it yet. New

@@ -111,6 +111,8 @@ pub(crate) struct Published {
     tip: watch::Sender<Tip>,
     pub(crate) stored_batches: watch::Sender<usize>,
     reader: RwLock<BlockReader>,
+    /// Locked by the event loop while there is no reader.
+    repairing: parking_lot::ReentrantMutex<()>,
     pub(crate) prover: Prover,
     household_now: RwLock<Now>,
     /// The public half of the recovery key, and the record that brought it.
@@ -190,6 +192,7 @@ impl Published {
             tip: watch::Sender::new(tip_of(engine)),
             stored_batches: watch::Sender::new(0),
             reader: RwLock::new(reader),
+            repairing: parking_lot::ReentrantMutex::default(),
             prover: Prover::default(),
             household_now: RwLock::new(now),
             recovery: RwLock::new((*state.recovery_key(), state.key_replacement().cloned())),
@@ -363,7 +366,15 @@ impl Published {
         *self.reader.write() = reader;
     }
 
+    /// Closes the ledger's files. Other threads wait for the next reader until the result is dropped.
+    pub(crate) fn close_reader(&self) -> parking_lot::ReentrantMutexGuard<'_, ()> {
+        let repairing = self.repairing.lock();
+        self.replace_reader(BlockReader::default());
+        repairing
+    }
+
     pub(crate) fn reader(&self) -> BlockReader {
+        let _waited = self.repairing.lock();
         let reader = self.reader.read();
         reader.clone()
     }

@@ -181,7 +181,7 @@ impl Restoring {
     ///
     /// # Errors
     /// If no block was added, the name is invalid, the key was replaced, or the file system fails.
-    pub fn finish(mut self, device: &str) -> Result<Restored, NodeError> {
+    pub fn finish(self, device: &str) -> Result<Restored, NodeError> {
         check_name("device's name", device)?;
         let (founding, state) = self.founded.ok_or(NodeError::NoChain)?;
         expect_key(&self.recovery, &state)?;
@@ -198,8 +198,7 @@ impl Restoring {
         identity::save_members(root, &members)?;
         identity::save_last_height(root, state.height())?;
         identity::mark_restored(root)?;
-        self.store.seal()?;
-        appear(root)?;
+        appear(root, self.store)?;
         Ok(Restored {
             household: state.household().to_owned(),
             tip: Tip {

@@ -13,7 +13,7 @@ use std::time::{Duration, SystemTime};
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_metadata::{EmbeddedVideo, PhotoId};
 use tempfile::{NamedTempFile, TempPath};
 use tokio::io::{AsyncWriteExt, sink};
@@ -54,7 +54,7 @@ impl ConvertedVideos {
     pub fn open(root: &Path) -> io::Result<Self> {
         let drafts = root.join("thumbs");
         // Those of earlier versions have pale colours if they are HDR. The next start tries this again.
-        let _ = fs::remove_dir_all(drafts.join("videos"));
+        let _ = files::remove_dir_all(drafts.join("videos"));
         let dir = drafts.join("videos-2");
         fs::create_dir_all(&dir)?;
         Ok(Self { drafts, dir })
@@ -69,7 +69,7 @@ impl ConvertedVideos {
     pub fn get(&self, id: &PhotoId) -> io::Result<Option<File>> {
         match File::open(self.path(id)) {
             Ok(file) => {
-                file.set_modified(SystemTime::now())?;
+                files::touch(&self.path(id));
                 Ok(Some(file))
             }
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
@@ -79,7 +79,7 @@ impl ConvertedVideos {
 
     /// Deletes a converted video, if there is one.
     pub fn remove(&self, id: &PhotoId) -> io::Result<()> {
-        ignore_missing(fs::remove_file(self.path(id)))
+        ignore_missing(files::remove_file(self.path(id)))
     }
 
     /// Size of all converted videos in bytes.
@@ -99,7 +99,7 @@ impl ConvertedVideos {
                 break;
             }
             if path != new {
-                ignore_missing(fs::remove_file(&path))?;
+                ignore_missing(files::remove_file(&path))?;
                 size -= bytes;
             }
         }
@@ -127,8 +127,7 @@ impl ConvertedVideos {
     fn part(&self) -> io::Result<NamedTempFile> {
         // Somebody may have deleted all previews.
         fs::create_dir_all(&self.dir)?;
-        let mut named = tempfile::Builder::new();
-        named.prefix("").suffix(".part").tempfile_in(&self.drafts)
+        files::temporary(&self.drafts, "", ".part")
     }
 
     /// Stores the converted video that another device sends, of `size` bytes. Tells `written` how many bytes of the
@@ -189,14 +188,13 @@ impl ConvertedVideos {
         if bytes == 0 {
             return Err(FfmpegError::Damaged);
         }
-        let done = self.part().map_err(store)?;
+        let done = self.part().map_err(store)?.into_temp_path();
         let mut indexed = ffmpeg::command(&program, gently);
         indexed.arg("-y").arg("-i").arg(url(&draft.0));
         indexed.args(["-c", "copy", "-movflags", "+faststart", "-f", "mp4"]);
-        indexed.arg(url(done.path()));
+        indexed.arg(url(&done));
         ffmpeg::run(indexed, BACKGROUND_STALL_TIMEOUT, &mut sink(), |_| ()).await?;
-        let kept = done.persist(self.path(id));
-        kept.map_err(|error| store(error.error)).map(drop)
+        files::keep(done, self.path(id)).map_err(store)
     }
 }
 

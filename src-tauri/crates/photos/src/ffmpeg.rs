@@ -10,6 +10,7 @@ use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
 use kinfolio_common::limits::FFMPEG_FORMATS;
+use kinfolio_common::platform;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::process::Command;
@@ -33,7 +34,7 @@ const DAMAGE: [&str; 5] = [
 /// Why `ffmpeg` did not do its work.
 #[derive(Debug, Error)]
 pub enum FfmpegError {
-    /// It is not in `PATH`.
+    /// It is neither beside Kinfolio nor in `PATH`.
     #[error(
         "this type of video plays only after it is converted, and ffmpeg is missing for that: install ffmpeg on this device, then play the video again"
     )]
@@ -68,7 +69,10 @@ pub enum FfmpegError {
 pub fn find() -> Result<PathBuf, FfmpegError> {
     let name = format!("ffmpeg{}", env::consts::EXE_SUFFIX);
     let folders = env::var_os("PATH").unwrap_or_default();
-    let mut paths = env::split_paths(&folders).map(|folder| folder.join(&name));
+    let mut paths = platform::bundled_folders()
+        .into_iter()
+        .chain(env::split_paths(&folders))
+        .map(|folder| folder.join(&name));
     paths
         .find(|path| path.is_file())
         .and_then(|path| std::path::absolute(path).ok())
@@ -77,13 +81,7 @@ pub fn find() -> Result<PathBuf, FfmpegError> {
 
 /// An `ffmpeg` command without its files and codecs. It reads only local videos.
 pub(crate) fn command(ffmpeg: &Path, gently: bool) -> Command {
-    let mut command = if gently && cfg!(unix) {
-        let mut command = Command::new("nice");
-        command.args(["-n", "19"]).arg(ffmpeg);
-        command
-    } else {
-        Command::new(ffmpeg)
-    };
+    let mut command = Command::from(platform::command(ffmpeg, gently));
     command
         .args(["-nostdin", "-hide_banner", "-loglevel", "error", "-nostats"])
         .args([

@@ -28,6 +28,7 @@ kinfolio_messages::messages! {
     FFMPEG_FAILED = "no preview: ffmpeg could not be started ({error})";
     FFMPEG_SLOW = "no preview: ffmpeg took longer than {seconds} s";
     FFMPEG_NOTHING = "no preview: ffmpeg found no picture in it";
+    SECOND_DECODER = "only ffmpeg could read it, so it may be damaged: look at the photo";
     FFMPEG_DAMAGED = "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again";
     FFMPEG_TILE = "no preview: ffmpeg reads only a tile of this AVIF";
     NOT_DRAWN = "no preview: it could not be drawn ({error})";

@@ -4,12 +4,14 @@
 use std::ffi::OsStr;
 use std::path::Path;
 
+use kinfolio_common::platform::System;
+
 /// Converts a name to printable text without loss: invalid UTF-8 and control characters become `\xNN`, and a
 /// backslash becomes `\\`. Different names always give different texts.
 pub fn escaped(name: &OsStr) -> String {
     let mut out = String::new();
     for chunk in name.as_encoded_bytes().utf8_chunks() {
-        for c in chunk.valid().chars() {
+        for c in System::of_files().given_name(chunk.valid()).chars() {
             match c {
                 '\\' => out.push_str("\\\\"),
                 c if c.is_control() => {
@@ -28,9 +30,15 @@ pub fn escaped(name: &OsStr) -> String {
     out
 }
 
-/// [`escaped`] for a path, with `/` between components.
+/// [`escaped`] for a path. The separators of Windows stay as people know them.
 pub fn escaped_path(path: &Path) -> String {
-    escaped(path.as_os_str())
+    let text = escaped(path.as_os_str());
+    if !cfg!(windows) {
+        return text;
+    }
+    text.replace(r"\\", r"\")
+        .replace(r"\\?\UNC\", r"\\")
+        .replace(r"\\?\", "")
 }
 
 /// Reduces the file name of an upload to its last component: `../../etc/passwd` becomes `passwd`. If it is empty or

@@ -22,7 +22,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
-use kinfolio_common::files::{ignore_missing, is_disk_full, sync_folder};
+use kinfolio_common::files::{self, ignore_missing, is_disk_full, sync_folder};
 use kinfolio_metadata::PhotoId;
 use object_store::local::LocalFileSystem;
 use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt};
@@ -170,8 +170,8 @@ impl OriginalStore {
             let path = entry
                 .map_err(|source| OriginalError::store(&staging, source))?
                 .path();
-            download::clean_up(&dir, &path)
-                .map_err(|source| OriginalError::store(&path, source))?;
+            // A file that another program holds only takes room until the next start.
+            let _ = download::clean_up(&dir, &path);
         }
         let objects = LocalFileSystem::new_with_prefix(&dir)
             .map_err(|source| OriginalError::store(&dir, io::Error::other(source)))?;
@@ -207,7 +207,8 @@ impl OriginalStore {
     pub fn remove(&self, id: &PhotoId) -> Result<(), OriginalError> {
         self.remove_partial(id)?;
         let path = self.path(id);
-        ignore_missing(fs::remove_file(&path)).map_err(|error| OriginalError::store(&path, error))
+        ignore_missing(files::remove_file(&path))
+            .map_err(|error| OriginalError::store(&path, error))
     }
 
     /// Copies a file to the store and reads it only once. Durable on return.

@@ -93,6 +93,7 @@ pub struct Pipeline {
     earlier: Option<Arc<dyn EarlierParts>>,
     skipped: Option<Arc<Known>>,
     entry: Option<LibraryEntry>,
+    downloads: bool,
     options: PipelineOptions,
 }
 
@@ -290,6 +291,7 @@ impl Pipeline {
             known,
             earlier: None,
             entry: None,
+            downloads: false,
             skipped: None,
             options,
         }
@@ -309,6 +311,11 @@ impl Pipeline {
             skipped: Some(skipped),
             ..self
         }
+    }
+
+    /// The same pipeline, which does or does not read files that are only in OneDrive or iCloud.
+    pub fn downloading(self, downloads: bool) -> Self {
+        Self { downloads, ..self }
     }
 
     /// The same pipeline for an upload that comes from another program's library.

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::Bytes;
-use kinfolio_common::files::{ignore_missing, is_disk_full};
+use kinfolio_common::files::{self, ignore_missing, is_disk_full};
 use thiserror::Error;
 
 use crate::metadata;
@@ -139,7 +139,7 @@ impl PreviewStore {
                 .extension()
                 .is_some_and(|extension| extension == "part")
             {
-                fs::remove_file(&path).map_err(|source| PreviewError::io(&path, source))?;
+                files::remove_file(&path).map_err(|source| PreviewError::io(&path, source))?;
             }
         }
         let store = Self {
@@ -201,7 +201,7 @@ impl PreviewStore {
         let sizes = [PreviewSize::Small, PreviewSize::Large];
         let paths = sizes.map(|size| self.path(id, size));
         for path in paths.into_iter().chain(self.whole_paths(id)) {
-            ignore_missing(fs::remove_file(&path))
+            ignore_missing(files::remove_file(&path))
                 .map_err(|error| PreviewError::io(&path, error))?;
         }
         Ok(())
@@ -320,13 +320,9 @@ impl PreviewStore {
         if let Some(parent) = path.parent() {
             fs::create_dir_all(parent)?;
         }
-        let mut file = tempfile::Builder::new()
-            .prefix("")
-            .suffix(".part")
-            .tempfile_in(&self.dir)?;
+        let mut file = files::temporary(&self.dir, "", ".part")?;
         file.write_all(jpeg)?;
-        file.persist(path)?;
-        Ok(())
+        files::keep(file.into_temp_path(), path)
     }
 }
 

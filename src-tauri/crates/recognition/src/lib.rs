@@ -15,7 +15,7 @@ mod status;
 mod store;
 mod switches;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use kinfolio_core::event::Listener;
@@ -60,16 +60,11 @@ impl State {
 fn model_folders(layout: &Layout) -> Vec<PathBuf> {
     let mut folders = vec![layout.models()];
     folders.extend(std::env::var_os("KINFOLIO_MODELS").map(PathBuf::from));
-    if let Some(program) = std::env::current_exe()
-        .ok()
-        .as_deref()
-        .and_then(Path::parent)
-    {
-        folders.extend([
-            program.join("../lib/kinfolio/models"),
-            program.join("models"),
-        ]);
-    }
+    folders.extend(
+        kinfolio_common::platform::bundled_folders()
+            .iter()
+            .map(|folder| folder.join("models")),
+    );
     folders
 }
 

@@ -2,7 +2,6 @@
 //! stopped. It is read when it is first needed.
 
 use std::collections::{BTreeMap, HashSet};
-use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -170,7 +169,7 @@ impl Store {
 
     fn remove(&self, name: &str) -> Result<()> {
         let path = self.path(name);
-        files::ignore_missing(fs::remove_file(&path)).doing("remove", &path)
+        files::ignore_missing(files::remove_file(&path)).doing("remove", &path)
     }
 
     /// Stores those of the records that are new, durably.
@@ -251,7 +250,9 @@ pub(crate) fn decode(bytes: &[u8]) -> (Vec<Record>, usize) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Cursor, Findings, Job, ModelId, PhotoId, Record, Searchable, Store, decode, fs};
+    use std::fs;
+
+    use super::{Cursor, Findings, Job, ModelId, PhotoId, Record, Searchable, Store, decode};
 
     fn record(photo: u8, model: u8, ms: i64) -> Record {
         Record {

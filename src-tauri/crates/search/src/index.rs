@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kinfolio_catalog::{CatalogError, Cursor, Height, OwnPlace, View};
-use kinfolio_common::files::is_disk_full;
+use kinfolio_common::files::{self, is_disk_full};
 use parking_lot::Mutex;
 use tantivy::collector::Collector;
 use tantivy::directory::MmapDirectory;
@@ -137,7 +137,7 @@ impl Index {
             Ok(opened) => opened,
             Err(why) => {
                 tracing::warn!(index = %dir.display(), %why, "the search index is being rebuilt");
-                fs::remove_dir_all(dir).map_err(io_error)?;
+                files::remove_dir_all(dir).map_err(io_error)?;
                 fs::create_dir_all(dir).map_err(io_error)?;
                 open_sound(dir, &fields)?
             }

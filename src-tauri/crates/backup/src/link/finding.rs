@@ -4,6 +4,7 @@
 use std::path::PathBuf;
 
 use kinfolio_bucket::{Address, Bucket, BucketError};
+use kinfolio_common::files;
 use kinfolio_core::error::Result;
 
 use super::Link;
@@ -72,7 +73,7 @@ impl Link {
         });
         if let Some(placeholder) = placeholder(bucket).filter(|_| bucket.is_marked()) {
             // Beside a marker it has no effect, so it does not matter if it stays.
-            let _ = std::fs::remove_file(placeholder);
+            let _ = files::remove_file(placeholder);
         }
         if let Err(error) = saved {
             tracing::warn!(%error, "cannot save where the backup is on this device");

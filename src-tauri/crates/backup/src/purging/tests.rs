@@ -39,7 +39,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     .unwrap();
 
     // Another device has recorded the original as stored, and is storing it again.
-    let address = format!("file://{}", nas.display());
+    let address = crate::choice::normal_address(nas.to_str().unwrap()).unwrap();
     let stored = LibraryEdit::Stored {
         bucket: address.clone(),
         originals: vec![id],

@@ -7,6 +7,7 @@ use std::{fs, io};
 use futures_util::TryStreamExt;
 use kinfolio_bucket::Bucket;
 use kinfolio_catalog::{Catalog, CheckpointError};
+use kinfolio_common::files;
 use kinfolio_core::checkpoint::receive;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::layout::Layout;
@@ -193,7 +194,7 @@ fn apply(catalog: &Catalog, taken: &RestoredBlocks) -> Result<()> {
 /// Deletes everything that was created from a checkpoint.
 fn clear(layout: &Layout) -> Result<()> {
     for folder in [layout.catalog(), layout.index()] {
-        fs::remove_dir_all(&folder)
+        files::remove_dir_all(&folder)
             .and_then(|()| fs::create_dir(&folder))
             .doing("remove", &folder)?;
     }

@@ -31,9 +31,13 @@ fn store_errors_report_the_code_but_not_the_response_body() {
         generic("status code: 403 Forbidden: hunter2".into()),
         "refuses the credentials (HTTP 403 Forbidden): they are missing",
     );
-    check(generic(io::Error::from_raw_os_error(28).into()), "is full");
+    let (full, denied) = if cfg!(windows) { (112, 5) } else { (28, 13) };
     check(
-        generic(io::Error::from_raw_os_error(13).into()),
+        generic(io::Error::from_raw_os_error(full).into()),
+        "is full",
+    );
+    check(
+        generic(io::Error::from_raw_os_error(denied).into()),
         "does not permit this",
     );
     check(

@@ -1,5 +1,6 @@
 //! The store of a folder. What it writes belongs to the folder's group, so that PCs with different user ids can share
 //! it, and is closed to other accounts. The folder itself stays as it is, because it may hold other data.
+//! On Windows, all files have the folder's rights.
 //!
 //! Rights that cannot be set do not stop a backup: exFAT has none, and only its owner can change those of a file.
 
@@ -35,11 +36,17 @@ pub(crate) struct FolderStore {
     files: LocalFileSystem,
     root: PathBuf,
     first_write: Arc<Once>,
+    /// Whether `files` syncs what it writes. A share on macOS refuses its kind of sync.
+    is_synced: bool,
 }
 
 impl FolderStore {
     pub(crate) fn open(folder: &Folder) -> Result<Self> {
-        let files = LocalFileSystem::new_with_prefix(folder)?.with_fsync(true);
+        let is_synced = !cfg!(target_os = "macos")
+            || fs::File::open(folder)
+                .and_then(|folder| folder.sync_all())
+                .is_ok();
+        let files = LocalFileSystem::new_with_prefix(folder)?.with_fsync(is_synced);
         // The folder as the store spells it, without links.
         let mut root = files.path_to_filesystem(&Path::from("any"))?;
         root.pop();
@@ -48,6 +55,7 @@ impl FolderStore {
             files,
             root,
             first_write,
+            is_synced,
         })
     }
 
@@ -56,6 +64,7 @@ impl FolderStore {
         let to = Destination {
             file: self.files.path_to_filesystem(location)?,
             root: self.root.clone(),
+            is_synced: self.is_synced,
         };
         let first_write = Arc::clone(&self.first_write);
         let prepared = spawn_blocking(move || {
@@ -76,6 +85,7 @@ impl FolderStore {
 struct Destination {
     file: PathBuf,
     root: PathBuf,
+    is_synced: bool,
 }
 
 impl Destination {
@@ -102,13 +112,22 @@ impl Destination {
         }
     }
 
-    async fn set_rights(self) -> Result<()> {
+    /// Sets the rights of the written file, and syncs it if that is left to do.
+    async fn finish(self) -> Result<()> {
         let set = spawn_blocking(move || {
             for path in self.upwards() {
                 let _ = inherit_access(path, &self.root);
             }
+            let mut unsynced = self
+                .file
+                .ancestors()
+                .take(if self.is_synced { 0 } else { 2 });
+            unsynced.try_for_each(|path| kinfolio_common::files::sync(&fs::File::open(path)?))
         });
-        Ok(set.await?)
+        set.await?.map_err(|error| object_store::Error::Generic {
+            store: "folder",
+            source: error.into(),
+        })
     }
 }
 
@@ -122,7 +141,8 @@ impl ObjectStore for FolderStore {
     ) -> Result<PutResult> {
         let to = self.prepare(location).await?;
         let put = self.files.put_opts(location, payload, options).await;
-        to.set_rights().await.and(put)
+        let finished = to.finish().await;
+        put.and_then(|put| finished.map(|()| put))
     }
 
     async fn put_multipart_opts(
@@ -138,7 +158,7 @@ impl ObjectStore for FolderStore {
     async fn copy_opts(&self, from: &Path, location: &Path, options: CopyOptions) -> Result<()> {
         let to = self.prepare(location).await?;
         self.files.copy_opts(from, location, options).await?;
-        to.set_rights().await
+        to.finish().await
     }
 
     async fn get_opts(&self, location: &Path, options: GetOptions) -> Result<GetResult> {
@@ -175,7 +195,8 @@ impl MultipartUpload for Upload {
 
     async fn complete(&mut self) -> Result<PutResult> {
         let put = self.parts.complete().await;
-        self.to.clone().set_rights().await.and(put)
+        let finished = self.to.clone().finish().await;
+        put.and_then(|put| finished.map(|()| put))
     }
 
     async fn abort(&mut self) -> Result<()> {

@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::{Buf, Bytes, BytesMut};
 use kinfolio_chain::Height;
+use kinfolio_common::files;
 use redb::{Database, Key, ReadTransaction, ReadableTable, Table, TableDefinition, Value};
 use sha2::{Digest, Sha256};
 
@@ -169,7 +170,7 @@ impl CheckpointReceiver {
         fs::create_dir_all(folder).map_err(at(folder))?;
         let draft = folder.join("received.redb");
         if draft.exists() {
-            fs::remove_file(&draft).map_err(at(&draft))?;
+            files::remove_file(&draft).map_err(at(&draft))?;
         }
         Ok(Self {
             database: open_sound(&draft)?,
@@ -205,8 +206,8 @@ impl CheckpointReceiver {
         let height = height.ok_or(CheckpointError::Damaged("it does not belong to a block"))?;
         drop(self.database);
         let file = self.folder.join(FILE);
-        fs::rename(&self.draft, &file)
-            .and_then(|()| fs::File::open(&self.folder)?.sync_all())
+        files::rename(&self.draft, &file)
+            .and_then(|()| files::sync_folder(&self.folder))
             .map_err(|source| CatalogError::Io { path: file, source })?;
         Ok(height)
     }

@@ -1,6 +1,6 @@
 //! `kinfolio import`: starts an import job and reports its progress until it ends.
 
-use std::io::{self, IsTerminal, Read};
+use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -29,6 +29,9 @@ pub(crate) struct ImportArgs {
     /// Put every photo into an album, including photos that are already in the library; may be repeated
     #[arg(long = "album", value_name = "A")]
     pub(crate) albums: Vec<String>,
+    /// Also import files that are only in OneDrive or iCloud, which downloads them
+    #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
+    pub(crate) download: bool,
     /// Cancel imports that wait for a removed card, disk or folder; photos already added stay
     #[arg(long, conflicts_with = "paths")]
     pub(crate) give_up: bool,
@@ -63,6 +66,8 @@ struct Receipt {
     /// Files that were found there and have no result yet.
     waiting: u64,
     rejected: FileList,
+    /// Rejected files that `--download` would import.
+    online_only: u64,
     /// Files that were left out on purpose, or only read with their photos.
     left_out: FileList,
     /// Whether all of the source was read.
@@ -89,6 +94,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         paths: paths.iter().map(|path| path_text::write(path)).collect(),
         tags: args.tags.clone(),
         albums: args.albums.clone(),
+        download: args.download,
         immich: immich.transpose()?,
     };
     let api = Api::open(root).await?;
@@ -114,6 +120,12 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         for file in files {
             print_error(&safe(&format!("{what}: {}: {}", file.path, file.reason)));
         }
+    }
+    if job.online_only > 0 {
+        print_error(&format!(
+            "kinfolio: {} only in OneDrive or iCloud. To download and import such files, add --download",
+            counted(job.online_only, "file is", "files are")
+        ));
     }
     for note in &job.notes {
         print_error(&safe(&note.text));
@@ -150,7 +162,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
 fn immich_key() -> Result<String> {
     let key = match io::stdin().is_terminal() {
         true => rpassword::prompt_password("API key of Immich: "),
-        false => io::read_to_string(io::stdin().take(4096)),
+        false => kinfolio_common::text::read(io::stdin(), 4096),
     };
     key.map_err(|error| {
         Failure::NoPassword(format!("cannot read the API key ({error}): try again"))
@@ -177,16 +189,43 @@ pub(super) fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
         path: path.display().to_string(),
         source,
     };
+    let paths = &Vec::from_iter(paths.iter().flat_map(|path| expanded(path)))[..];
     let is_there = |path: &PathBuf| path.symlink_metadata().is_ok();
     if let [first, ..] = paths
         && !paths.iter().any(is_there)
     {
-        first
-            .symlink_metadata()
-            .map_err(|source| bad(first, source))?;
+        first.symlink_metadata().map_err(|source| {
+            match cfg!(windows) && source.kind() == io::ErrorKind::InvalidFilename {
+                true => bad(first, io::Error::other("no file matches it")),
+                false => bad(first, source),
+            }
+        })?;
     }
     let absolute = |path: &PathBuf| std::path::absolute(path).map_err(|source| bad(path, source));
     paths.iter().map(absolute).collect()
+}
+
+/// The shells of Windows leave `*.jpg` to the program. No file there can have `*` or `?` in its name.
+fn expanded(path: &Path) -> Vec<PathBuf> {
+    let pattern = path
+        .to_str()
+        .filter(|text| cfg!(windows) && text.contains(['*', '?']));
+    // Brackets have no meaning there, and neither has case.
+    let found = pattern.and_then(|text| {
+        glob::glob_with(&text.replace('[', "[[]"), glob::MatchOptions::default()).ok()
+    });
+    // The receipt names a folder that cannot be read.
+    let found = Vec::from_iter(
+        found
+            .into_iter()
+            .flatten()
+            .map(|one| one.unwrap_or_else(|error| error.path().to_owned())),
+    );
+    if found.is_empty() {
+        vec![path.to_owned()]
+    } else {
+        found
+    }
 }
 
 async fn receipt(api: &Api, job: ImportJob) -> Receipt {
@@ -197,6 +236,7 @@ async fn receipt(api: &Api, job: ImportJob) -> Receipt {
         trashed: job.trashed,
         returned: job.returned,
         mended: job.mended,
+        online_only: job.online_only,
         completed: job.completed,
         differing: job.differing,
         waiting_for: job.waiting_for,

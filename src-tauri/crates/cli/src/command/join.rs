@@ -68,7 +68,8 @@ fn read_stdin() -> io::Result<String> {
 pub(super) fn read_invitation(source: impl Read) -> io::Result<String> {
     let mut bytes = Vec::new();
     source.take(INVITATION_BYTES_MAX).read_to_end(&mut bytes)?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(kinfolio_common::text::decode(&bytes)
+        .unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
 }
 
 /// Joins as `device`, or under the machine's name. Also returns the name that the device got.

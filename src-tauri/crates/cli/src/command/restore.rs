@@ -1,12 +1,12 @@
 //! `kinfolio restore`: restores everything in the household's bucket to this empty folder, as a new device. The
 //! library is usable as soon as the ledger is restored; the originals follow.
 
-use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
 
 use clap::Args;
+use kinfolio_common::text;
 use kinfolio_http::dto::moment;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
@@ -132,7 +132,10 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         others,
         left_out,
         configured_bucket: bucket
-            .filter(|bucket| bucket.trim_end_matches('/') != address.trim_end_matches('/')),
+            .filter(|bucket| bucket.trim_end_matches('/') != address.trim_end_matches('/'))
+            .filter(|bucket| {
+                !typed_address(bucket).is_ok_and(|bucket| bucket.is_of_other_system())
+            }),
         restored,
         not_restored: &restore::NOT_RESTORED,
         seconds: begun.elapsed().as_secs_f64(),
@@ -152,17 +155,11 @@ fn key(file: &Path) -> Result<RecoveryKey> {
         path: file.display().to_string(),
         source,
     };
-    let mut text = String::new();
     let read = match file.as_os_str() == "-" {
-        true => std::io::stdin()
-            .lock()
-            .take(KEY_FILE_BYTES_MAX)
-            .read_to_string(&mut text),
-        false => std::fs::File::open(file)
-            .and_then(|file| file.take(KEY_FILE_BYTES_MAX).read_to_string(&mut text)),
+        true => text::read(std::io::stdin(), KEY_FILE_BYTES_MAX),
+        false => std::fs::File::open(file).and_then(|file| text::read(file, KEY_FILE_BYTES_MAX)),
     };
-    read.map_err(unread)?;
-    text.parse().map_err(Failure::BadKey)
+    read.map_err(unread)?.parse().map_err(Failure::BadKey)
 }
 
 /// Reports at a terminal that the library can be used now.

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use kinfolio_common::files;
 use kinfolio_common::platform::StopSignals;
 use kinfolio_library::layout::{Layout, folder_marks};
 use kinfolio_library::node::{Address, NetworkOptions, ParseAddressError, expect_writable_record};
@@ -93,7 +94,7 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode> {
     };
     let served = api::until_told(&library, &args.api, peer, &prepared, stop).await;
     // Open the socket first, so that clients that see the library in use can connect.
-    let _ = std::fs::remove_file(library.layout().socket());
+    let _ = files::remove_file(library.layout().socket());
     library.close().await;
     tracing::info!("ended");
     served.map(|()| ExitCode::SUCCESS)

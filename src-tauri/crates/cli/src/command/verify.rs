@@ -112,7 +112,9 @@ impl FaultBody {
     }
 
     fn advice(&self) -> &'static str {
-        if self.detail.to_lowercase().contains("permission denied") {
+        // Windows translates its messages.
+        let is_denied = cfg!(windows) && self.detail.contains("(os error 5)");
+        if is_denied || self.detail.to_lowercase().contains("permission denied") {
             "Files that this account may not read were not checked: correct their permissions, and verify again."
         } else if self.is_of_ledger() {
             "The other devices repair a damaged ledger while Kinfolio runs. Without any, use `kinfolio restore`."
@@ -144,7 +146,8 @@ mod tests {
             let text = describe(&shaped(report, 0.0), true);
             assert!(text.contains(expect), "{text}");
         };
-        let denied = std::io::Error::from_raw_os_error(13).to_string();
+        let denied =
+            std::io::Error::from_raw_os_error(if cfg!(windows) { 5 } else { 13 }).to_string();
         check(
             "original",
             &denied,

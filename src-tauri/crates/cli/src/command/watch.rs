@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use kinfolio_common::files;
 use kinfolio_common::platform::{StopSignals, socket};
 use kinfolio_http::dto::watched::{NewWatched, WatchedFolder, WatchedFolders};
 use kinfolio_http::{Access, router, serve};
@@ -101,7 +102,7 @@ async fn watch(library: &Library, api: &Api) -> Result<()> {
         }
     };
     // A socket that is left behind is replaced at the next start.
-    let _ = std::fs::remove_file(path);
+    let _ = files::remove_file(path);
     ended
 }
 

@@ -150,6 +150,7 @@ tmpfs /run tmpfs rw 0 0
     fn file_systems_are_compared() {
         let [a, b] = [(); 2].map(|()| tempfile::tempdir().unwrap());
         assert!(is_same_file_system(a.path(), b.path()).unwrap());
+        #[cfg(unix)]
         assert!(!is_same_file_system(a.path(), "/dev/null".as_ref()).unwrap());
         assert!(is_same_file_system(a.path(), &b.path().join("none")).is_err());
     }

@@ -8,6 +8,7 @@ use std::os::unix::fs::{
     DirBuilderExt, FileExt, FileTypeExt, MetadataExt, OpenOptionsExt, PermissionsExt, lchown,
 };
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use super::{FileId, SpecialFile};
 
@@ -88,7 +89,7 @@ pub fn make_read_only(file: &File) -> io::Result<()> {
 /// # Errors
 /// The system's error.
 pub fn sync_folder(folder: &Path) -> io::Result<()> {
-    File::open(folder)?.sync_all()
+    crate::files::sync(&File::open(folder)?)
 }
 
 /// Fills `bytes` from `offset` on. Several threads may do this at once.
@@ -147,6 +148,40 @@ pub fn path_from_bytes(bytes: Vec<u8>) -> Option<PathBuf> {
 
 /// The name of this machine, if it is known.
 pub fn host_name() -> Option<String> {
-    let name = fs::read_to_string("/etc/hostname").ok()?;
-    Some(name.trim().to_owned())
+    let name = match cfg!(target_os = "macos") {
+        true => {
+            Command::new("/usr/sbin/scutil")
+                .args(["--get", "ComputerName"])
+                .output()
+                .ok()?
+                .stdout
+        }
+        false => fs::read("/etc/hostname").ok()?,
+    };
+    Some(str::from_utf8(&name).ok()?.trim().to_owned())
+}
+
+/// A command for a helper program. `gently`: it leaves the processor to other programs.
+pub fn command(program: &Path, gently: bool) -> Command {
+    if !gently {
+        return Command::new(program);
+    }
+    let mut command = Command::new("nice");
+    command.args(["-n", "19"]).arg(program);
+    command
+}
+
+/// Whether reading a file would download it, from iCloud or OneDrive for example.
+#[cfg(target_os = "macos")]
+pub fn is_online_only(path: &Path) -> bool {
+    const SF_DATALESS: u32 = 0x4000_0000;
+    fs::metadata(path)
+        .is_ok_and(|found| std::os::macos::fs::MetadataExt::st_flags(&found) & SF_DATALESS != 0)
+}
+
+/// Whether reading a file would download it. Linux has no mark for that, so tests use the sticky bit.
+#[cfg(not(target_os = "macos"))]
+pub fn is_online_only(path: &Path) -> bool {
+    super::windows_rules::are_on()
+        && fs::metadata(path).is_ok_and(|found| found.is_file() && found.mode() & 0o1000 != 0)
 }

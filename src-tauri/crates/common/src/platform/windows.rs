@@ -3,10 +3,13 @@
 
 use std::fs::{self, File, FileType, OpenOptions};
 use std::io;
-use std::os::windows::fs::FileExt;
+use std::os::windows::fs::{FileExt, MetadataExt};
+use std::os::windows::process::CommandExt;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use winapi_util::{AsHandleRef, Handle};
+use windows_sys::Win32::System::Power::{GetSystemPowerStatus, SYSTEM_POWER_STATUS};
 
 use super::{FileId, SpecialFile};
 
@@ -61,7 +64,12 @@ pub fn sync_folder(folder: &Path) -> io::Result<()> {
     const FILE_FLAG_BACKUP_SEMANTICS: u32 = 0x0200_0000;
     let mut options = OpenOptions::new();
     options.write(true).custom_flags(FILE_FLAG_BACKUP_SEMANTICS);
-    options.open(folder)?.sync_all()
+    match options.open(folder).and_then(|folder| folder.sync_all()) {
+        // Shares and some file systems cannot sync a folder, and users may not open `C:\` for writing:
+        // ERROR_INVALID_FUNCTION, ERROR_ACCESS_DENIED, ERROR_NOT_SUPPORTED, ERROR_INVALID_PARAMETER.
+        Err(error) if matches!(error.raw_os_error(), Some(1 | 5 | 50 | 87)) => Ok(()),
+        result => result,
+    }
 }
 
 /// Fills `bytes` from `offset` on. Several threads may do this at once.
@@ -126,6 +134,31 @@ pub fn special_file(_: FileType) -> Option<SpecialFile> {
 /// The path with these bytes. `None` if they are not UTF-8.
 pub fn path_from_bytes(bytes: Vec<u8>) -> Option<PathBuf> {
     String::from_utf8(bytes).ok().map(PathBuf::from)
+}
+
+/// A command for a helper program, without a console window. `gently`: it leaves the processor to other programs.
+pub fn command(program: &Path, gently: bool) -> Command {
+    const CREATE_NO_WINDOW: u32 = 0x0800_0000;
+    const IDLE_PRIORITY_CLASS: u32 = 0x40;
+    let mut command = Command::new(program);
+    command.creation_flags(CREATE_NO_WINDOW | if gently { IDLE_PRIORITY_CLASS } else { 0 });
+    command
+}
+
+/// Whether reading a file would download it, from OneDrive or iCloud for example.
+pub fn is_online_only(path: &Path) -> bool {
+    const OFFLINE: u32 = 0x1000;
+    const RECALL_ON_DATA_ACCESS: u32 = 0x40_0000;
+    fs::metadata(path)
+        .is_ok_and(|found| found.file_attributes() & (OFFLINE | RECALL_ON_DATA_ACCESS) != 0)
+}
+
+#[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+pub(crate) fn is_on_battery() -> bool {
+    let mut status = SYSTEM_POWER_STATUS::default();
+    // SAFETY: The call only writes into `status`, which has the type that it expects.
+    let is_known = unsafe { GetSystemPowerStatus(&raw mut status) } != 0;
+    is_known && status.ACLineStatus == 0
 }
 
 /// The name of this machine, if it is known.

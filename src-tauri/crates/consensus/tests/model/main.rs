@@ -131,7 +131,7 @@ fn one_bidder_with_a_crash() {
 }
 
 #[test]
-fn one_height_with_a_crash() {
+fn soak_one_height_with_a_crash() {
     let model = Household {
         crashes: 1,
         ..THREE
@@ -177,7 +177,7 @@ fn soak_a_voter_takes_the_place_of_another() {
 }
 
 #[test]
-fn a_disk_is_rolled_back() {
+fn soak_a_disk_is_rolled_back() {
     let model = Household {
         restores: 1,
         ..THREE

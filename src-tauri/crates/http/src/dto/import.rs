@@ -22,6 +22,9 @@ pub struct ImportBody {
     /// Albums for every photo, including photos that are already in the library.
     #[serde(default)]
     pub albums: Vec<String>,
+    /// Whether files that are only in OneDrive or iCloud are downloaded. Otherwise they are rejected.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub download: bool,
     /// An Immich server to copy photos from, in place of `paths`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub immich: Option<ImmichSource>,
@@ -88,6 +91,9 @@ pub struct ImportJob {
     /// The first thousand of those, each with the reason. Empty without the scope `admin`.
     #[serde(default)]
     pub left_out: Vec<Rejected>,
+    /// Number of rejected files that `download` would import.
+    #[serde(default)]
+    pub online_only: u64,
     /// Number of files that were imported although some of their metadata could not be read.
     pub warned_count: u64,
     /// The first thousand of those, each with the problem; empty in events.
@@ -203,6 +209,7 @@ impl ImportJob {
             differing_count: job.differing_count,
             differing: named(&job.differing),
             left: job.left,
+            online_only: job.online_only,
             rejected_count: job.rejected.count(),
             rejected: Rejected::first_of(&job.rejected),
             left_out_count: job.left_out.count(),

@@ -151,5 +151,5 @@ fn save(files: impl Iterator<Item = io::Result<Entry>>, to: &Path) -> io::Result
             format!("{path}: {reason}").replace(char::is_control, " ")
         )?;
     }
-    out.into_inner()?.sync_all()
+    kinfolio_common::files::sync(&out.into_inner()?)
 }

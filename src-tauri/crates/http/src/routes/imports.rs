@@ -75,6 +75,7 @@ pub(crate) async fn start(
         app.library.ingest(),
         Request {
             paths,
+            download: body.download,
             tags: body.tags,
             albums: body.albums,
         },

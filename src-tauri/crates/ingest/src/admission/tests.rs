@@ -226,6 +226,7 @@ impl Way {
             paths: vec![path.to_owned()],
             tags: Vec::new(),
             albums: Vec::new(),
+            download: false,
         };
         let named = Upload::named(path.file_name().unwrap().to_str().unwrap());
         let described = Upload {
@@ -349,25 +350,14 @@ fn sidecar(path: &Path) -> PathBuf {
 /// The two files of a Live Photo. The still picture has the tag "holiday".
 fn live_photo(folder: &Path) -> (PathBuf, PathBuf) {
     let (still, video) = (folder.join("IMG_0001.JPG"), folder.join("IMG_0001.MOV"));
-    let run = |program: &str, options: &str, path: &Path| {
-        ran(Command::new(program)
-            .args(options.split_whitespace())
-            .arg(path))
-        .succeeded()
-    };
-    run(
-        "ffmpeg",
-        "-nostdin -f lavfi -i testsrc=size=64x48 -frames:v 1",
-        &still,
-    );
-    run(
-        "exiftool",
-        "-overwrite_original -Make=Apple -Model=iPhone -Subject=holiday -DateTimeOriginal=2023-07-14T10:00:00 -OffsetTimeOriginal=+02:00",
-        &still,
-    );
+    // ffmpeg's test picture, with the tag and with the make, model and time of the video.
+    fs::write(&still, include_bytes!("still.jpg")).unwrap();
     let options = "-nostdin -f lavfi -i testsrc=size=64x48:duration=1 -movflags use_metadata_tags
         -metadata com.apple.quicktime.make=Apple -metadata com.apple.quicktime.model=iPhone
         -metadata com.apple.quicktime.creationdate=2023-07-14T10:00:01+0200";
-    run("ffmpeg", options, &video);
+    ran(Command::new("ffmpeg")
+        .args(options.split_whitespace())
+        .arg(&video))
+    .succeeded();
     (still, video)
 }

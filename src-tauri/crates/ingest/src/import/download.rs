@@ -38,6 +38,7 @@ impl Download {
             paths: Vec::new(),
             tags: Vec::new(),
             albums: Vec::new(),
+            download: false,
             seen,
             is_automatic: false,
         };

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use kinfolio_catalog::ImportId;
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::files::StateFile;
 use serde::{Deserialize, Serialize};
@@ -20,6 +20,7 @@ pub(super) struct Plan {
     pub(super) paths: Vec<PathBuf>,
     pub(super) tags: Vec<String>,
     pub(super) albums: Vec<String>,
+    pub(super) download: bool,
     /// What was found at the paths at the start.
     pub(super) seen: SourceSnapshot,
     /// Whether a watched folder has started it. It has no journal then, and is neither reported nor undone.
@@ -30,6 +31,7 @@ impl Plan {
     /// Whether both describe the same import.
     pub(super) fn is_like(&self, other: &Plan) -> bool {
         (&self.paths, &self.tags, &self.albums) == (&other.paths, &other.tags, &other.albums)
+            && self.download == other.download
     }
 }
 
@@ -39,6 +41,8 @@ struct Written {
     paths: Vec<String>,
     tags: Vec<String>,
     albums: Vec<String>,
+    #[serde(default)]
+    download: bool,
     #[serde(default)]
     seen: source_snapshot::Written,
 }
@@ -54,6 +58,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         paths,
         tags: plan.tags.clone(),
         albums: plan.albums.clone(),
+        download: plan.download,
         seen: plan.seen.written(),
     };
     StateFile::json(file(folder, plan.id)).write(&written)
@@ -62,7 +67,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
 /// Deletes the plan of a finished import.
 pub(super) fn remove(folder: &Path, id: ImportId) {
     let path = file(folder, id);
-    if let Err(error) = ignore_missing(fs::remove_file(&path)) {
+    if let Err(error) = ignore_missing(files::remove_file(&path)) {
         // The only effect is that the import is checked again at the next start.
         tracing::warn!(path = %path.display(), %error, "cannot delete the journal of a finished import");
     }
@@ -107,6 +112,7 @@ fn read(path: &Path) -> Option<Plan> {
         paths,
         tags: written.tags,
         albums: written.albums,
+        download: written.download,
         seen: written.seen.into(),
         is_automatic: false,
     })
@@ -118,8 +124,7 @@ fn file(folder: &Path, id: ImportId) -> PathBuf {
 
 #[cfg(test)]
 mod tests {
-    use std::ffi::OsString;
-    use std::os::unix::ffi::OsStringExt;
+    use kinfolio_common::platform::path_from_bytes;
 
     use super::*;
 
@@ -128,13 +133,14 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let folder = dir.path().join("imports");
         assert_eq!(read_all(&folder).unwrap(), []);
-        let odd = PathBuf::from(OsString::from_vec(b"/a/\xff\n.jpg".to_vec()));
+        let odd = path_from_bytes(b"/a/\xff\n.jpg".to_vec()).unwrap_or_else(|| r"E:\ä.jpg".into());
         let seen = SourceSnapshot::at(&[dir.path().to_owned(), odd.clone()]);
         let plan = |id: u8| Plan {
             id: ImportId([id; 8]),
             paths: vec![PathBuf::from("/photos"), odd.clone()],
             tags: vec!["a/b".to_owned()],
             albums: vec!["Summer".to_owned()],
+            download: id == 1,
             seen: seen.clone(),
             is_automatic: false,
         };

@@ -36,7 +36,11 @@ pub fn read(text: &str) -> Option<PathBuf> {
         return None;
     }
     let bytes = percent_decode_str(encoded).collect();
-    platform::path_from_bytes(bytes)
+    let path = platform::path_from_bytes(bytes)?;
+    let native = path
+        .to_str()
+        .and_then(|text| platform::System::CURRENT.native_path(text));
+    Some(native.map_or(path, PathBuf::from))
 }
 
 #[cfg(test)]
@@ -53,6 +57,7 @@ mod tests {
         };
         check(b"/a/b c.jpg", "/a/b c.jpg");
         check("/ä/%41.jpg".as_bytes(), "/ä/%41.jpg");
+        #[cfg(unix)]
         check(b"/a/\xff\xfe b%.jpg", "file:///a/%FF%FE%20b%25.jpg");
         check(b"file://x", "file://file%3A//x");
         check(b"/\n", "/\n");

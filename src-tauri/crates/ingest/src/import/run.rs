@@ -11,6 +11,7 @@ use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
 use kinfolio_messages::Message;
 use kinfolio_photos::names::escaped_path;
+use kinfolio_photos::pipeline::messages::ONLINE_ONLY;
 use kinfolio_photos::{Cancel, ImportError, Outcome, Summary};
 use tokio::sync::{mpsc, watch};
 
@@ -134,7 +135,10 @@ impl Import<'_> {
     /// Prepares files on worker threads and records them as they arrive.
     async fn work(&mut self) -> Result<Summary> {
         let (sink, mut outcomes) = mpsc::channel(OUTCOMES_WAITING);
-        let pipeline = self.admission.pipeline(None);
+        let pipeline = self
+            .admission
+            .pipeline(None)
+            .downloading(self.plan.download);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
         self.unread = self
             .plan
@@ -222,7 +226,10 @@ impl Import<'_> {
                 )
                 .await?;
             }
-            Outcome::Rejected { path, reason } => self.reject(path, reason),
+            Outcome::Rejected { path, reason } => {
+                self.change(|job| job.online_only += u64::from(reason == ONLINE_ONLY.into()));
+                self.reject(path, reason);
+            }
             Outcome::LeftOut { path, reason } => {
                 self.note_read(&path);
                 self.change(|job| {

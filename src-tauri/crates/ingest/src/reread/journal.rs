@@ -2,11 +2,10 @@
 //! of 088a1b0, which has no checksums.
 
 use std::collections::HashSet;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{ActionId, LibraryEdit, PhotoId};
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::files::{AppendLog, Cursor};
 
@@ -62,7 +61,7 @@ impl Journal {
 
     /// Deletes the journal. The next results belong to another action.
     pub(super) fn clear(&mut self) -> Result<()> {
-        ignore_missing(fs::remove_file(&self.path)).doing("remove", &self.path)?;
+        ignore_missing(files::remove_file(&self.path)).doing("remove", &self.path)?;
         *self = Self::open(&self.path)?;
         Ok(())
     }
@@ -70,6 +69,8 @@ impl Journal {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     #[test]

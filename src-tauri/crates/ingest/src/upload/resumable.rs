@@ -282,7 +282,8 @@ impl Turn {
 
     async fn delete(&self) -> Result<()> {
         for extension in ["part", "json"] {
-            let deleted = files::ignore_missing(fs::remove_file(self.path(extension)).await);
+            let deleted =
+                files::ignore_missing(files::nonblocking::remove_file(self.path(extension)).await);
             deleted.map_err(|error| self.failed(error))?;
         }
         Ok(())
@@ -365,7 +366,7 @@ impl Turn {
         let bytes = ReaderStream::with_capacity(file, PIECE_BYTES);
         progress.photo = Some(store(&self.ingest, about, bytes).await?.id.to_string());
         self.save(&progress).await?;
-        let deleted = fs::remove_file(self.path("part")).await;
+        let deleted = files::nonblocking::remove_file(self.path("part")).await;
         deleted.map_err(|error| self.failed(error))?;
         Ok(progress)
     }

@@ -11,6 +11,7 @@ use std::{fs, io};
 
 use super::left_out::LeftOut;
 use crate::file_list::{Entry, FileList};
+use kinfolio_common::platform::is_online_only;
 use kinfolio_messages::Message;
 use kinfolio_photos::arriving::{self, Arrival};
 use kinfolio_photos::names::escaped_path;
@@ -192,10 +193,13 @@ impl Scanner {
             } else if self.seen().contains(&fingerprint) {
                 // 088a1b0 has not noted which files it left out.
                 if !arriving::has_media_name(&path)
+                    && !is_online_only(&path)
                     && arriving::look_at(&path, &path).ok() == Some(Arrival::Other)
                 {
                     self.left_out.add(&path, arriving::why_left_out(&path));
                 }
+            } else if is_online_only(&path) {
+                self.left_out.add(&path, messages::ONLINE_ONLY.into());
             } else {
                 self.waiting.insert(
                     path,

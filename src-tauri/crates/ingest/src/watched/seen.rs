@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use std::fs;
 use std::path::Path;
 
+use kinfolio_common::files;
 use kinfolio_core::files::AppendLog;
 use kinfolio_messages::{Message, MessageText};
 use kinfolio_photos::pipeline::messages;
@@ -65,7 +66,7 @@ impl Seen {
 
     pub(super) fn delete(path: &Path) {
         // At worst, they take a little room.
-        let _ = [path, &path.with_extension("log")].map(fs::remove_file);
+        let _ = [path, &path.with_extension("log")].map(files::remove_file);
     }
 }
 

@@ -20,6 +20,7 @@ use std::path::Path;
 use record::World;
 
 /// The same allocator as in the node.
+#[cfg(not(windows))]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

@@ -11,8 +11,9 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use kinfolio_catalog::{InboxFile, LibraryEdit, PhotoId, UploadNote, View};
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_common::limits::{FREE_BYTES_MIN, INBOX_PATH_BYTES_MAX};
+use kinfolio_common::platform::System;
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::send;
@@ -137,7 +138,7 @@ impl Inbox {
                 .flatten();
             let named = |entry: fs::DirEntry| {
                 Some((
-                    entry.file_name().into_string().ok()?,
+                    System::of_files().given_name(entry.file_name().to_str()?),
                     Entry::on_disk(entry.path()).ok()?,
                 ))
             };
@@ -174,7 +175,7 @@ impl Inbox {
         self.prepared(path).await?;
         let scratch = self.library.layout().scratch();
         tokio::fs::create_dir_all(&scratch).await?;
-        Ok(tempfile::NamedTempFile::new_in(scratch)?.into_parts())
+        Ok(files::temporary(&scratch, "", ".part")?.into_parts())
     }
 
     /// Puts a complete file at a path. It is durable when this returns.
@@ -189,7 +190,7 @@ impl Inbox {
             }
             let file = fs::File::options().write(true).open(&draft)?;
             file.set_modified(modified).and_then(|()| file.sync_all())?;
-            Ok(draft.persist(to)?)
+            files::keep(draft, to)
         })
         .await?;
         self.forget(path).await
@@ -228,7 +229,7 @@ impl Inbox {
             Ok(Entry {
                 content: Content::File(file),
                 ..
-            }) => tokio::fs::remove_file(file).await,
+            }) => files::nonblocking::remove_file(file).await,
             // A folder that only the ledger knew is gone with its last photo.
             Ok(_) | Err(_) => self.forget(path).await,
         }
@@ -249,7 +250,7 @@ impl Inbox {
                     modified_ms: upload::unix_ms(entry.modified),
                 };
                 self.note(vec![(to.to_owned(), Some(file))]).await?;
-                ignore_missing(tokio::fs::remove_file(self.local(to)?).await)
+                ignore_missing(files::nonblocking::remove_file(self.local(to)?).await)
             }
         }
     }
@@ -264,14 +265,14 @@ impl Inbox {
                 self.forget(from).await
             }
             Content::File(file) if self.import(to, &file, entry.modified).await? => {
-                tokio::fs::remove_file(file).await
+                files::nonblocking::remove_file(file).await
             }
             Content::File(file) => {
-                tokio::fs::rename(file, local).await?;
+                files::nonblocking::rename(file, local).await?;
                 self.forget(to).await
             }
             Content::Folder => {
-                ignore_missing(tokio::fs::rename(self.local(from)?, local).await)?;
+                ignore_missing(files::nonblocking::rename(self.local(from)?, local).await)?;
                 let files = self
                     .at(from, |inbox, from, view| {
                         inbox.below(view, from, usize::MAX)
@@ -323,7 +324,7 @@ impl Inbox {
             .await
             .map_err(file_error)?;
         }
-        ignore_missing(tokio::fs::remove_file(self.local(path)?).await).map(|()| true)
+        ignore_missing(files::nonblocking::remove_file(self.local(path)?).await).map(|()| true)
     }
 
     async fn forget(&self, path: &str) -> io::Result<()> {
@@ -371,7 +372,10 @@ impl Inbox {
             !matches!(part, "" | "." | "..")
                 && !part.contains(|c: char| c == '\\' || c.is_control())
         };
-        // On Windows, a drive at the beginning would replace the folder.
+        let stored = path
+            .split('/')
+            .map(|name| System::of_files().stored_name(name));
+        // A client that begins with a drive has sent a path of its own.
         let is_valid = path.len() <= INBOX_PATH_BYTES_MAX
             && path.split('/').all(is_plain)
             && path.get(1..2) != Some(":");
@@ -381,7 +385,7 @@ impl Inbox {
                 .layout()
                 .inboxes()
                 .join(self.sender.id.to_string())
-                .join(path)),
+                .join(PathBuf::from_iter(stored))),
             false => Err(ErrorKind::InvalidFilename.into()),
         }
     }

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use kinfolio_chain::DeviceId;
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{LogEnd, StoreError};
+use kinfolio_common::platform::System;
 
 use super::{EventLoop, REACHED_NOTED_EVERY};
 use crate::engine::{Engine, Event, VotingStatus};
@@ -157,10 +158,14 @@ impl EventLoop {
         let Some(repair) = self.repair.take() else {
             return;
         };
+        let published = self.published.clone();
+        let mut closed = None;
         if let Repair::Heal(fault) | Repair::Part(fault, _) = repair {
             if !self.network.meets() {
                 return;
             }
+            // Windows does not rename a ledger with open files. Elsewhere it stays readable during the repair.
+            closed = (System::of_files() == System::Windows).then(|| published.close_reader());
             let durable_mark = self
                 .durable_mark
                 .as_ref()
@@ -183,6 +188,7 @@ impl EventLoop {
         if let Err(error) = self.reopen() {
             tracing::error!(%error, "the ledger cannot be opened again");
         }
+        drop(closed);
         if let (Repair::Part(_, Some(to)), Some(engine)) = (repair, &mut self.engine) {
             engine.follow(to);
         }

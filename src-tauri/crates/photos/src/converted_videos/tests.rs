@@ -76,7 +76,9 @@ async fn a_non_video_file_is_rejected_with_a_reason() {
     let folder = tempfile::tempdir().unwrap();
     let videos = ConvertedVideos::open(folder.path()).unwrap();
     let id = PhotoId([7; 32]);
-    let path = folder.path().join("-i concat:a|b.avi");
+    let path = folder
+        .path()
+        .join(kinfolio_common::platform::System::CURRENT.stored_name("-i concat:a|b.avi"));
     fs::write(&path, "no video").unwrap();
     let draft = videos.draft().unwrap();
     let converted = videos

@@ -1,5 +1,7 @@
 //! Tests with shell scripts in place of `ffmpeg`.
 
+#![cfg(unix)]
+
 use super::*;
 
 /// Runs a script that may make no progress for `timeout`. Returns its output.

@@ -10,12 +10,12 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_metadata::PhotoId;
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
-use super::staging::{CHUNK, make_read_only};
+use super::staging::CHUNK;
 use super::{OriginalError, OriginalStore, STAGING, Staged, Stored, blocking};
 use crate::original_check::Hash;
 
@@ -83,8 +83,8 @@ impl OriginalStore {
                 Ok(None) => break,
                 Err(error) => {
                     if size > self.partial_len(&id) {
-                        copy.persist(self.partial_path(&id))
-                            .map_err(|kept| failed(kept.error))?;
+                        files::keep(copy.into_temp_path(), self.partial_path(&id))
+                            .map_err(failed)?;
                     }
                     return Err(OriginalError::Upload {
                         reason: error.to_string(),
@@ -96,7 +96,6 @@ impl OriginalStore {
         if found != id {
             return Err(OriginalError::Mismatch { id, found });
         }
-        make_read_only(&copy)?;
         Ok(Staged {
             id,
             size,
@@ -108,10 +107,10 @@ impl OriginalStore {
 
     /// A file with the first `offset` bytes, which no other download uses, and their hash.
     fn take_partial(&self, id: &PhotoId, offset: u64) -> io::Result<(NamedTempFile, Hash)> {
-        let path = NamedTempFile::with_prefix_in(format!("{id}."), self.dir.join(STAGING))?
-            .into_temp_path();
+        let path =
+            files::temporary(&self.dir.join(STAGING), &format!("{id}."), "")?.into_temp_path();
         if offset > 0 {
-            ignore_missing(fs::rename(self.partial_path(id), &path))?;
+            ignore_missing(files::rename(self.partial_path(id), &path))?;
         }
         let mut file = File::options().read(true).write(true).open(&path)?;
         file.set_len(offset)?;
@@ -124,7 +123,8 @@ impl OriginalStore {
 
     pub(super) fn remove_partial(&self, id: &PhotoId) -> Result<(), OriginalError> {
         let path = self.partial_path(id);
-        ignore_missing(fs::remove_file(&path)).map_err(|error| OriginalError::store(&path, error))
+        ignore_missing(files::remove_file(&path))
+            .map_err(|error| OriginalError::store(&path, error))
     }
 
     fn partial_path(&self, id: &PhotoId) -> PathBuf {
@@ -136,8 +136,10 @@ impl OriginalStore {
 pub(super) fn clean_up(originals: &Path, file: &Path) -> io::Result<()> {
     let is_useful = || {
         let id: PhotoId = file.file_stem()?.to_str()?.parse().ok()?;
+        // A read-only one was about to get its final name, and cannot be continued.
         let age = fs::metadata(file)
-            .ok()?
+            .ok()
+            .filter(|found| !found.permissions().readonly())?
             .modified()
             .ok()?
             .elapsed()
@@ -145,8 +147,8 @@ pub(super) fn clean_up(originals: &Path, file: &Path) -> io::Result<()> {
         Some(age < KEPT_MAX && !originals.join(id.key()).exists())
     };
     match is_useful() {
-        Some(true) => fs::rename(file, file.with_extension("")),
-        _ => fs::remove_file(file),
+        Some(true) => files::rename(file, file.with_extension("")),
+        _ => files::remove_file(file),
     }
 }
 

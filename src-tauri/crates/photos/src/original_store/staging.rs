@@ -8,6 +8,7 @@ use std::time::SystemTime;
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
+use kinfolio_common::{files, platform};
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
@@ -68,7 +69,6 @@ impl Staged {
             let bytes = self.bytes.clone().unwrap_or_default();
             copy.write_all(&bytes)
                 .map_err(|source| OriginalError::store(copy.path(), source))?;
-            make_read_only(&copy)?;
             self.copy = Some(copy);
         }
         Ok(self.copy.as_ref().map_or(Path::new(""), |copy| copy.path()))
@@ -85,12 +85,12 @@ impl Staged {
             .map_err(|source| OriginalError::store(copy.path(), source))
     }
 
-    /// Gives the copy its final name, and replaces an existing file atomically.
+    /// Makes the copy read-only, gives it its final name, and replaces an existing file atomically.
     pub(super) fn rename_to(self, path: &Path) -> Result<(), OriginalError> {
         let Some(copy) = self.copy else { return Ok(()) };
-        copy.persist(path)
-            .map(drop)
-            .map_err(|error| OriginalError::store(path, error.error))
+        platform::make_read_only(copy.as_file())
+            .and_then(|()| files::keep(copy.into_temp_path(), path))
+            .map_err(|source| OriginalError::store(path, source))
     }
 }
 
@@ -246,10 +246,7 @@ impl Intake {
     fn finish(self, modified: Option<SystemTime>) -> Result<Staged, OriginalError> {
         let (bytes, copy) = match self.target {
             Target::Memory(kept) => (Some(Bytes::from(kept)), None),
-            Target::Copy(copy) => {
-                make_read_only(&copy)?;
-                (None, Some(copy))
-            }
+            Target::Copy(copy) => (None, Some(copy)),
         };
         Ok(Staged {
             id: self.hasher.id(),
@@ -263,16 +260,5 @@ impl Intake {
 
 fn temporary(store: &OriginalStore) -> Result<NamedTempFile, OriginalError> {
     let staging = store.dir.join(STAGING);
-    tempfile::Builder::new()
-        .prefix("")
-        .suffix(".part")
-        .rand_bytes(12)
-        .tempfile_in(&staging)
-        .map_err(|source| OriginalError::store(&staging, source))
-}
-
-/// Originals are never modified.
-pub(super) fn make_read_only(copy: &NamedTempFile) -> Result<(), OriginalError> {
-    kinfolio_common::platform::make_read_only(copy.as_file())
-        .map_err(|source| OriginalError::store(copy.path(), source))
+    files::temporary(&staging, "", ".part").map_err(|source| OriginalError::store(&staging, source))
 }

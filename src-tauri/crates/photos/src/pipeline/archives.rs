@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Sender, channel};
 use std::time::SystemTime;
 
+use kinfolio_common::files;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use zip::ZipArchive;
 
@@ -220,7 +221,7 @@ fn list<'a>(
         };
         if let Err(error) = write(&path, time, &mut content.take(length)) {
             pass_on(rejected(&archive.join(name), walk::reason(&error)), None);
-            let _ = fs::remove_file(path);
+            let _ = files::remove_file(path);
         }
         go_on(stop)
     });
@@ -275,10 +276,12 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
     let all: Vec<_> = all.collect();
     let roots: Vec<_> = all.iter().map(|one| one.tree.clone()).collect();
     let mut wanted = HashMap::new();
+    // `Trip` and `trip` are one folder on Windows and macOS.
+    let on_disk = |path: &Path| path.canonicalize().unwrap_or_else(|_| path.to_owned());
     for found in Walk::new(&roots, Vec::new()).found() {
         match &found {
             Found::File { path, .. } | Found::LeftOut { path, .. } => {
-                drop(wanted.insert(path.clone(), found));
+                drop(wanted.insert(on_disk(path), found));
             }
             Found::Folder(_) => {}
             Found::Elsewhere { .. } | Found::Rejected { .. } => pass_on(found, None),
@@ -301,7 +304,7 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
                 .cloned()
                 .unwrap_or_else(|| tree.join(name));
             let Some((content, found)) =
-                content.and_then(|content| Some((content, wanted.remove(&path)?)))
+                content.and_then(|content| Some((content, wanted.remove(&on_disk(&path))?)))
             else {
                 return go_on(stop);
             };
@@ -331,6 +334,7 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
             break;
         }
         let reason = ended.map_or_else(|error| walk::reason(&error), |()| messages::CHANGED.into());
+        let tree = on_disk(&tree);
         for (path, _) in wanted.extract_if(|path, _| path.starts_with(&tree)) {
             pass_on(
                 rejected(
@@ -343,6 +347,9 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
         if version(archive).is_some_and(|now| Some(now) != before) {
             pass_on(rejected(archive, messages::CHANGED), None);
         }
+    }
+    for path in wanted.keys().take_while(|_| !stop.is_cancelled()) {
+        pass_on(rejected(path, messages::CHANGED), None);
     }
     drop(done);
     finished.iter().for_each(drop);

@@ -76,6 +76,7 @@ impl Pipeline {
             own: [self.originals.dir(), self.previews.dir()],
             scratch: &self.options.scratch,
             stop,
+            downloads: false,
             opens: &opens,
             pass_on: &pass_on,
         }
@@ -88,6 +89,9 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
     match left_out {
         Some(reason) if before.is_dir() => {
             return fs::read_dir(path).map(|_| Content::Unknown(reason));
+        }
+        _ if kinfolio_common::platform::is_online_only(path) => {
+            return Ok(Content::Unknown(messages::ONLINE_ONLY.into()));
         }
         Some(reason) if !before.is_file() || !may_be_picture(path, before.len())? => {
             return Ok(Content::LeftOut(reason));

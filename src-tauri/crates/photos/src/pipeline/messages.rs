@@ -41,6 +41,8 @@ kinfolio_messages::messages! {
     ARCHIVE_KEPT = "this archive is kept as one file. To see its photos, unpack it and import the folder";
     PHOTO_ABSENT = "the photo that it describes has not arrived. If the Takeout has another part, import that too";
     ICLOUD_PLACEHOLDER = "it only stands for a file in iCloud: download that file, then try again";
+    ONLINE_ONLY = "it is only in OneDrive or iCloud, and was not downloaded";
+    IN_USE = "another program has it open: close that program, then try again";
     END_MISSING = "its end is missing. It is imported when it is complete, or after a day as it is";
     NOT_AS_NAMED = "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand";
     FOLDER_CHANGED = "files were added to this folder or taken out while it was being read: try again";

@@ -5,6 +5,8 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use kinfolio_common::platform::is_online_only;
+
 use super::archives::{self, Unpacked};
 use super::messages;
 use super::walk::{Found, Walk, left_out, rejected};
@@ -17,6 +19,8 @@ pub(super) struct Scan<'a> {
     pub(super) own: [&'a Path; 2],
     pub(super) scratch: &'a Path,
     pub(super) stop: &'a Cancel,
+    /// Whether files that are only in OneDrive or iCloud may be read.
+    pub(super) downloads: bool,
     /// Whether a file is an archive whose files count in its place.
     pub(super) opens: &'a dyn Fn(&Path) -> bool,
     /// Gets each result. A file of an archive exists as long as the second part.
@@ -42,6 +46,10 @@ impl Scan<'_> {
                     folders.push((path.clone(), names_in(path)));
                     libraries.read_in(path, self.scratch);
                     continue;
+                }
+                Found::File { path, .. } if !self.downloads && is_online_only(path) => {
+                    libraries.take_entry(path);
+                    found = rejected(path, messages::ONLINE_ONLY);
                 }
                 Found::File { path, .. } if (self.opens)(path) => {
                     opened.push(path.clone());
@@ -135,6 +143,7 @@ mod tests {
                 was_rejected.set(found == rejected(source.path(), messages::FOLDER_CHANGED));
             };
             let scan = Scan {
+                downloads: false,
                 own: [&blobs, &blobs],
                 scratch: library.path(),
                 stop: &Cancel::new(),

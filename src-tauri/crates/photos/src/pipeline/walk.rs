@@ -334,6 +334,7 @@ pub(super) fn rejected(path: &Path, reason: impl Into<Message>) -> Found {
 /// The message for a system error.
 pub fn reason(error: &io::Error) -> Message {
     match error.kind() {
+        _ if platform::System::CURRENT.is_in_use(error) => messages::IN_USE.into(),
         io::ErrorKind::PermissionDenied => messages::DENIED.into(),
         io::ErrorKind::NotFound => messages::MISSING.into(),
         _ => messages::UNREADABLE.with("error", error),

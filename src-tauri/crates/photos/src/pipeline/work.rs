@@ -166,6 +166,7 @@ impl Job<'_> {
             own: [self.pipeline.originals.dir(), self.pipeline.previews.dir()],
             scratch,
             stop: &self.stop,
+            downloads: self.pipeline.downloads,
             opens: &archives::is_takeout,
             pass_on: &pass_on,
         };

@@ -4,7 +4,7 @@
 use std::ffi::OsString;
 use std::io::{BufRead, BufReader, Read, Write, copy, sink};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -31,6 +31,12 @@ pub(super) enum Input<'a> {
     File { path: &'a Path, at_ms: u64 },
     /// All pictures of an AV1 stream in an IVF container.
     Ivf(Vec<u8>),
+    /// All pictures of an HEVC stream, after these filters. None may have more than `pixels_max`.
+    Hevc {
+        stream: Vec<u8>,
+        filters: String,
+        pixels_max: u64,
+    },
 }
 
 /// What ffmpeg writes, in this order for each frame.
@@ -52,10 +58,15 @@ pub(super) struct Ffmpeg {
 
 impl Ffmpeg {
     pub(super) fn start(program: &Path, input: Input<'_>) -> Result<Self, Reason> {
-        let mut command = Command::new(program);
+        let mut command = kinfolio_common::platform::command(program, false);
         command.args(["-nostdin", "-hide_banner", "-nostats", "-loglevel", "info"]);
         command.args(["-threads", "1", "-protocol_whitelist", "file,pipe"]);
-        command.args(["-format_whitelist", FFMPEG_FORMATS]);
+        let formats = if matches!(input, Input::Hevc { .. }) {
+            "hevc"
+        } else {
+            FFMPEG_FORMATS
+        };
+        command.args(["-format_whitelist", formats]);
         let stream = match input {
             Input::File { path, at_ms } => {
                 let mut url = OsString::from("file:");
@@ -67,6 +78,22 @@ impl Ffmpeg {
                 command.arg("-i").arg(url);
                 command.args(["-frames:v", "1", "-an", "-sn", "-dn", "-vf", SQUARE_PIXELS]);
                 None
+            }
+            Input::Hevc {
+                stream,
+                filters,
+                pixels_max,
+            } => {
+                // It would otherwise paint over damage.
+                command.args([
+                    "-xerror",
+                    "-err_detect",
+                    "explode",
+                    "-max_pixels",
+                    &pixels_max.to_string(),
+                ]);
+                command.args(["-f", "hevc", "-i", "pipe:0", "-vf", &filters]);
+                Some(stream)
             }
             Input::Ivf(stream) => {
                 command.args(["-f", "ivf", "-i", "pipe:0"]);

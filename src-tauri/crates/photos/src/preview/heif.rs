@@ -1,6 +1,6 @@
-//! Decodes HEIC and AVIF: one coded picture, or a grid of them. HEVC is decoded in pure Rust, AV1 by ffmpeg if that is
-//! installed. The container says how the picture is cropped and turned and what its colours mean. EXIF does not count
-//! for that (ISO/IEC 23000-22).
+//! Decodes HEIC and AVIF: one coded picture, or a grid of them. `heifer` decodes HEVC. If ffmpeg is installed, it
+//! decodes AV1, and HEVC where `heifer` fails. The container says how the picture is cropped and turned and what its
+//! colours mean. EXIF does not count for that (ISO/IEC 23000-22).
 
 use std::borrow::Cow;
 use std::fmt::Display;
@@ -19,7 +19,7 @@ use super::canvas::{Canvas, SCALE_MAX};
 use super::colours::{Coded, Colours};
 use super::ffmpeg::{CHANNELS, Ffmpeg, Input, Part};
 use super::pixels::Pixels;
-use super::{DECODED_MAX, Reason, check_pixels, check_size, jpeg};
+use super::{DECODED_MAX, Reason, caught, check_pixels, check_size, jpeg};
 use crate::budget::Budget;
 use crate::containers::isobmff;
 use crate::messages;
@@ -45,11 +45,15 @@ pub(super) fn decode<'a>(
     let picture = Picture::of(&file)?;
     check_pixels(picture.full.0, picture.full.1)?;
     let pixels = match &picture.codec {
-        b"hvc1" | b"hev1" if !picture.has_alpha() => match picture.hevc(budget) {
-            Ok(pixels) => pixels,
-            // The other way accepts more that is unusual.
-            Err(reason) => return picture.whole(&bytes, budget).map_err(|_| reason),
-        },
+        b"hvc1" | b"hev1" => {
+            return caught(|| picture.hevc_by_heifer(&bytes, budget)).or_else(|reason| {
+                let pixels = picture.hevc_by_ffmpeg(ffmpeg, budget).map_err(|_| reason)?;
+                Ok(Pixels {
+                    fault: Some(messages::SECOND_DECODER.into()),
+                    ..pixels
+                })
+            });
+        }
         b"av01" => picture.av1(ffmpeg, budget)?,
         b"jpeg" => jpeg::decode(&file.item_data(picture.tiles[0]).map_err(damaged)?, budget)?,
         _ => return picture.whole(&bytes, budget),
@@ -131,7 +135,56 @@ impl<'a> Picture<'a> {
         helpers.any(is_alpha)
     }
 
-    fn hevc<'b>(&self, budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
+    fn hevc_by_heifer<'b>(&self, bytes: &[u8], budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
+        if self.has_alpha() {
+            return self.whole(bytes, budget);
+        }
+        match self.hevc_tiles(budget) {
+            Ok(pixels) => self.transformed(pixels),
+            // The other way accepts more that is unusual.
+            Err(reason) => self.whole(bytes, budget).map_err(|_| reason),
+        }
+    }
+
+    /// ffmpeg gets the tiles as a video, because only its latest versions put a grid together.
+    fn hevc_by_ffmpeg<'b>(
+        &self,
+        ffmpeg: Option<&Path>,
+        budget: &'b Budget,
+    ) -> Result<Pixels<'b>, Reason> {
+        const END_OF_SEQUENCE: [u8; 5] = [0, 0, 1, 36 << 1, 1];
+        // It would show what transparency hides.
+        if self.has_alpha() {
+            return Err(messages::FFMPEG_NOTHING.into());
+        }
+        let (width, height) = self.tile;
+        let mut stream = Vec::new();
+        for id in &self.tiles {
+            stream.extend(self.file.hevc_bitstream(*id).map_err(damaged)?);
+            stream.extend(END_OF_SEQUENCE);
+            // Tiles can share their bytes, so the file's size is no limit.
+            check_size(width, height, stream.len() as u64 * HEVC_BYTES)?;
+        }
+        let mut filters =
+            format!("crop={width}:{height}:0:0:exact=1,scale=flags=accurate_rnd+full_chroma_int");
+        if let Some(colours) = self.yuv_colours(self.tiles[0]) {
+            let matrix = match colours.matrix {
+                1 => "bt709",
+                9 | 10 => "bt2020",
+                _ => "bt601",
+            };
+            let range = if colours.full_range { "pc" } else { "tv" };
+            filters += &format!(":in_color_matrix={matrix}:in_range={range}");
+        }
+        let input = Input::Hevc {
+            stream,
+            filters,
+            pixels_max: DECODED_MAX / HEVC_BYTES,
+        };
+        self.transformed(self.by_ffmpeg(ffmpeg, input, budget)?)
+    }
+
+    fn hevc_tiles<'b>(&self, budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
         let config = self.file.hevc_config(self.tiles[0]).map_err(damaged)?;
         let depth = config.map_or(8, |config| {
             config.bit_depth_luma.max(config.bit_depth_chroma)
@@ -153,7 +206,9 @@ impl<'a> Picture<'a> {
             {
                 return Err(damaged("its tiles differ"));
             }
-            let colours = self.yuv_colours(id, &frame);
+            let colours = self
+                .yuv_colours(id)
+                .unwrap_or_else(|| ColorParams::from_frame(&frame));
             for top in (0..self.tile.1).step_by(SCALE_MAX as usize) {
                 let rows = SCALE_MAX.min(self.tile.1 - top);
                 let strip = strip(&frame, top, rows);
@@ -165,10 +220,18 @@ impl<'a> Picture<'a> {
     }
 
     fn av1<'b>(&self, ffmpeg: Option<&Path>, budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
-        let program = ffmpeg.ok_or(messages::NO_FFMPEG)?;
         let data = |id: &ItemId| self.file.item_data(*id).map_err(damaged);
         let pictures = self.tiles.iter().map(data).collect::<Result<Vec<_>, _>>()?;
-        let mut ffmpeg = Ffmpeg::start(program, Input::Ivf(ivf(&pictures, self.tile)))?;
+        self.by_ffmpeg(ffmpeg, Input::Ivf(ivf(&pictures, self.tile)), budget)
+    }
+
+    fn by_ffmpeg<'b>(
+        &self,
+        program: Option<&Path>,
+        tiles: Input<'_>,
+        budget: &'b Budget,
+    ) -> Result<Pixels<'b>, Reason> {
+        let mut ffmpeg = Ffmpeg::start(program.ok_or(messages::NO_FFMPEG)?, tiles)?;
         let mut canvas = None;
         for (_, at) in self.places() {
             let Some(Part::Frame { size, max }) = ffmpeg.next_part()? else {
@@ -246,10 +309,10 @@ impl<'a> Picture<'a> {
         )
     }
 
-    /// How YCbCr becomes RGB.
-    fn yuv_colours(&self, id: ItemId, frame: &Frame) -> ColorParams {
+    /// How YCbCr becomes RGB, if the container says it.
+    fn yuv_colours(&self, id: ItemId) -> Option<ColorParams> {
         let mut properties = self.file.item_properties(id).into_iter().flatten();
-        let said = properties.find_map(|property| match property {
+        properties.find_map(|property| match property {
             Property::Color(ColorInfo::Nclx {
                 matrix, full_range, ..
             }) => Some(ColorParams {
@@ -257,8 +320,7 @@ impl<'a> Picture<'a> {
                 full_range: *full_range,
             }),
             _ => None,
-        });
-        said.unwrap_or_else(|| ColorParams::from_frame(frame))
+        })
     }
 
     /// Crops the picture, and notes how it has to be turned.
@@ -377,3 +439,6 @@ impl Turns {
         orientations[usize::from(self.quarters)]
     }
 }
+
+#[cfg(test)]
+mod tests;

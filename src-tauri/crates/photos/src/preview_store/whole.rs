@@ -1,13 +1,12 @@
 //! Pictures for the viewer, in `ROOT/thumbs/whole`: originals that browsers do not show, such as HEIC, as JPEG for a
 //! screen or for zooming. They can be deleted at any time.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io;
 use std::path::PathBuf;
-use std::time::SystemTime;
 
 use bytes::Bytes;
-use kinfolio_common::files::ignore_missing;
+use kinfolio_common::files::{self, ignore_missing};
 
 use super::{PreviewError, PreviewStore, is_whole, sealed};
 use crate::metadata;
@@ -47,9 +46,7 @@ impl PreviewStore {
         let failed = |source| PreviewError::io(&path, source);
         match fs::read(&path) {
             Ok(jpeg) if is_whole(&jpeg) => {
-                let file = File::options().append(true).open(&path);
-                // Otherwise it is only deleted earlier.
-                let _ = file.and_then(|file| file.set_modified(SystemTime::now()));
+                files::touch(&path);
                 return Ok(jpeg.into());
             }
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(failed(error)),
@@ -110,7 +107,7 @@ impl PreviewStore {
             if size + bytes <= BYTES_MAX {
                 break;
             }
-            ignore_missing(fs::remove_file(path))?;
+            ignore_missing(files::remove_file(path))?;
             size -= length;
         }
         Ok(())

@@ -261,6 +261,7 @@ fn a_sidecar_applies_to_every_photo_with_its_stem() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
 fn sidecars_are_found_for_non_utf8_names() {
     use std::os::unix::ffi::OsStrExt;
     let house = House::new();
@@ -335,6 +336,7 @@ fn corrections_in_a_sidecar_override_embedded_metadata() {
 }
 
 #[test]
+#[cfg(unix)]
 fn a_broken_sidecar_is_reported_and_the_photo_is_still_imported() {
     let house = House::new();
     house.put("broken.jpg", &photo(1));
@@ -427,7 +429,7 @@ fn details_of_later_duplicates_are_imported() {
     assert_eq!(import.duplicates.len(), 3);
     assert_eq!(tags, [&strings(&["first"]), &strings(&["second"])]);
     // A copy missing in the store is restored, and its details are imported too.
-    fs::remove_file(
+    kinfolio_common::files::remove_file(
         house
             .originals
             .path(house.known.lock().unwrap().iter().next().unwrap()),

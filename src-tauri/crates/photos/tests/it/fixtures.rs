@@ -322,8 +322,8 @@ pub fn files_below(dir: &Path) -> Vec<String> {
                 .path()
                 .strip_prefix(dir)
                 .unwrap()
-                .display()
-                .to_string()
+                .to_string_lossy()
+                .replace('\\', "/")
         })
         .collect();
     all.sort();

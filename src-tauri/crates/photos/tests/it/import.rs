@@ -1,9 +1,11 @@
 //! Tests that an import accepts what it can, reports the rest with a reason, and survives errors.
 
 use std::fs;
+#[cfg(unix)]
 use std::os::unix::ffi::OsStrExt;
+#[cfg(unix)]
 use std::os::unix::fs::symlink;
-use std::panic::{AssertUnwindSafe, catch_unwind};
+#[cfg(unix)]
 use std::process::Command;
 use std::sync::Arc;
 
@@ -100,13 +102,14 @@ fn equal_files_are_imported_once() {
     assert_eq!((again.summary.ready, again.summary.duplicate), (0, 21));
     // If the stored copy of a known original is missing, it is restored; the file still counts as a duplicate.
     let path = house.originals.path(&import.ready[0].id);
-    fs::remove_file(&path).unwrap();
+    kinfolio_common::files::remove_file(&path).unwrap();
     let again = house.import(&[house.inbox()]);
     assert_eq!((again.summary.ready, again.summary.duplicate), (0, 20));
     assert!(path.exists());
 }
 
 #[test]
+#[cfg(unix)]
 fn files_that_cannot_be_imported_are_listed_with_the_reason() {
     let house = House::new();
     house.put("good.jpg", &photo(1));
@@ -147,6 +150,7 @@ fn files_that_cannot_be_imported_are_listed_with_the_reason() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
 fn unreadable_files_are_reported() {
     use std::os::unix::fs::PermissionsExt;
     let house = House::new();
@@ -160,6 +164,7 @@ fn unreadable_files_are_reported() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
 fn names_may_hold_any_bytes() {
     let house = House::new();
     let odd: [&[u8]; 4] = [
@@ -187,6 +192,7 @@ fn names_may_hold_any_bytes() {
 }
 
 #[test]
+#[cfg(unix)]
 fn the_library_does_not_import_itself() {
     let house = House::new();
     house.put("a.jpg", &photo(1));
@@ -271,63 +277,45 @@ fn a_full_disk_ends_the_import_and_harms_nothing() {
         house.put(&format!("{n}.bin"), &vec![n as u8; 256 << 10]);
     }
     let small = house.dir.path().join("small");
-    fs::create_dir(&small).unwrap();
-    let mounted = Command::new("mount")
-        .args(["-t", "tmpfs", "-o", "size=3m", "tmpfs"])
-        .arg(&small)
-        .output();
-    if !mounted.is_ok_and(|output| output.status.success()) {
-        harness::skip::because("this user may not mount a small disk");
+    let Some(_disk) = harness::disk::Disk::mount(&small, "3m") else {
         return;
-    }
-    let outcome = catch_unwind(AssertUnwindSafe(|| {
-        let originals = OriginalStore::open(&small).unwrap();
-        let pipeline = Pipeline::new(
-            originals.clone(),
-            PreviewStore::open(&small).unwrap(),
-            Arc::new(|_| false),
-            PipelineOptions::default(),
-        );
-        let (sink, mut outcomes) = mpsc::channel(1000);
-        let result = pipeline.run(vec![house.inbox()], sink, &Cancel::new());
-        assert!(
-            matches!(&result, Err(ImportError::DiskFull { .. })),
-            "{result:?}"
-        );
-        let mut expected = Vec::new();
-        while let Ok(outcome) = outcomes.try_recv() {
-            if let Outcome::Ready(prepared) = outcome {
-                expected.push(kinfolio_photos::Expected {
-                    id: prepared.id,
-                    size: prepared.size,
-                });
-            }
-        }
-        let missing = |fault: &kinfolio_photos::OriginalFault| {
-            !matches!(fault, kinfolio_photos::OriginalFault::Unexpected { .. })
-        };
-        let faults: Vec<_> = kinfolio_photos::original_check::verify(&small, expected.clone())
-            .filter(missing)
-            .collect();
-        assert_eq!(faults, []);
-        assert!(!expected.is_empty());
-        assert!(
-            fs::read_dir(small.join("blobs/staging"))
-                .unwrap()
-                .next()
-                .is_none()
-        );
-    }));
-    assert!(
-        Command::new("umount")
-            .arg(&small)
-            .status()
-            .unwrap()
-            .success()
+    };
+    let originals = OriginalStore::open(&small).unwrap();
+    let pipeline = Pipeline::new(
+        originals.clone(),
+        PreviewStore::open(&small).unwrap(),
+        Arc::new(|_| false),
+        PipelineOptions::default(),
     );
-    if let Err(panic) = outcome {
-        std::panic::resume_unwind(panic);
+    let (sink, mut outcomes) = mpsc::channel(1000);
+    let result = pipeline.run(vec![house.inbox()], sink, &Cancel::new());
+    assert!(
+        matches!(&result, Err(ImportError::DiskFull { .. })),
+        "{result:?}"
+    );
+    let mut expected = Vec::new();
+    while let Ok(outcome) = outcomes.try_recv() {
+        if let Outcome::Ready(prepared) = outcome {
+            expected.push(kinfolio_photos::Expected {
+                id: prepared.id,
+                size: prepared.size,
+            });
+        }
     }
+    let missing = |fault: &kinfolio_photos::OriginalFault| {
+        !matches!(fault, kinfolio_photos::OriginalFault::Unexpected { .. })
+    };
+    let faults: Vec<_> = kinfolio_photos::original_check::verify(&small, expected.clone())
+        .filter(missing)
+        .collect();
+    assert_eq!(faults, []);
+    assert!(!expected.is_empty());
+    assert!(
+        fs::read_dir(small.join("blobs/staging"))
+            .unwrap()
+            .next()
+            .is_none()
+    );
 }
 
 #[test]

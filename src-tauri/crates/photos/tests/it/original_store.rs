@@ -62,7 +62,7 @@ fn a_blob_that_lost_its_bytes_is_healed_by_the_next_copy() {
     let stored = house.originals.put_file(&source, &Cancel::new()).unwrap();
     let path = house.originals.path(&stored.id);
     for damaged in [b"".as_slice(), b"prec", b"precious and more", b"preciouZ"] {
-        fs::remove_file(&path).unwrap();
+        kinfolio_common::files::remove_file(&path).unwrap();
         fs::write(&path, damaged).unwrap();
         let again = house.originals.put_file(&source, &Cancel::new()).unwrap();
         assert!(
@@ -180,12 +180,12 @@ fn verification_names_every_fault() {
     assert_eq!(verify(&expected), []);
     let replace = |n: usize, bytes: &[u8]| {
         let path = house.originals.path(&expected[n].id);
-        fs::remove_file(&path).unwrap();
+        kinfolio_common::files::remove_file(&path).unwrap();
         fs::write(path, bytes).unwrap();
     };
     replace(0, b"onE");
     replace(1, b"tw");
-    fs::remove_file(house.originals.path(&expected[2].id)).unwrap();
+    kinfolio_common::files::remove_file(house.originals.path(&expected[2].id)).unwrap();
     fs::write(house.originals.dir().join("stray.txt"), b"?").unwrap();
     let mut faults = verify(&expected[..3]);
     let text = |fault: &OriginalFault| format!("{fault:?}");

@@ -164,7 +164,7 @@ fn damaged_originals_are_not_read() {
     let house = House::new();
     let prepared = house.import_one("a.jpg", &photo());
     let path = house.originals.path(&prepared.id);
-    std::fs::remove_file(&path).unwrap();
+    kinfolio_common::files::remove_file(&path).unwrap();
     std::fs::write(&path, b"damaged").unwrap();
     let recorded = Recorded {
         id: prepared.id,

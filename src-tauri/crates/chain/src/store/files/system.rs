@@ -5,6 +5,7 @@ use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
+use kinfolio_common::files;
 use kinfolio_common::platform;
 
 use super::{File, Files};
@@ -42,7 +43,7 @@ impl Files for SystemFiles {
     }
 
     fn remove(&self, path: &Path) -> io::Result<()> {
-        fs::remove_file(path)
+        files::remove_file(path)
     }
 
     fn sync_folder(&self, folder: &Path) -> io::Result<()> {

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use tokio::net::{UnixListener, UnixStream};
 
 /// Longest path that fits a socket address, without the final NUL byte.
-const ADDRESS_BYTES_MAX: usize = 107;
+const ADDRESS_BYTES_MAX: usize = if cfg!(target_os = "macos") { 103 } else { 107 };
 
 /// The node's end of a connection.
 pub type Accepted = UnixStream;
@@ -31,10 +31,11 @@ impl Listener {
 }
 
 /// A socket address for `name` inside `folder` that always fits the limit. If the plain path is too long, it goes
-/// through a file descriptor of the folder.
+/// through a file descriptor of the folder, or on macOS through a link.
 struct Address {
     path: PathBuf,
-    _folder: Option<File>,
+    /// What the path leads through.
+    _way: Box<dyn Send + Sync>,
 }
 
 impl Address {
@@ -43,14 +44,23 @@ impl Address {
         if path.as_os_str().len() <= ADDRESS_BYTES_MAX {
             return Ok(Self {
                 path,
-                _folder: None,
+                _way: Box::new(()),
+            });
+        }
+        if cfg!(target_os = "macos") {
+            let folder = folder.canonicalize()?;
+            let link =
+                tempfile::Builder::new().make(|link| std::os::unix::fs::symlink(&folder, link))?;
+            return Ok(Self {
+                path: link.path().join(name),
+                _way: Box::new(link),
             });
         }
         let folder = File::open(folder)?;
         let path = PathBuf::from(format!("/proc/self/fd/{}/{name}", folder.as_raw_fd()));
         Ok(Self {
             path,
-            _folder: Some(folder),
+            _way: Box::new(folder),
         })
     }
 }

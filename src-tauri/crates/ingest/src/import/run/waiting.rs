@@ -163,7 +163,7 @@ impl Import<'_> {
             job.state = JobState::Scanning;
             (job.found, job.bytes) = (0, 0);
             (job.added, job.duplicate, job.trashed) = (0, 0, 0);
-            (job.rejected, job.left_out) = Default::default();
+            (job.rejected, job.online_only, job.left_out) = Default::default();
         });
         self.tell(true);
     }

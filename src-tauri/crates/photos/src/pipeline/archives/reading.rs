@@ -10,6 +10,7 @@ use kinfolio_common::limits::{
     ARCHIVE_EXTRA_BYTES, ARCHIVE_FILES_MAX, ARCHIVE_GROWTH_MAX, ARCHIVE_HEADER_BYTES_MAX,
     ARCHIVE_NAME_BYTES_MAX,
 };
+use kinfolio_common::platform::System;
 use kinfolio_messages::Message;
 use zip::ZipArchive;
 
@@ -132,6 +133,12 @@ impl Budget {
         let path: PathBuf = name
             .components()
             .filter(|part| matches!(part, Component::Normal(_)))
+            .map(|part| match System::of_files() {
+                System::Linux => part.as_os_str().to_owned(),
+                system => system
+                    .stored_name(&part.as_os_str().to_string_lossy())
+                    .into(),
+            })
             .collect();
         let folders = path.iter().count().saturating_sub(1);
         let shared = path

@@ -17,7 +17,12 @@ fn found_in(files: &[(&str, &str)], given: &[&str]) -> Vec<String> {
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(path, content).unwrap();
     }
-    let short = |path: &Path| path.strip_prefix(dir.path()).unwrap().display().to_string();
+    let short = |path: &Path| {
+        path.strip_prefix(dir.path())
+            .unwrap()
+            .to_string_lossy()
+            .replace('\\', "/")
+    };
     let given: Vec<_> = given.iter().map(|path| dir.path().join(path)).collect();
     let walk = Walk::new(&given, Vec::new());
     let mut all: Vec<_> = walk

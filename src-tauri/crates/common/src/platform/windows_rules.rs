@@ -1,0 +1,63 @@
+//! Makes a debug build on Linux follow Windows' rules for files, if `KINFOLIO_WINDOWS_RULES` is `on`. Wine does not
+//! enforce all of them. `docs/platforms.md` lists them.
+
+use std::cell::Cell;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+use std::{env, fs, io};
+
+/// A virus scanner is in the way of one in this many attempts.
+const SCANNER_PERIOD: u32 = 4;
+
+pub(crate) fn are_on() -> bool {
+    static IS_SET: LazyLock<bool> =
+        LazyLock::new(|| env::var_os("KINFOLIO_WINDOWS_RULES").is_some_and(|value| value == "on"));
+    cfg!(all(debug_assertions, target_os = "linux")) && *IS_SET
+}
+
+/// Fails if Windows might refuse to rename or delete this now.
+pub(crate) fn check_change(path: &Path) -> io::Result<()> {
+    thread_local!(static ATTEMPTS: Cell<u32> = const { Cell::new(0) });
+    if !are_on() {
+        return Ok(());
+    }
+    ATTEMPTS.set((ATTEMPTS.get() + 1) % SCANNER_PERIOD);
+    let held = open_file_in(path).or_else(|| (ATTEMPTS.get() == 0).then(|| path.to_owned()));
+    held.map_or(Ok(()), |file| {
+        Err(io::Error::new(
+            io::ErrorKind::ResourceBusy,
+            format!("{} is in use", file.display()),
+        ))
+    })
+}
+
+/// A file in `folder` that this process has opened or mapped.
+fn open_file_in(folder: &Path) -> Option<PathBuf> {
+    let folder = folder.is_dir().then(|| folder.canonicalize())?.ok()?;
+    let open = fs::read_dir("/proc/self/fd")
+        .ok()?
+        .filter_map(|entry| entry.ok()?.path().read_link().ok());
+    let maps = fs::read_to_string("/proc/self/maps").unwrap_or_default();
+    let mapped = maps
+        .lines()
+        .filter_map(|line| Some(PathBuf::from(&line[line.find('/')?..])));
+    open.chain(mapped)
+        .find(|file| file.starts_with(&folder) && file.is_file())
+}
+
+#[cfg(test)]
+#[cfg(target_os = "linux")]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn open_and_mapped_files_are_found() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = fs::File::create(folder.path().join("log")).unwrap();
+        assert!(open_file_in(folder.path()).unwrap().ends_with("log"));
+        drop(file);
+        assert_eq!(open_file_in(folder.path()), None);
+        let program = env::current_exe().unwrap();
+        assert_eq!(open_file_in(program.parent().unwrap()), Some(program));
+    }
+}

@@ -1,0 +1,128 @@
+//! The installer for Windows under Wine, and the package for ARM under qemu.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
+use std::process::Command;
+
+use harness::library::{Household, eventually, ran};
+use harness::program::Program;
+use harness::tools::project;
+use harness::videos::film;
+use harness::vision::{copy_faces, wait_for_job};
+
+use super::{import, wine_prefix};
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+#[test]
+#[ignore = "needs Wine"]
+fn the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library() {
+    let wine = || Command::new("wine");
+    let installer = project(&format!(
+        "target/package-windows/kinfolio-{VERSION}-setup.exe"
+    ));
+    ran(wine().arg(installer).arg("/S")).succeeded();
+    let users = wine_prefix().join("drive_c/users").read_dir().unwrap();
+    let mut folders = users.map(|user| user.unwrap().path().join("AppData/Local"));
+    let local: PathBuf = folders
+        .find(|local| local.join("Programs/Kinfolio").is_dir())
+        .unwrap();
+    let installed = local.join("Programs/Kinfolio");
+    let header = ran(Command::new("objdump")
+        .arg("-p")
+        .arg(installed.join("kinfolio-desktop.exe")));
+    assert!(header.stdout.contains("(Windows GUI)"));
+
+    let program = Program::at(installed.join("kinfolio.exe"));
+    let home = Household::found_with(&program);
+    let folder = home.folder("photos");
+    copy_faces(&folder, 1, 1);
+    fs::copy(
+        project("tests/it/cases/heic-named-jpg/photo.heic"),
+        folder.join("a.heic"),
+    )
+    .unwrap();
+    film(&home.folder("b.mov"), &["-c:v", "mpeg4", "-c:a", "aac"]);
+    let node = home.serve();
+    let get = |id: &serde_json::Value, what: &str| {
+        node.client()
+            .get(&format!("/api/v1/photos/{}/{what}", id.as_str().unwrap()))
+            .is(200)
+            .body
+    };
+    let photos = &import(&home, &folder)["ids"];
+    wait_for_job(&node.client(), "things", 2);
+    let video = &import(&home, &home.folder("b.mov"))["ids"][0];
+    for id in [&photos[0], &photos[1], video] {
+        assert!(
+            image::load_from_memory(&get(id, "thumbnail"))
+                .unwrap()
+                .width()
+                > 16
+        );
+    }
+    for _ in ["converted", "from the cache"] {
+        assert_eq!(&get(video, "video")[4..8], b"ftyp");
+    }
+    assert!(node.terminate().success());
+
+    ran(program.command().args(["init", "--name", "Default folder"])).succeeded();
+    ran(program.command().arg("import").arg(&folder)).succeeded();
+    ran(wine().arg(installed.join("uninstall.exe")).arg("/S")).succeeded();
+    eventually("the program's folder is gone", || {
+        (!installed.exists()).then_some(())
+    });
+    let kept = |args: &[&str]| {
+        ran(Program::windows()
+            .command()
+            .args(args)
+            .arg("--data")
+            .arg(local.join("kinfolio")))
+        .succeeded()
+    };
+    kept(&["verify"]);
+    assert_eq!(kept(&["search", "", "--json"]).json()["total"], 2);
+}
+
+#[test]
+#[ignore = "needs qemu"]
+fn the_server_for_arm_joins_a_household_and_imports_photos() {
+    let pc = Household::found();
+    let (unpacked, script) = (pc.folder("package"), pc.folder("kinfolio"));
+    let package = project(&format!(
+        "target/package-arm/kinfolio-server_{VERSION}_arm64.deb"
+    ));
+    ran(Command::new("dpkg-deb")
+        .arg("-x")
+        .arg(package)
+        .arg(&unpacked))
+    .succeeded();
+    // Recognition would take minutes under qemu.
+    fs::remove_file(unpacked.join("usr/lib/kinfolio/models/libonnxruntime.so")).unwrap();
+    let program = unpacked.join("usr/bin/kinfolio");
+    fs::write(
+        &script,
+        format!("#!/bin/sh\nexec qemu-aarch64 -L /usr/aarch64-linux-gnu {program:?} \"$@\"\n"),
+    )
+    .unwrap();
+    fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).unwrap();
+
+    let _first = pc.serve();
+    let nas = pc.joined_with("NAS", &Program::at(script));
+    let second = nas.serve();
+    let receipt = import(&nas, &pc.sample("photos", 3));
+    assert!(
+        receipt["added"] == 3 && receipt["warned"][0].is_null(),
+        "{receipt}"
+    );
+    for id in receipt["ids"].as_array().unwrap() {
+        eventually("the PC has the original", || {
+            pc.blob(id.as_str().unwrap()).exists().then_some(())
+        });
+    }
+    pc.finds("", 3);
+    pc.json(["edit", "type:photo", "--add-tag", "arrived"]);
+    nas.finds("tag:arrived", 3);
+    assert!(second.terminate().success());
+}
