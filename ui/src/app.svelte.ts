@@ -9,7 +9,7 @@ import { ActionTracker } from './history/action-tracker';
 import { undoneLine } from './history/change-texts';
 import { redo } from './history/redo';
 import { Conflicts } from './household/conflicts.svelte';
-import { HouseholdState } from './household/household.svelte';
+import { HouseholdState } from './household/household-state.svelte';
 import { LedgerState } from './household/ledger.svelte';
 import { t, texts } from './i18n/i18n';
 import { ImportState } from './import/import.svelte';
@@ -25,12 +25,12 @@ import { DragState } from './selection/drag.svelte';
 import { SelectionState } from './selection/selection.svelte';
 import { RemovedPhotos } from './selection/removed-photos';
 import { Preferences } from './settings/preferences.svelte';
-import { ShellState } from './shell/shell.svelte';
+import { ShellState } from './shell/shell-state.svelte';
 import { photosFirst } from './timeline/marks';
 import { OnThisDay } from './timeline/on-this-day.svelte';
-import { TimelineState } from './timeline/timeline.svelte';
+import { TimelineState } from './timeline/timeline-state.svelte';
 import { GridZoom } from './timeline/zoom.svelte';
-import { ViewerState } from './viewer/viewer.svelte';
+import { ViewerState } from './viewer/viewer-state.svelte';
 
 export type Phase = 'loading' | 'sign-in' | 'first-start' | 'ready' | 'failed';
 

@@ -6,7 +6,7 @@
   import { nearViewport } from '../design/near-viewport';
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { AlikeState, type Group } from './alike.svelte';
+  import { AlikeState, type Group } from './alike-state.svelte';
   import AlikeGroup from './AlikeGroup.svelte';
 
   const app = getApp();

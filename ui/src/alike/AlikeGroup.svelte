@@ -6,7 +6,7 @@
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
   import { placeholder } from '../timeline/placeholder';
-  import type { AlikeState, Group } from './alike.svelte';
+  import type { AlikeState, Group } from './alike-state.svelte';
   import AlikeFacts from './AlikeFacts.svelte';
   import Compare from './Compare.svelte';
   import { factsOf, standings } from './facts';

@@ -4,7 +4,7 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { clamp, fit, FITTED, pixelScale, scaleMax, zoomAt, type Size } from '../viewer/zoom';
-  import type { AlikeState } from './alike.svelte';
+  import type { AlikeState } from './alike-state.svelte';
   import AlikeFacts from './AlikeFacts.svelte';
   import ComparePane from './ComparePane.svelte';
   import { factsOf, standings } from './facts';

@@ -38,9 +38,10 @@ export class DesktopShell {
     const menu = await Menu.new({
       items: groups.map(({ text, lines }) => ({
         text,
-        items: lines.map((line) =>
-          line === 'separator' ? ({ item: 'Separator' } as const) : optionsOf(line, 'menu', choose),
-        ),
+        items: lines.map((line) => {
+          if (line === 'separator') return { item: 'Separator' } as const;
+          return line.native ? { item: line.native, text: line.text } : optionsOf(line, 'menu', choose);
+        }),
       })),
     });
     const before = await menu.setAsAppMenu();

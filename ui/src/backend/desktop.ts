@@ -36,8 +36,8 @@ export class DesktopClient {
   onNativeDrop = (listener: (drop: NativeDrop) => void) =>
     unlistenLater(getCurrentWebview().onDragDropEvent(({ payload }) => listener(payload)));
 
-  startImport = (paths: string[], tags: string[]) =>
-    data(api.POST('/api/v1/imports', { body: { paths, tags } }));
+  startImport = (paths: string[], download: boolean) =>
+    data(api.POST('/api/v1/imports', { body: { paths, download } }));
 
   /** Compares files with the library, and imports nothing. */
   startCheck = (paths: string[]) => data(api.POST('/api/v1/checks', { body: { paths } }));

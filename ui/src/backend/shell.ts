@@ -1,9 +1,19 @@
 /** The interface to the desktop: window, menu, tray and notifications. The page passes all texts as data. */
 import type { DesktopShell } from './desktop-shell';
 
+/** The menu items that the system carries out by itself. */
+export type NativeItem = 'Cut' | 'Copy' | 'Paste' | 'Hide' | 'HideOthers' | 'Minimize' | 'Fullscreen';
+
 /** A menu item. Without a command it only shows a text. */
 export type MenuLine =
-  { id: string; text: string; enabled: boolean; /** As `Ctrl+O`. */ accelerator?: string } | 'separator';
+  | {
+      id: string;
+      text: string;
+      enabled: boolean;
+      /** As `Ctrl+O`. */ accelerator?: string;
+      native?: NativeItem;
+    }
+  | 'separator';
 
 export interface MenuGroup {
   /** `&` marks the access key. */
@@ -24,8 +34,8 @@ export interface DesktopIntegration {
   background: boolean;
   /** Whether the desktop shows tray icons. */
   tray: boolean;
-  /** Whether file managers offer Kinfolio for photos. */
-  open_with: boolean;
+  /** Whether file managers offer Kinfolio for photos. Null where the installation decides that. */
+  open_with: boolean | null;
   /** Whether the app starts at login. */
   at_login: boolean;
 }

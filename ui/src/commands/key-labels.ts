@@ -1,6 +1,7 @@
 /** Key names for display, in the list of shortcuts and in tooltips. */
 import { t } from '../i18n/i18n';
 import { KEYMAP, type CommandId } from './keymap';
+import { SYSTEM } from './system';
 
 /** Symbols that are clearer than the names of keys. */
 const SIGNS: Record<string, string> = {
@@ -13,12 +14,17 @@ const SIGNS: Record<string, string> = {
   '-': '−',
 };
 
+/** The label of the key that the keymap calls `Ctrl`. */
+export function commandKey(system = SYSTEM): string {
+  return system === 'macos' ? '⌘' : t('keys.ctrl');
+}
+
 /** The keys to press together for one step of a shortcut. */
 export function keyLabels(step: string): string[] {
   const pieces = step.split(/(?<=.)\+(?=.)/);
   return pieces.map((piece) => {
     if (piece === 'Space') return t('keys.space');
-    if (piece === 'Ctrl') return t('keys.ctrl');
+    if (piece === 'Ctrl') return commandKey();
     if (piece === 'Delete') return t('keys.delete');
     if (piece === 'Home') return t('keys.home');
     if (piece === 'End') return t('keys.end');

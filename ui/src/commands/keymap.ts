@@ -102,6 +102,8 @@ export const PREFIX_MS = 1200;
 
 /** A key event in the notation of the table. Shift is left out if it only produces the character. */
 export function keyName(event: KeyboardEvent): string {
+  // Both together are shortcuts of the system, such as full screen on macOS.
+  if (event.ctrlKey && event.metaKey) return '';
   const held = (event.ctrlKey || event.metaKey ? 'Ctrl+' : '') + (event.altKey ? 'Alt+' : '');
   const letter = event.key.length === 1 && /\p{L}/u.test(event.key);
   const shift = event.shiftKey && (letter || event.key.length > 1) ? 'Shift+' : '';

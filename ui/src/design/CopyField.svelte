@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { commandKey } from '../commands/key-labels';
   import { t } from '../i18n/i18n';
   import Icon from './Icon.svelte';
 
@@ -64,7 +65,9 @@
   <button bind:this={button} class="button" type="button" data-testid="{name}-copy" onclick={copy}>
     <Icon name={copied === 'yes' ? 'check' : 'copy'} size={18} />
     <span aria-live="polite">
-      {t(copied === 'yes' ? 'invite.copied' : copied === 'failed' ? 'invite.copy.failed' : 'invite.copy')}
+      {t(copied === 'yes' ? 'invite.copied' : copied === 'failed' ? 'invite.copy.failed' : 'invite.copy', {
+        key: commandKey(),
+      })}
     </span>
   </button>
 </div>

@@ -5,7 +5,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
   import { spoken } from './device';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
 
   const { member, onclose }: { member: Member; onclose: () => void } = $props();
 

@@ -2,7 +2,7 @@
   import { getApp } from '../app.svelte';
   import type { BucketState } from '../backend/types';
   import { t } from '../i18n/i18n';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
 
   interface Props {
     refused: NonNullable<BucketState['refused']>;

@@ -7,7 +7,7 @@
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t, texts } from '../i18n/i18n';
   import { isOwn, standing } from './bucket';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
   import { LocationForm, shownAddress, shownTrouble } from './location.svelte';
   import LocationFields from './LocationFields.svelte';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { getApp } from '../app.svelte';
   import type { DeviceChange, Ledger, Member } from '../backend/types';
+  import { SYSTEM } from '../commands/system';
   import Confirm from '../design/Confirm.svelte';
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
@@ -24,7 +25,7 @@
     shortName,
     silence,
   } from './device';
-  import { mayChange, whyNot } from './household.svelte';
+  import { mayChange, whyNot } from './household-state.svelte';
   import LongName from './LongName.svelte';
 
   interface Props {
@@ -297,6 +298,9 @@
         <dd class="address">{address}</dd>{/if}
     </dl>
     {#if behind}<p class="note" data-testid="device-behind">{t(`device.behind.${behind}`)}</p>{/if}
+    {#if behind === 'unreachable' && app.shell && SYSTEM !== 'linux'}<p class="note">
+        {t(`firewall.${SYSTEM}`)}
+      </p>{/if}
     {#if waits}<p class="note" role="status">{t('device.waits')}</p>{/if}
     {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
   </div>

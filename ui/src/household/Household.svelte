@@ -18,7 +18,7 @@
   import ConflictsLine from './ConflictsLine.svelte';
   import { inOrder } from './device';
   import DeviceCard from './DeviceCard.svelte';
-  import { mayChange, newcomer } from './household.svelte';
+  import { mayChange, newcomer } from './household-state.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
   import { isLoneCopy, majority, missed, TONE_ICONS } from './status-text';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import CopyField from '../design/CopyField.svelte';
   import { t } from '../i18n/i18n';
-  import type { CreatedInvitation } from './household.svelte';
+  import type { CreatedInvitation } from './household-state.svelte';
   import { countdown, pictureUrl } from './invitation';
 
   interface Props {

@@ -4,7 +4,7 @@
   import { t } from '../i18n/i18n';
   import Attention from './Attention.svelte';
   import { spoken } from './device';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
 
   interface Props {
     late: { device: string; name: string };

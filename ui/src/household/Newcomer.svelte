@@ -6,7 +6,7 @@
   import { t, texts } from '../i18n/i18n';
   import CheckWords from './CheckWords.svelte';
   import { shortName } from './device';
-  import { newcomer } from './household.svelte';
+  import { newcomer } from './household-state.svelte';
 
   interface Props {
     given: InvitationEntry;

@@ -7,7 +7,7 @@
   import { standing } from './bucket';
   import { awayFrom } from './copies';
   import { ago, mayBeGone, progress, shortName } from './device';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
 
   interface Props {
     member: Member;

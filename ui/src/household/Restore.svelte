@@ -9,7 +9,7 @@
   import DeviceField from './DeviceField.svelte';
   import { LocationForm } from './location.svelte';
   import LocationFields from './LocationFields.svelte';
-  import { KEY_FILE_BYTES_MAX, looksLikeKey, pastedKey } from './recovery-key';
+  import { KEY_FILE_BYTES_MAX, keyFileText, looksLikeKey, pastedKey } from './recovery-key';
 
   interface Props {
     device: string;
@@ -117,7 +117,7 @@
     if (file.size > KEY_FILE_BYTES_MAX) void fail('key', t('restore.wrong.file'));
     else
       try {
-        key = (await file.text()).trim();
+        key = keyFileText(new Uint8Array(await file.arrayBuffer()));
       } catch (error) {
         void fail('key', t('restore.failed', { reason: messageOf(error) }));
       }

@@ -6,7 +6,7 @@
   import { t, texts } from '../i18n/i18n';
   import { interval, NEVER } from './bucket';
   import { placed, shortName } from './device';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
 
   /** Maximum characters of a device name below its value. */
   const NAME_MAX = 40;

@@ -4,7 +4,7 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { interval, intervals, NEVER, offlineLimits, timeZones } from './bucket';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
   import { shownAddress } from './location.svelte';
 
   interface Props {

@@ -3,7 +3,7 @@
   import type { TransfersChange } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
   import { limits, remaining, speed, type TransferState } from './transfers';
 
   const { transfers }: { transfers: TransferState } = $props();

@@ -3,7 +3,7 @@
   import type { EditState } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
-  import { whyNot } from './household.svelte';
+  import { whyNot } from './household-state.svelte';
 
   const app = getApp();
   const { settings } = app.household;

@@ -68,9 +68,10 @@ export function kindOf(address: string): Kind {
 
 /** An address as people know it: that of a folder is its path. */
 export function shownAddress(address: string): string {
-  return address.startsWith('file://')
-    ? address.slice('file://'.length).replace(/%[0-7][\dA-F]/g, decodeURIComponent)
-    : address;
+  if (!address.startsWith('file://')) return address;
+  const path = address.slice('file://'.length).replace(/%[0-7][\dA-F]/g, decodeURIComponent);
+  const onWindows = path.replace(/^\/(?=[A-Za-z]:\/)/, '').replace(/^\/UNC\//, '//');
+  return onWindows === path ? path : onWindows.replaceAll('/', '\\');
 }
 
 function nameOf(address: string): string {

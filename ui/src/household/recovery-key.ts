@@ -21,6 +21,12 @@ export function fileName(what: string, household: string): string {
   return `${name.slice(0, 100)}.txt`;
 }
 
+/** The text of a key's file. Windows may have saved it as UTF-16, which begins with a byte order mark. */
+export function keyFileText(bytes: Uint8Array): string {
+  const encoding = { 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0] ?? 0];
+  return new TextDecoder(encoding).decode(bytes).trim();
+}
+
 /** The key from pasted text or from a file. */
 export function pastedKey(text: string): string {
   return text.replace(/[\s\u200b-\u200d\u2060\ufeff]+/gu, '');

@@ -4,6 +4,7 @@
   import { messageOf, type Desktop } from '../backend/backend';
   import type { CheckJob } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
+  import { shownAddress } from '../household/location.svelte';
   import { t, texts } from '../i18n/i18n';
   import FileGroup from './FileGroup.svelte';
   import { isOver } from './progress';
@@ -54,7 +55,7 @@
   }
 
   function shown(path: string): string {
-    return texts.isolated(path.startsWith('file://') ? path.slice('file://'.length) : path);
+    return texts.isolated(shownAddress(path));
   }
 </script>
 

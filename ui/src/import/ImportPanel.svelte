@@ -114,6 +114,16 @@
       {#if job.added + job.duplicate > 0}
         {#key `${job.id} ${job.processed}`}<ReceiptSafety {job} />{/key}
       {/if}
+      {#if desktop && job.online_only}
+        <p class="note">{t('import.online', { count: job.online_only })}</p>
+        <p class="note">
+          <button
+            class="button"
+            data-testid="import-download"
+            onclick={() => void imports.startPaths(job.paths, true)}>{t('import.download')}</button
+          >
+        </p>
+      {/if}
       {#if job.error}<p class="fault">{texts.problem(job.code ?? '', null, job.error)}</p>{/if}
       {#if job.state === 'cancelled'}
         <p class="soft">

@@ -52,11 +52,12 @@ export class ImportState {
     return shown([...this.jobs.values()]).some((job) => !isOver(job.state) && this.mayStop(job));
   }
 
-  async startPaths(paths: string[]): Promise<void> {
+  /** `download`: the person has agreed to download the files that are only in OneDrive or iCloud. */
+  async startPaths(paths: string[], download = false): Promise<void> {
     const { desktop } = this.backend;
     if (!desktop || paths.length === 0) return;
     try {
-      await this.present(await desktop.startImport(paths, []));
+      await this.present(await desktop.startImport(paths, download));
     } catch (error) {
       this.notice(t('import.start.failed', { reason: messageOf(error) }));
     }

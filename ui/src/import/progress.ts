@@ -88,6 +88,7 @@ export function combine(jobs: readonly ImportJob[]): ImportJob | null {
       waiting_for: [...(sum.waiting_for ?? []), ...(job.waiting_for ?? [])],
       notes: [...(sum.notes ?? []), ...(job.notes ?? [])],
       left: sum.left + job.left,
+      online_only: (sum.online_only ?? 0) + (job.online_only ?? 0),
       rejected_count: sum.rejected_count + job.rejected_count,
       left_out_count: (sum.left_out_count ?? 0) + (job.left_out_count ?? 0),
       left_out: [...(sum.left_out ?? []), ...(job.left_out ?? [])],

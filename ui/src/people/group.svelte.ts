@@ -4,7 +4,7 @@ import type { App } from '../app.svelte';
 import { codeOf } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { FaceBody, FaceDecision, GroupFaces, Row } from '../backend/types';
-import { GridState } from '../timeline/grid.svelte';
+import { GridState } from '../timeline/grid-state.svelte';
 import { tryToDecide } from './actions';
 import { keyOf } from './faces';
 import { Live } from './live.svelte';

@@ -5,7 +5,7 @@
   import { t } from '../i18n/i18n';
   import CoverLink from '../organise/CoverLink.svelte';
   import type { QueryPreviews } from '../organise/query-previews.svelte';
-  import { nameOf } from './places.svelte';
+  import { nameOf } from './places-state.svelte';
 
   interface Props {
     place: PlaceLevel;

@@ -13,7 +13,7 @@
   import FoundGrid from '../search/FoundGrid.svelte';
   import PlaceCard from './PlaceCard.svelte';
   import PlaceReviews from './PlaceReviews.svelte';
-  import { nameOf, parentOf, PlacesState } from './places.svelte';
+  import { nameOf, parentOf, PlacesState } from './places-state.svelte';
 
   const app = getApp();
   const places = new PlacesState(app.backend, (error) => app.trouble(error));

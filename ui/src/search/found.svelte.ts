@@ -1,7 +1,7 @@
 /** The results of a query: pages of rows in their own grid, and facets. Follows changes of the library. */
 import { isAbort, type Backend } from '../backend/backend';
 import type { AlternativeBody, BackendEvent, Facets, Phrase, Row, SearchPage, Sort } from '../backend/types';
-import { GridState } from '../timeline/grid.svelte';
+import { GridState } from '../timeline/grid-state.svelte';
 
 const PAGE = 300;
 /** Minimum time between updates. */

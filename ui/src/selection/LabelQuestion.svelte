@@ -7,6 +7,7 @@
   import Icon from '../design/Icon.svelte';
   import { OFFERED_MAX } from '../design/offers';
   import { phone } from '../design/screen';
+  import { commandKey } from '../commands/key-labels';
   import { t } from '../i18n/i18n';
   import { whyUnchanged, type Subject } from './actions.svelte';
   import { sharedLabelsOf, UNKNOWN, type SharedLabels } from './shared-labels';
@@ -137,7 +138,7 @@
       onenter={() => form.submit()}
       open
     />
-    {#if !phone.current}<p class="hint">{t('ask.keys')}</p>{/if}
+    {#if !phone.current}<p class="hint">{t('ask.keys', { key: commandKey() })}</p>{/if}
   </div>
   {#if held && (common.length > 0 || !held.whole)}
     <section class="held" aria-label={t(`ask.${list}.held`, { count: subject.count })}>

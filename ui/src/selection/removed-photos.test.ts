@@ -6,7 +6,7 @@ import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { photoId, somePhotos } from '../testing/fixtures';
 import { expectSent, holdNext } from '../testing/requests';
-import { GridState } from '../timeline/grid.svelte';
+import { GridState } from '../timeline/grid-state.svelte';
 import { SelectionState } from './selection.svelte';
 import { RemovedPhotos } from './removed-photos';
 

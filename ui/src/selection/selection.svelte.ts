@@ -1,6 +1,6 @@
 /** The selected photos: a list, or all photos of a grid with exceptions. Only one grid has a selection. */
 import type { Row, PhotoSelection } from '../backend/types';
-import type { GridState } from '../timeline/grid.svelte';
+import type { GridState } from '../timeline/grid-state.svelte';
 
 /** All results of a query except `except`. */
 interface All {

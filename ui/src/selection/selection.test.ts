@@ -7,7 +7,7 @@ import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { anAlbum, DISK_FULL, idsOf, NO_FACETS, photoId, somePhotos } from '../testing/fixtures';
 import { expectSent, holdNext } from '../testing/requests';
-import { GridState } from '../timeline/grid.svelte';
+import { GridState } from '../timeline/grid-state.svelte';
 import { sharedLabelsOf } from './shared-labels';
 import { SelectionState } from './selection.svelte';
 

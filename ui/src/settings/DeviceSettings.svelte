@@ -2,7 +2,7 @@
   import { getApp } from '../app.svelte';
   import Choices from '../design/Choices.svelte';
   import { isTooLong, NAME_CHARS_MAX, NAME_TYPED_MAX } from '../household/device';
-  import { mayChange, whyNot } from '../household/household.svelte';
+  import { mayChange, whyNot } from '../household/household-state.svelte';
   import { t, texts } from '../i18n/i18n';
   import { LANGUAGES, THEMES, type LanguagePreference } from './preferences.svelte';
   import Row from './Row.svelte';

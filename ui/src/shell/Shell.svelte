@@ -6,10 +6,10 @@
   import About from './About.svelte';
   import { chooseInMenu, chooseInTray } from './choose';
   import { menu, type Choice } from './menu';
-  import type { ShellState } from './shell.svelte';
+  import type { ShellState } from './shell-state.svelte';
   import { trayFace, type TrayChoice } from './tray';
   import { householdProblems } from './household-problems';
-  import { undoTyping, withholdMenu } from './text-editing';
+  import { editText, withholdMenu } from './text-editing';
 
   interface Props {
     shell: ShellState;
@@ -83,7 +83,7 @@
   }
 </script>
 
-<svelte:window onkeydown={undoTyping} oncontextmenu={withholdMenu} />
+<svelte:window onkeydown={editText} oncontextmenu={withholdMenu} />
 
 {#if shell.aboutShown}
   <About onclose={() => (shell.aboutShown = false)} />

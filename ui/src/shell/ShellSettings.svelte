@@ -52,7 +52,7 @@
         on: integration.open_with,
         set: (on: boolean) => change('offer', { open_with: on }),
       },
-    ];
+    ].filter(({ on }) => on !== null);
   });
 
   async function change(of: Setting, update: DesktopIntegrationChange) {

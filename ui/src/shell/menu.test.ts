@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { commandKey } from '../commands/key-labels';
+import { systemOf } from '../commands/system';
 import { KEYMAP, type CommandId } from '../commands/keymap';
 import { Texts } from '../i18n/i18n';
 import { PAGES } from '../navigation/pages';
 import { acceleratorOf, menu } from './menu';
+import { editingCommand } from './text-editing';
 
 const english = new Texts(['en']);
 
@@ -33,7 +36,7 @@ describe('the menu', () => {
       '  Select all',
       '  Deselect all',
       '&View',
-      ...PAGES.map(({ name }) => `  ${english.t(`page.${name}`).replace('&', '&&')}`),
+      ...PAGES.map(({ name }) => `  ${english.t(`page.${name}`)}`),
       '  –',
       '  Larger photos [Ctrl++]',
       '  Smaller photos [Ctrl+-]',
@@ -70,6 +73,29 @@ describe('the menu', () => {
       const letters = menu(new Texts([language]), true).map(({ text }) => /&(.)/.exec(text)?.[1]);
       expect(new Set(letters).size).toBe(4);
     }
+  });
+});
+
+describe.each([
+  ['linux', 'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/605.1.15', 'Ctrl', 'Ctrl'],
+  ['windows', 'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36', 'Ctrl', 'Ctrl'],
+  ['macos', 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15', 'Cmd', '⌘'],
+] as const)('%s', (system, userAgent, modifier, label) => {
+  const groups = menu(english, false, system);
+  const items = groups.flatMap(({ lines }) => lines).filter((line) => line !== 'separator');
+
+  it('is recognised by its web view', () => expect(systemOf(userAgent)).toBe(system));
+
+  it('has Quit in the first menu, with its usual key', () => {
+    expect(groups[0]?.text).toBe(system === 'macos' ? 'Kinfolio' : '&File');
+    expect(groups[0]?.lines.at(-1)).toMatchObject({ text: 'Quit', accelerator: `${modifier}+Q` });
+    expect(commandKey(system)).toBe(label);
+  });
+
+  it('gets the editing commands that its web view lacks, also before there is a library', () => {
+    const clipboard = items.filter(({ native, enabled }) => enabled && /Cut|Copy|Paste/.test(native ?? ''));
+    expect(clipboard).toHaveLength(system === 'macos' ? 3 : 0);
+    expect(editingCommand('Ctrl+A', system)).toBe(system === 'macos' ? 'selectAll' : undefined);
   });
 });
 

@@ -1,45 +1,62 @@
 /** The window's menu, built from the keymap. Pure. */
-import type { MenuGroup, MenuLine } from '../backend/shell';
+import type { MenuGroup, MenuLine, NativeItem } from '../backend/shell';
 import { KEYMAP, nameOf, type CommandId } from '../commands/keymap';
+import { SYSTEM, type System } from '../commands/system';
 import type { Texts } from '../i18n/i18n';
 import { PAGES } from '../navigation/pages';
 
 /** Everything that can be chosen from the menu: commands, and entries without a shortcut. */
 export type Choice = CommandId | 'about';
 
+type Entry = Choice | 'separator' | { native: NativeItem };
+
 interface Group {
-  text: 'menu.file' | 'menu.edit' | 'menu.view' | 'menu.help';
-  choices: readonly (Choice | 'separator')[];
+  text: 'app.name' | `menu.${'file' | 'edit' | 'view' | 'window' | 'help'}`;
+  choices: readonly Entry[];
 }
 
+const FILE: Entry[] = ['import.folder', 'import.files', 'separator', 'window.close'];
+const VIEW: Entry[] = [
+  ...PAGES.map(({ name }) => `go.${name}` as const),
+  'separator',
+  'grid.larger',
+  'grid.smaller',
+  'separator',
+];
+
 const GROUPS: readonly Group[] = [
-  {
-    text: 'menu.file',
-    choices: ['import.folder', 'import.files', 'separator', 'window.close', 'window.quit'],
-  },
+  { text: 'menu.file', choices: [...FILE, 'window.quit'] },
   { text: 'menu.edit', choices: ['undo', 'redo', 'separator', 'select.all', 'select.none'] },
-  {
-    text: 'menu.view',
-    choices: [
-      ...PAGES.map(({ name }) => `go.${name}` as const),
-      'separator',
-      'grid.larger',
-      'grid.smaller',
-      'separator',
-      'window.fullscreen',
-    ],
-  },
+  { text: 'menu.view', choices: [...VIEW, 'window.fullscreen'] },
   { text: 'menu.help', choices: ['keys', 'separator', 'about'] },
+];
+
+const native = (...items: NativeItem[]): Entry[] => items.map((item) => ({ native: item }));
+
+/** The first group has the app's name. Cmd+X, C and V work only if the menu has their items. */
+const MACOS_GROUPS: readonly Group[] = [
+  {
+    text: 'app.name',
+    choices: ['about', 'separator', ...native('Hide', 'HideOthers'), 'separator', 'window.quit'],
+  },
+  { text: 'menu.file', choices: FILE },
+  {
+    text: 'menu.edit',
+    choices: ['undo', 'redo', 'separator', ...native('Cut', 'Copy', 'Paste'), 'select.all', 'select.none'],
+  },
+  { text: 'menu.view', choices: [...VIEW, ...native('Fullscreen')] },
+  { text: 'menu.window', choices: native('Minimize') },
+  { text: 'menu.help', choices: ['keys'] },
 ];
 
 /** Shortcuts that text fields need. A menu would take them first. */
 const FIELDS_OWN = ['Ctrl+A', 'Ctrl+Z', 'Ctrl+Shift+Z', 'Ctrl+Y'];
 
 /** `open`: whether a library is open. */
-export function menu(words: Texts, open: boolean): MenuGroup[] {
-  return GROUPS.map(({ text, choices }) => ({
+export function menu(words: Texts, open: boolean, system = SYSTEM): MenuGroup[] {
+  return (system === 'macos' ? MACOS_GROUPS : GROUPS).map(({ text, choices }) => ({
     text: words.t(text),
-    lines: choices.map((choice) => line(choice, words, open)),
+    lines: choices.map((choice) => line(choice, words, open, system)),
   }));
 }
 
@@ -54,10 +71,12 @@ export function acceleratorOf(command: CommandId): string | null {
   return keys.find((key) => /^(Ctrl\+|F\d+$)/.test(key) && !FIELDS_OWN.includes(key)) ?? null;
 }
 
-function line(choice: Choice | 'separator', words: Texts, open: boolean): MenuLine {
+function line(choice: Entry, words: Texts, open: boolean, system: System): MenuLine {
   if (choice === 'separator') return choice;
-  // A single `&` would underline the next letter.
-  const text = words.t(choice === 'about' ? 'menu.about' : nameOf(choice)).replace('&', '&&');
-  const accelerator = choice === 'about' ? null : acceleratorOf(choice);
+  if (typeof choice === 'object')
+    return { ...choice, id: choice.native, text: words.t(`menu.${choice.native}`), enabled: true };
+  const text = words.t(choice === 'about' ? 'menu.about' : nameOf(choice));
+  const keys = choice === 'about' ? null : acceleratorOf(choice);
+  const accelerator = system === 'macos' ? keys?.replace('Ctrl', 'Cmd') : keys;
   return { id: choice, text, enabled: open || isOfWindow(choice), ...(accelerator ? { accelerator } : {}) };
 }

@@ -1,11 +1,17 @@
 /** Fixes for text editing in the desktop's web view, which behaves differently from a browser. */
 import { isTyping, keyName } from '../commands/keymap';
+import { SYSTEM, type System } from '../commands/system';
 
-/** The web view can undo typing, but has no shortcut for it. */
-const TYPING: Partial<Record<string, 'undo' | 'redo'>> = { 'Ctrl+Z': 'undo', 'Ctrl+Shift+Z': 'redo' };
+/** The editing command for a shortcut that the web view lacks. macOS leaves all of them to the menu. */
+export function editingCommand(key: string, system: System): string | undefined {
+  if (key === 'Ctrl+A' && system === 'macos') return 'selectAll';
+  return { 'Ctrl+Z': 'undo', 'Ctrl+Shift+Z': 'redo' }[key];
+}
 
-export function undoTyping(event: KeyboardEvent): void {
-  const command = TYPING[keyName(event)];
+export function editText(event: KeyboardEvent): void {
+  // On macOS, Control with a letter moves the caret.
+  if (SYSTEM === 'macos' && event.ctrlKey) return;
+  const command = editingCommand(keyName(event), SYSTEM);
   if (!command || event.defaultPrevented || !isTyping(event.target)) return;
   event.preventDefault();
   document.execCommand(command);

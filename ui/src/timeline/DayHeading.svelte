@@ -2,7 +2,7 @@
   import { getApp } from '../app.svelte';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
-  import type { GridState } from './grid.svelte';
+  import type { GridState } from './grid-state.svelte';
   import type { DayBox } from './layout';
 
   interface Props {

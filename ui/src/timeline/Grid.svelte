@@ -8,7 +8,7 @@
   import { t, texts } from '../i18n/i18n';
   import { headingOf } from './render-budget';
   import DayHeading from './DayHeading.svelte';
-  import type { GridState } from './grid.svelte';
+  import type { GridState } from './grid-state.svelte';
   import type { Box } from './layout';
   import { colour } from './placeholder';
   import { Press } from './press.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { texts, t } from '../i18n/i18n';
   import { Track } from './scrubber';
-  import type { TimelineState } from './timeline.svelte';
+  import type { TimelineState } from './timeline-state.svelte';
 
   interface Props {
     timeline: TimelineState;

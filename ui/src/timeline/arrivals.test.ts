@@ -3,7 +3,7 @@ import { rowOf } from '../backend/row';
 import { scriptedBackend } from '../testing/backend';
 import { aPhoto, somePhotos } from '../testing/fixtures';
 import { holdNext } from '../testing/requests';
-import { TimelineState } from './timeline.svelte';
+import { TimelineState } from './timeline-state.svelte';
 
 const settle = () => vi.advanceTimersByTimeAsync(5);
 

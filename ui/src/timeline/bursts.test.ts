@@ -7,7 +7,7 @@ import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend } from '../testing/backend';
 import { CHAIN, photoId } from '../testing/fixtures';
-import { GridState } from './grid.svelte';
+import { GridState } from './grid-state.svelte';
 
 const MONTH = '2024-06';
 

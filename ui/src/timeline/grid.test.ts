@@ -3,7 +3,7 @@ import { rowOf } from '../backend/row';
 import { scriptedBackend } from '../testing/backend';
 import { aPhoto } from '../testing/fixtures';
 import { pace } from './render-budget';
-import { TimelineState } from './timeline.svelte';
+import { TimelineState } from './timeline-state.svelte';
 
 const ROW = rowOf(aPhoto(0));
 

@@ -6,7 +6,7 @@
 import type { Row } from '../backend/types';
 import { DRAG_MIN, type DragState } from '../selection/drag.svelte';
 import type { SelectionState } from '../selection/selection.svelte';
-import type { GridState } from './grid.svelte';
+import type { GridState } from './grid-state.svelte';
 import type { Rect } from './layout';
 
 /** The scroll speed while the mouse is outside the grid, in pixels per frame for each pixel outside. */

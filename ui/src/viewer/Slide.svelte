@@ -3,7 +3,7 @@
   import { t } from '../i18n/i18n';
   import { Playback } from './playback.svelte';
   import type { Shown } from './slides';
-  import type { SlideshowState } from './slideshow.svelte';
+  import type { SlideshowState } from './slideshow-state.svelte';
 
   interface Props {
     slide: Shown;

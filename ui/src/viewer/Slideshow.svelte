@@ -7,7 +7,7 @@
   import { t, texts } from '../i18n/i18n';
   import { trapFocus } from '../design/focus';
   import Slide from './Slide.svelte';
-  import { PACES, type SlideshowState } from './slideshow.svelte';
+  import { PACES, type SlideshowState } from './slideshow-state.svelte';
   import { slideOf, type Shown } from './slides';
 
   interface Props {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Row } from '../backend/types';
-import { SlideshowState, type PhotoSequence } from './slideshow.svelte';
+import { SlideshowState, type PhotoSequence } from './slideshow-state.svelte';
 
 function row(id: string, kind: Row['kind'] = 'photo'): Row {
   const taken_at = '2024-06-01T12:00:00-00:00';

@@ -4,7 +4,7 @@
   import { colour } from '../timeline/placeholder';
   import Lightbox from './Lightbox.svelte';
   import { dayOf, t, takenOf } from './texts';
-  import type { VisitState } from './visit.svelte';
+  import type { VisitState } from './visit-state.svelte';
 
   interface Props {
     visit: VisitState;

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import Icon from '../design/Icon.svelte';
   import { t, takenOf } from './texts';
-  import type { VisitState } from './visit.svelte';
+  import type { VisitState } from './visit-state.svelte';
 
   interface Props {
     visit: VisitState;

@@ -2,7 +2,7 @@
   import Icon from '../design/Icon.svelte';
   import Gallery from './Gallery.svelte';
   import { t } from './texts';
-  import type { VisitState } from './visit.svelte';
+  import type { VisitState } from './visit-state.svelte';
 
   interface Props {
     visit: VisitState;

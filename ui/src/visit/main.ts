@@ -4,7 +4,7 @@ import '../design/base.css';
 import { mount } from 'svelte';
 import { language } from '../i18n/small-page';
 import Visit from './Visit.svelte';
-import { VisitState } from './visit.svelte';
+import { VisitState } from './visit-state.svelte';
 
 document.documentElement.lang = language;
 // Another link in the same tab differs only after the `#`.

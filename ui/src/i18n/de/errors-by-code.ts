@@ -90,6 +90,10 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Es wurden zu viele falsche Passwörter eingegeben. Warten Sie etwas, und versuchen Sie es dann noch einmal.',
   video_damaged:
     'Dieses Video ist unvollständig oder beschädigt und lässt sich nicht abspielen. Kopieren Sie es noch einmal von der Kamera oder vom Telefon, und importieren Sie die neue Kopie.',
+  cloud_folder:
+    'Diesen Ordner gleicht OneDrive, iCloud oder ein ähnliches Programm ab, was eine Bibliothek beschädigen würde. Wählen Sie einen Ordner außerhalb davon.',
+  path_unresolved:
+    'Das System kann diesen Pfad nicht auflösen. Wählen Sie einen kürzeren oder ein anderes Laufwerk.',
   file_system:
     'Dieses Laufwerk ist mit exFAT oder ähnlich formatiert und eignet sich nicht für eine Bibliothek. Wählen Sie ein anderes. Als Backup können Sie es verwenden.',
   field_alike: 'Es gibt schon ein Feld mit einem fast gleichen Namen. Wählen Sie einen anderen.',

@@ -87,6 +87,11 @@ export const importing: In<typeof english> = {
   'import.more': { one: 'und {count} weitere', other: 'und {count} weitere' },
   'import.sidecar': 'Sie wurde mit ihrem Foto gelesen und wird nicht als Datei aufbewahrt.',
   'import.passed-over': 'Sie gehört zum Papierkorb oder zu den eigenen Daten eines anderen Programms.',
+  'import.online': {
+    one: '{count} Datei liegt nur in OneDrive oder iCloud.',
+    other: '{count} Dateien liegen nur in OneDrive oder iCloud.',
+  },
+  'import.download': 'Herunterladen und importieren',
   'import.save': 'Liste speichern…',
   'import.save.name': 'Dateien.txt',
   'import.save.failed': 'Die Liste konnte nicht gespeichert werden: {reason}',

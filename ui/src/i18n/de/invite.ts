@@ -18,7 +18,7 @@ export const invite: In<typeof english> = {
   'invite.text': 'Einladung',
   'invite.copy': 'Kopieren',
   'invite.copied': 'Kopiert',
-  'invite.copy.failed': 'Zum Kopieren Strg+C drücken',
+  'invite.copy.failed': 'Zum Kopieren {key}+C drücken',
   'invite.qr': 'Die Einladung als QR-Code',
   'invite.secret': 'Wer diese Einladung hat, kann den Beitritt anfragen. Geben Sie sie sonst niemandem.',
   'invite.gone': '{device} wartet nicht mehr. Sie können die Einladung noch einmal verwenden.',

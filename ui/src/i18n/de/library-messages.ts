@@ -108,6 +108,12 @@ export const libraryMessages: Record<MessageText, string> = {
     'dieses Archiv wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie es und importieren Sie den Ordner',
   'the photo that it describes has not arrived. If the Takeout has another part, import that too':
     'das Foto, das sie beschreibt, ist nicht angekommen. Wenn das Takeout einen weiteren Teil hat, importieren Sie auch diesen',
+  'it is only in OneDrive or iCloud, and was not downloaded':
+    'sie liegt nur in OneDrive oder iCloud und wurde nicht heruntergeladen',
+  'another program has it open: close that program, then try again':
+    'ein anderes Programm hat sie geöffnet: schließen Sie es, und versuchen Sie es erneut',
+  'only ffmpeg could read it, so it may be damaged: look at the photo':
+    'nur ffmpeg konnte sie lesen, sie ist also vielleicht beschädigt: sehen Sie sich das Foto an',
   'it only stands for a file in iCloud: download that file, then try again':
     'sie steht nur für eine Datei in iCloud: laden Sie diese herunter, und versuchen Sie es erneut',
   'its end is missing. It is imported when it is complete, or after a day as it is':

@@ -33,7 +33,7 @@ export const selection: In<typeof english> = {
   'ask.forget': '{label} nicht hinzufügen',
   'ask.keep': '{name} behalten',
   'ask.some': '{count} von {all}',
-  'ask.keys': 'Eingabetaste: hinzufügen · Strg+Eingabetaste: mehrere wählen',
+  'ask.keys': 'Eingabetaste: hinzufügen · {key}+Eingabetaste: mehrere wählen',
   'ask.tags': { one: '{count} Foto taggen', other: '{count} Fotos taggen' },
   'ask.tags.find': 'Tag suchen oder anlegen',
   'ask.tags.create': 'Tag „{tag}“ anlegen',

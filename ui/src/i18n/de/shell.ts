@@ -7,6 +7,14 @@ export const shell: In<typeof english> = {
   'menu.file': '&Datei',
   'menu.edit': '&Bearbeiten',
   'menu.view': '&Ansicht',
+  'menu.window': 'Fenster',
+  'menu.Cut': 'Ausschneiden',
+  'menu.Copy': 'Kopieren',
+  'menu.Paste': 'Einsetzen',
+  'menu.Hide': 'Kinfolio ausblenden',
+  'menu.HideOthers': 'Andere ausblenden',
+  'menu.Minimize': 'Im Dock ablegen',
+  'menu.Fullscreen': 'Vollbild',
   'menu.help': '&Hilfe',
   'menu.about': 'Über Kinfolio',
 
@@ -34,6 +42,11 @@ export const shell: In<typeof english> = {
   },
   'handed.more': { one: '{count} weiterer', other: '{count} weitere' },
   'handed.failed': 'Einige Dateien konnten nicht importiert werden: {reason}',
+
+  'firewall.windows':
+    'Öffnen Sie auf diesem PC die Windows-Sicherheit, dann „Firewall- & Netzwerkschutz“ und „Zugriff von App durch Firewall zulassen“.',
+  'firewall.macos':
+    'Öffnen Sie auf diesem Mac die Systemeinstellungen, dann „Datenschutz & Sicherheit“ und „Lokales Netzwerk“, und erlauben Sie Kinfolio.',
 
   'desktop.title': 'Auf diesem Computer',
   'desktop.login': 'Beim Anmelden starten',

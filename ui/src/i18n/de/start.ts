@@ -32,7 +32,7 @@ export const start: In<typeof english> = {
   'join.wrong.invitation_refused':
     'Diese Einladung ist abgelaufen oder wurde schon verwendet. Bitten Sie um eine neue.',
   'join.wrong.inviter_unreachable':
-    'Das Gerät, das die Einladung erstellt hat, antwortet nicht. Prüfen Sie, ob es an ist, ob Kinfolio dort läuft und ob beide Geräte im selben Netzwerk sind.',
+    'Das Gerät, das die Einladung erstellt hat, antwortet nicht. Prüfen Sie, ob es an ist, ob Kinfolio dort läuft und ob beide Geräte im selben Netzwerk sind. Seine Firewall muss Kinfolio erlauben. Ein Mac muss es auch unter „Datenschutz & Sicherheit“, „Lokales Netzwerk“ erlauben.',
   'join.wrong.no_quorum':
     'Zu wenige Geräte dieses Haushalts sind online. Schalten Sie ein weiteres ein, und versuchen Sie es noch einmal. Die Einladung bleibt gültig.',
   'join.wrong.bad_name':

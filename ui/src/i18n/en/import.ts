@@ -78,6 +78,11 @@ export const importing = {
   'import.more': { one: 'and {count} more', other: 'and {count} more' },
   'import.sidecar': 'It was read with its photo, and is not kept as a file.',
   'import.passed-over': 'It belongs to the trash or the own data of another program.',
+  'import.online': {
+    one: '{count} file is only in OneDrive or iCloud.',
+    other: '{count} files are only in OneDrive or iCloud.',
+  },
+  'import.download': 'Download and import',
   'import.save': 'Save list…',
   'import.save.name': 'Files.txt',
   'import.save.failed': 'The list could not be saved: {reason}',

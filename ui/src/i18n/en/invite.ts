@@ -14,7 +14,7 @@ export const invite = {
   'invite.text': 'Invitation',
   'invite.copy': 'Copy',
   'invite.copied': 'Copied',
-  'invite.copy.failed': 'Press Ctrl+C to copy',
+  'invite.copy.failed': 'Press {key}+C to copy',
   'invite.qr': 'The invitation as a QR code',
   'invite.secret': 'Anyone with this invitation can ask to join. Don’t share it with anyone else.',
   'invite.gone': '{device} stopped waiting. You can use the invitation again.',

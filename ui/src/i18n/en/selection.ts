@@ -30,7 +30,7 @@ export const selection = {
   'ask.forget': 'Don’t add {label}',
   'ask.keep': 'Keep {name}',
   'ask.some': '{count} of {all}',
-  'ask.keys': 'Enter to add · Ctrl+Enter to pick several',
+  'ask.keys': 'Enter to add · {key}+Enter to pick several',
   'ask.tags': { one: 'Tag {count} photo', other: 'Tag {count} photos' },
   'ask.tags.find': 'Find or create a tag',
   'ask.tags.create': 'Create the tag “{tag}”',

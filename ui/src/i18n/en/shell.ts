@@ -4,6 +4,14 @@ export const shell = {
   'menu.file': '&File',
   'menu.edit': '&Edit',
   'menu.view': '&View',
+  'menu.window': 'Window',
+  'menu.Cut': 'Cut',
+  'menu.Copy': 'Copy',
+  'menu.Paste': 'Paste',
+  'menu.Hide': 'Hide Kinfolio',
+  'menu.HideOthers': 'Hide others',
+  'menu.Minimize': 'Minimise',
+  'menu.Fullscreen': 'Full screen',
   'menu.help': '&Help',
   'menu.about': 'About Kinfolio',
 
@@ -31,6 +39,11 @@ export const shell = {
   },
   'handed.more': { one: '{count} more', other: '{count} more' },
   'handed.failed': 'Some files could not be imported: {reason}',
+
+  'firewall.windows':
+    'On this PC, open Windows Security, then “Firewall & network protection” and “Allow an app through firewall”.',
+  'firewall.macos':
+    'On this Mac, open System Settings, then “Privacy & Security” and “Local Network”, and allow Kinfolio.',
 
   'desktop.title': 'On this computer',
   'desktop.login': 'Open when you log in',

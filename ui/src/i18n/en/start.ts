@@ -26,7 +26,7 @@ export const start = {
     'This invitation is incomplete or damaged. Copy all of it again. If that doesn’t help, update Kinfolio on both devices.',
   'join.wrong.invitation_refused': 'This invitation has expired or was already used. Ask for a new one.',
   'join.wrong.inviter_unreachable':
-    'The device that created the invitation is not responding. Check that it is on, that Kinfolio is running there, and that both devices are on the same network.',
+    'The device that created the invitation is not responding. Check that it is on, that Kinfolio is running there, and that both devices are on the same network. Its firewall must allow Kinfolio. A Mac must also allow it under “Privacy & Security”, “Local Network”.',
   'join.wrong.no_quorum':
     'Too few devices of this household are online. Turn another one on and try again. The invitation stays valid.',
   'join.wrong.bad_name': 'This name cannot be used. Enter at least one letter and 100 characters at most.',

@@ -3,10 +3,10 @@ import type { Backend } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { BackendEvent, OwnField, Row } from '../backend/types';
 import { phone } from '../design/screen';
-import type { GridState } from '../timeline/grid.svelte';
+import type { GridState } from '../timeline/grid-state.svelte';
 import { OriginalState } from './original.svelte';
 import { PhotoRecord } from './record.svelte';
-import { SlideshowState } from './slideshow.svelte';
+import { SlideshowState } from './slideshow-state.svelte';
 
 const INFO_KEY = 'kinfolio.viewer.info';
 /** Minimum time between updates. Fields rarely change, and there may be many blocks per second. */

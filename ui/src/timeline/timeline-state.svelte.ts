@@ -5,7 +5,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { isAbort, messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, MonthCount, Row, Timeline } from '../backend/types';
-import { GridState } from './grid.svelte';
+import { GridState } from './grid-state.svelte';
 import { COUNTED, markOnce, photosFirst, ROWS } from './marks';
 import { PART_PHOTOS, partsOf, type Part } from './parts';
 
