@@ -1,4 +1,4 @@
-.PHONY: run quick test shots soak bench check package test-packages
+.PHONY: run quick test shots soak bench check package test-packages test-platforms
 
 run:   ; @scripts/run
 quick: ; @scripts/quick
@@ -8,5 +8,6 @@ soak:  ; @scripts/soak
 bench: ; @scripts/bench
 check: ; @scripts/check
 
-package:       ; @scripts/package
-test-packages: ; @scripts/test-packages
+package:        ; @scripts/package
+test-packages:  ; @scripts/test-packages
+test-platforms: ; @scripts/test-platforms

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Prints the licences of the data, crates and npm packages in Kinfolio's programs for this platform.
+// Prints the licences of the data, crates and npm packages in Kinfolio's programs for a Rust target, by default this one.
 // Each text is printed once, after the names of all that use it. Needs ui/node_modules.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
@@ -20,12 +20,12 @@ public domain. Names of countries are from Unicode's CLDR (https://www.unicode.o
 Borders and time zones are derived from data by the OpenStreetMap contributors, under the ODbL 1.0
 (https://opendatacommons.org/licenses/odbl/1-0/).
 This software is based in part on the work of the Independent JPEG Group.
-The licences of ONNX Runtime and of the models for recognition are in lib/kinfolio/models/licences.
+The licences of ONNX Runtime and of the models for recognition are in the folder models/licences.
 The source of each part below is in the registry of crates or of npm, under its name and version.
 `;
 
 function crates() {
-  const host = /^host: (.*)$/m.exec(run("rustc", "-vV"))[1];
+  const host = process.argv[2] ?? /^host: (.*)$/m.exec(run("rustc", "-vV"))[1];
   const { packages, resolve } = JSON.parse(run("cargo", "metadata", "--format-version=1", "--locked", "--filter-platform", host));
   const nodes = new Map(resolve.nodes.map((node) => [node.id, node]));
   const used = new Set(packages.filter((one) => PROGRAMS.includes(one.name)).map((one) => one.id));
@@ -62,5 +62,6 @@ for (const { name, version, license, folder } of [...crates(), ...npmPackages()]
     users.set(text, [...(users.get(text) ?? []), `${name} ${version} (${license ?? "see its source"})`]);
   }
 }
+users.set(readFileSync(join(root, "src-tauri/crates/places/data/LICENSE.keshvar"), "utf8"), ["Names of countries and regions, from keshvar"]);
 const parts = [...users].map(([text, names]) => `${"=".repeat(80)}\n${names.join("\n")}\n${"-".repeat(80)}\n${text}\n`);
 process.stdout.write([HEAD, ...parts].join("\n"));

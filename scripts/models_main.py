@@ -19,14 +19,24 @@ Files = dict[str, bytes]
 Fetch = Callable[[Source], bytes]
 
 
-def runtime() -> Files:
-    system = (platform.system(), platform.machine())
+def runtime(system: tuple[str, str] = (platform.system(), platform.machine())) -> Files:
     if system not in sources.RUNTIMES:
         raise Unavailable(f"Microsoft has no build for {' on '.join(system)}")
     wheel, library, name = sources.RUNTIMES[system]
     with wheel.open() as archive:
         notices = [archive.read(f"onnxruntime/{file}") for file in ("LICENSE", "ThirdPartyNotices.txt")]
         return {name: archive.read(f"onnxruntime/capi/{library}"), "licences/onnxruntime.txt": b"\n".join(notices)}
+
+
+def bundled(name: str) -> Files:
+    files = {f"models/{path}": content for path, content in runtime(sources.SYSTEMS[name]).items()}
+    if name in sources.FFMPEG:
+        wheel, packed, program = sources.FFMPEG[name]
+        with wheel.open() as archive:
+            files[program] = archive.read(f"imageio_ffmpeg/binaries/{packed}")
+        terms = Path("/usr/share/common-licenses/GPL-3").read_text()
+        files["licences/ffmpeg.txt"] = f"{program} is {packed}.\n{sources.FFMPEG_CREDIT}\n\n{terms}".encode()
+    return files
 
 
 def faces(fetch: Fetch) -> Files:
@@ -99,6 +109,8 @@ def main(arguments: list[str]) -> int:
     if arguments == ["--for-tests"]:
         done = [build(CACHE / "test-models", name, make) for name, make in parts(Source.from_wheel).items()]
         done += [build(CACHE / f"test-{name}", name, partial(for_tests, name)) for name in ("pictures", "scenes")]
+    elif len(arguments) == 3 and arguments[0] == "--bundled" and arguments[1] in sources.SYSTEMS:
+        done = [build(Path(arguments[2]), "programs", partial(bundled, arguments[1]))]
     else:
         known = parts(Source.from_hub)
         if not set(arguments) <= set(known):

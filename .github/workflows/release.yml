@@ -23,13 +23,27 @@ jobs:
       - run: npm --prefix ui audit --audit-level=high
 
   linux:
-    # The packages run on systems whose C library is at least as new as this one's.
-    runs-on: ubuntu-22.04
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The packages run on systems whose C library is at least as new as these ones'.
+        include:
+          - { name: linux, runner: ubuntu-22.04, page_bits: 12 }
+          - { name: linux-arm, runner: ubuntu-22.04-arm, page_bits: 16 }
+    runs-on: ${{ matrix.runner }}
+    env:
+      CARGO_TARGET_DIR: ${{ github.workspace }}/target
+      # jemalloc refuses pages that are larger than it was built for.
+      JEMALLOC_SYS_WITH_LG_PAGE: ${{ matrix.page_bits }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.11"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
@@ -39,55 +53,120 @@ jobs:
           DOWNLOAD: "1"
           # The AppImage tools then need no FUSE.
           APPIMAGE_EXTRACT_AND_RUN: "1"
+      - run: sudo apt-get install -qy xvfb dbus libimage-exiftool-perl
+      - run: xvfb-run dbus-run-session scripts/start-window target/release
+      - run: cargo install --locked --debug cargo-nextest
+      - run: scripts/portable-tests
       - uses: actions/upload-artifact@v4
         with:
-          name: linux
+          name: packages-${{ matrix.name }}
           path: target/package/kinfolio*
           if-no-files-found: error
 
+  bundled:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - run: scripts/bundled windows && scripts/bundled macos
+      - uses: actions/upload-artifact@v4
+        with:
+          name: bundled
+          path: target/bundled
+
   other:
     name: ${{ matrix.name }}
+    needs: bundled
     strategy:
       fail-fast: false
       matrix:
         include:
-          - { name: macos, runner: macos-14, bundle: dmg, suffix: "", optional: false }
-          # Nobody has run Kinfolio on Windows yet, so a failure there does not hold up a release.
-          - { name: windows, runner: windows-2022, bundle: nsis, suffix: .exe, optional: true }
+          - { name: macos, runner: macos-15, suffix: "" }
+          - { name: windows, runner: windows-2022, suffix: .exe }
     runs-on: ${{ matrix.runner }}
-    continue-on-error: ${{ matrix.optional }}
     defaults:
       run:
         shell: bash
     steps:
+      - run: git config --global core.autocrlf false && git config --global core.longpaths true
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      - uses: actions/download-artifact@v4
+        with:
+          name: bundled
+          path: target/bundled
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-      - name: Install the assembler for libjpeg-turbo
+      - name: Install NSIS, and the assembler for libjpeg-turbo
         if: runner.os == 'Windows'
         run: |
-          choco install nasm --yes --no-progress
-          printf '%s\n' 'C:\Program Files\NASM' >>"$GITHUB_PATH"
+          choco install nasm nsis --yes --no-progress
+          printf '%s\n' 'C:\Program Files\NASM' 'C:\Program Files (x86)\NSIS' >>"$GITHUB_PATH"
       - run: npm --prefix ui ci --no-audit --no-fund
       - run: cargo build --release --locked -p kinfolio-desktop -p kinfolio-cli
-      - run: scripts/bundle ${{ matrix.bundle }}
-      - name: Collect the installer and the command
+      - run: mkdir -p target/package
+
+      - name: Build and sign the installer, install it and start the window
+        if: runner.os == 'Windows'
         env:
-          PLATFORM: ${{ matrix.name }}
-          BUNDLE: ${{ matrix.bundle }}
-          SUFFIX: ${{ matrix.suffix }}
+          CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
+          PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+        run: |
+          sign() {
+            [ -n "$CERTIFICATE" ] || return 0
+            base64 -d <<<"$CERTIFICATE" >"$RUNNER_TEMP/key.pfx"
+            tools=('/c/Program Files (x86)/Windows Kits/10/bin'/10.*/x64/signtool.exe)
+            "${tools[-1]}" sign -f "$RUNNER_TEMP/key.pfx" -p "$PASSWORD" -fd sha256 -td sha256 \
+              -tr http://timestamp.digicert.com "$@"
+          }
+          sign target/release/kinfolio{,-desktop}.exe
+          # A new Windows lacks the C++ runtime, which the programs and ONNX Runtime need.
+          runtimes=('/c/Program Files/Microsoft Visual Studio'/*/*/VC/Redist/MSVC/*/x64/Microsoft.VC143.CRT)
+          cp "${runtimes[-1]}"/*.dll target/release
+          scripts/windows-installer target/release x86_64-pc-windows-msvc
+          installer=(target/package-windows/*.exe)
+          sign "${installer[0]}"
+          cp "${installer[0]}" target/package
+          "${installer[0]}" //S
+          scripts/start-window "$LOCALAPPDATA/Programs/Kinfolio"
+
+      - name: Build and sign the app, and start its window
+        if: runner.os == 'macOS'
+        env:
+          CERTIFICATE: ${{ secrets.APPLE_CERTIFICATE }}
+          PASSWORD: ${{ secrets.APPLE_CERTIFICATE_PASSWORD }}
+          APPLE_SIGNING_IDENTITY: ${{ secrets.APPLE_SIGNING_IDENTITY || '-' }}
+          APPLE_ID: ${{ secrets.APPLE_ID }}
+          APPLE_PASSWORD: ${{ secrets.APPLE_PASSWORD }}
+          APPLE_TEAM_ID: ${{ secrets.APPLE_TEAM_ID }}
+        run: |
+          if [ -n "$CERTIFICATE" ]; then
+            base64 -d <<<"$CERTIFICATE" >"$RUNNER_TEMP/key.p12"
+            security create-keychain -p "$PASSWORD" signing.keychain
+            security list-keychains -d user -s signing.keychain
+            security set-keychain-settings signing.keychain
+            security import "$RUNNER_TEMP/key.p12" -k signing.keychain -P "$PASSWORD" -T /usr/bin/codesign
+            security set-key-partition-list -S apple-tool:,apple: -s -k "$PASSWORD" signing.keychain
+          fi
+          # The bundler would try to notarise with empty values.
+          [ -n "$APPLE_ID" ] || unset APPLE_ID APPLE_PASSWORD APPLE_TEAM_ID
+          scripts/bundle app,dmg
+          cp target/release/bundle/dmg/*.dmg target/package
+          scripts/start-window target/release/bundle/macos/Kinfolio.app/Contents/MacOS
+
+      - run: cargo install --locked --debug cargo-nextest
+      - run: PATH=$PWD/target/bundled/${{ matrix.name }}:$PATH scripts/portable-tests
+      - name: Pack the command
         run: |
           version=$(target/release/kinfolio --version | cut -d' ' -f2)
-          name=kinfolio-server-$version-$PLATFORM-$(uname -m)
-          mkdir -p target/package "target/$name"
-          cp "target/release/kinfolio$SUFFIX" LICENSE-* target/THIRD-PARTY-LICENCES "target/$name"
+          name=kinfolio-server-$version-${{ matrix.name }}-$(uname -m)
+          cp -R target/bundled/${{ matrix.name }} "target/$name"
+          cp target/release/kinfolio${{ matrix.suffix }} LICENSE-* "target/$name"
+          node scripts/licences.mjs >"target/$name/THIRD-PARTY-LICENCES"
           tar -C target -czf "target/package/$name.tar.gz" "$name"
-          cp "target/release/bundle/$BUNDLE"/*"${SUFFIX:-.dmg}" target/package
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.name }}
+          name: packages-${{ matrix.name }}
           path: target/package/*
           if-no-files-found: error
 
@@ -100,6 +179,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v4
         with:
+          pattern: packages-*
           merge-multiple: true
       - env:
           GH_TOKEN: ${{ github.token }}
