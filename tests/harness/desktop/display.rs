@@ -83,11 +83,11 @@ impl Display {
             // No screen reader listens here.
             .env("NO_AT_BRIDGE", "1")
             .env("GTK_A11Y", "none");
-        // Without a graphics card, compositing takes a third of a test's time. Only videos do not play without it.
+        // Without a graphics card, compositing takes a third of a test's time. Videos and screenshots need it.
         let plays_videos = std::thread::current()
             .name()
             .is_none_or(|test| test.starts_with("videos::"));
-        if !plays_videos && crate::size(true, false) {
+        if !plays_videos && env::var_os("KINFOLIO_SHOTS").is_none() && crate::size(true, false) {
             command.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
         }
         command
