@@ -139,6 +139,33 @@ fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
 }
 
 #[test]
+fn a_pc_without_originals_notices_those_that_arrive_later_under_another_path() {
+    let mut family = Family::with_folder();
+    let other_path = family.folder.with_file_name("drive-e");
+    let variables = [(
+        "KINFOLIO_BUCKET_URL".to_owned(),
+        other_path.display().to_string(),
+    )];
+    let nodes = [family.pcs[0].serve_with(variables.clone()), family.start(1)];
+    family.pcs[0]
+        .run(["household", "--placement", "Laptop=on-demand", "--yes"])
+        .succeeded();
+    family::agree(&nodes);
+    let photo = family.import(&nodes[0]);
+    family::agree(&nodes);
+    drop(nodes);
+    let laptop = family.start(1);
+    laptop.client().wait_for_worker("Moving");
+
+    std::os::unix::fs::symlink(&family.folder, &other_path).unwrap();
+    let _node = family.pcs[0].serve_with(variables);
+    eventually("the laptop counts the copy in the backup", || {
+        (ledger(&laptop)["bucket"]["originals"] == 1).then_some(())
+    });
+    assert!(!family.pcs[1].blob(&photo).exists());
+}
+
+#[test]
 fn a_reachable_device_gets_pending_photos_without_a_backup() {
     let mut family = Family::without_backup();
     let [node, laptop] = family.meet();

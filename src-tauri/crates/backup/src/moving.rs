@@ -2,9 +2,9 @@
 //! earlier backup or an earlier generation. If another PC has stored them in this folder under another path, they are
 //! only checked. So are those that were missing once, because the right disk may be back.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_bucket::{Bucket, BucketError};
@@ -23,11 +23,20 @@ use crate::{Backup, origin, storing};
 /// Photos looked up in one step.
 const LOOK_MAX: usize = 256;
 
+/// The pause after a look at the awaited originals is this many times as long as the look took.
+const REST_PER_LOOK: u32 = 20;
+const REST_MAX: Duration = Duration::from_secs(30);
+
+/// Originals that are neither here nor in the bucket, each with the number of other addresses that had it. Another
+/// PC may still store one under its own path, and the catalogue does not list that as a change.
+type Awaited = BTreeMap<PhotoId, usize>;
+
 #[derive(Default)]
 pub(crate) struct Moving {
     /// The opening of the bucket.
     opening: Option<u64>,
     seen: Cursor,
+    awaited: Awaited,
     /// Originals that no device has and that could not be copied, and the backups that have them.
     stranded: (BTreeSet<PhotoId>, BTreeSet<String>),
 }
@@ -81,6 +90,13 @@ impl Worker<Backup> for Moving {
                 break;
             }
         }
+        for ids in self
+            .changed_records(backup, &bucket)
+            .await?
+            .chunks(LOOK_MAX)
+        {
+            self.copy(backup, &bucket, ids.to_vec()).await?;
+        }
         let (count @ 1.., Some(earlier)) = (self.stranded.0.len(), self.stranded.1.first()) else {
             backup.link().clear_problem(Work::Moving);
             return Ok(Next::Change);
@@ -94,9 +110,33 @@ impl Worker<Backup> for Moving {
 }
 
 impl Moving {
+    /// The awaited originals whose records have changed.
+    async fn changed_records(&self, backup: &Backup, bucket: &Bucket) -> Result<Vec<PhotoId>> {
+        if self.awaited.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (awaited, name) = (self.awaited.clone(), bucket.to_string());
+        let look = backup.read(move |view| {
+            let (began, mut changed) = (Instant::now(), Vec::new());
+            for (id, addresses) in awaited {
+                let stored = view.stored(&id)?;
+                if stored.iter().any(|(one, _)| *one == name)
+                    || other_addresses(stored, &name).len() != addresses
+                {
+                    changed.push(id);
+                }
+            }
+            Ok((changed, began.elapsed()))
+        });
+        let (changed, took) = look.await?;
+        backup.pause(REST_MAX.min(took * REST_PER_LOOK)).await;
+        Ok(changed)
+    }
+
     async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<PhotoId>) -> Result<()> {
         let (mut stored, mut stranded) = (Vec::new(), Vec::new());
-        for one in candidates(backup, bucket.to_string(), ids.clone()).await? {
+        let (candidates, awaited) = absent(backup, bucket.to_string(), ids.clone()).await?;
+        for one in candidates {
             let object = original_id(one.id, one.generation);
             let mut is_there = (bucket.is_folder() || !one.is_on_a_device)
                 && bucket.verify_original(object, one.size).await.is_ok();
@@ -118,20 +158,30 @@ impl Moving {
         storing::record_stored(backup, bucket, stored).await?;
         for id in &ids {
             self.stranded.0.remove(id);
+            self.awaited.remove(id);
         }
+        self.awaited.extend(awaited);
         self.stranded.0.extend(stranded);
         Ok(())
     }
 }
 
-async fn candidates(backup: &Backup, name: String, ids: Vec<PhotoId>) -> Result<Vec<Candidate>> {
+/// Of the originals that are neither here nor in the bucket, those that a backup may have, and all of them.
+async fn absent(
+    backup: &Backup,
+    name: String,
+    ids: Vec<PhotoId>,
+) -> Result<(Vec<Candidate>, Awaited)> {
     let (here, places) = (backup.clone(), Places::of(backup));
     let look = backup.read(move |view| {
-        let mut found = Vec::new();
+        let (mut found, mut awaited) = (Vec::new(), Awaited::new());
         for (id, generation) in view.not_stored(&name, &ids)? {
+            if here.originals().path(&id).is_file() {
+                continue;
+            }
             let addresses = other_addresses(view.stored(&id)?, &name);
+            awaited.insert(id, addresses.len());
             if (generation > 0 || !addresses.is_empty() || view.times_lost(&name, &id)? > 0)
-                && !here.originals().path(&id).is_file()
                 && let Some(photo) = view.photo(&id)?
             {
                 let is_on_a_device = !places.copies(view, &id)?.devices.is_empty();
@@ -144,7 +194,7 @@ async fn candidates(backup: &Backup, name: String, ids: Vec<PhotoId>) -> Result<
                 });
             }
         }
-        Ok(found)
+        Ok((found, awaited))
     });
     look.await
 }
