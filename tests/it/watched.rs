@@ -29,6 +29,33 @@ fn watch(home: &Household, folder: &Path) {
 }
 
 #[test]
+fn a_photo_whose_import_was_undone_comes_back_without_its_shared_album() {
+    let home = Household::found();
+    let _node = home.serve();
+    let import = |name: &str, seed| {
+        let path = home.folder(name);
+        harness::pictures::put(&path, &small(&mut Prng::new(seed)));
+        home.json(["import", "--album", "Trip", path.to_str().unwrap()]);
+    };
+    import("shared.png", 1);
+    home.json([
+        "household",
+        "--public-address",
+        "https://photos.example.org",
+    ]);
+    home.run(["links", "add", "Trip"]).succeeded();
+    import("drop/private.png", 2);
+    home.run(["undo"]).succeeded();
+    home.finds("", 1);
+
+    watch(&home, &home.folder("drop"));
+    home.finds("", 2);
+    assert_eq!(total(&home, "album:Trip"), 1);
+    import("drop/private.png", 2);
+    home.finds("album:Trip", 2);
+}
+
+#[test]
 fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
     let files = size(500, 5000);
     let home = Household::found();

@@ -7,7 +7,7 @@ use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
 use kinfolio_core::{Core, features, labels};
 
 /// Records it once for each of these photos, unless the same `sender` has uploaded it. A photo that a person has moved
-/// to the trash stays there. One that a sender or a guest brings back leaves the albums that links show.
+/// to the trash stays there. One that comes back leaves the albums that links show.
 ///
 /// # Errors
 /// The ledger cannot write.
@@ -33,7 +33,7 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
             }
         }
         let mut shared = Vec::new();
-        if sender.is_some() && !albums.is_empty() {
+        if !albums.is_empty() {
             shared.extend(labels::shared_albums(view)?.into_keys());
             shared.retain(|name| albums.contains(name));
         }
