@@ -126,6 +126,24 @@ fn an_upload_continues_after_a_lost_connection_and_a_crash() {
 }
 
 #[test]
+fn a_complete_upload_whose_file_was_cut_is_not_stored() {
+    let home = Household::found();
+    let node = home.serve();
+    let begun = begin(&node, 6).is(201);
+    let path = begun.header("location");
+    let _ = send(&node, path, 0, b"one").is(204);
+    let state = home
+        .root()
+        .join(format!("uploads/{}.json", path.rsplit('/').next().unwrap()));
+    let mut progress: Value = serde_json::from_slice(&fs::read(&state).unwrap()).unwrap();
+    progress["offset"] = 6.into();
+    fs::write(state, progress.to_string()).unwrap();
+
+    let _ = node.client().ask("HEAD", path, &[TUS], &[]).is(404);
+    assert!(!home.blob(&hex::encode(Sha256::digest(b"one"))).exists());
+}
+
+#[test]
 fn an_upload_continues_after_the_disk_was_full() {
     let folder = tempfile::tempdir().unwrap();
     let Some(disk) = Disk::mount(&folder.path().join("disk"), "64m") else {

@@ -289,6 +289,16 @@ impl Turn {
         Ok(())
     }
 
+    /// Ends an upload whose file has lost bytes that were acknowledged, so that the client starts again.
+    async fn check_length(&self, file: &File, progress: &Progress) -> Result<(), ResumeError> {
+        let metadata = file.metadata().await.map_err(|error| self.failed(error))?;
+        if metadata.len() < progress.offset {
+            self.delete().await?;
+            return Err(ResumeError::Unknown(self.id));
+        }
+        Ok(())
+    }
+
     async fn receive(
         &self,
         progress: &mut Progress,
@@ -298,11 +308,7 @@ impl Turn {
         let mut options = OpenOptions::new();
         let file = options.create(true).truncate(false).write(true);
         let mut file = file.open(self.path("part")).await.map_err(failed)?;
-        if file.metadata().await.map_err(failed)?.len() < progress.offset {
-            // Somebody has deleted the bytes.
-            self.delete().await?;
-            return Err(ResumeError::Unknown(self.id));
-        }
+        self.check_length(&file, progress).await?;
         file.set_len(progress.offset).await.map_err(failed)?;
         let mut written = file.seek(SeekFrom::End(0)).await.map_err(failed)?;
         let (mut asked, closing) = (self.turns.asked.subscribe(), self.ingest.closing());
@@ -349,6 +355,7 @@ impl Turn {
             }
             file => file.map_err(|error| self.failed(error))?,
         };
+        self.check_length(&file, &progress).await?;
         let about = Upload {
             name: progress.name.clone(),
             modified: progress.modified,
