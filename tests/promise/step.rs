@@ -113,7 +113,7 @@ macro_rules! listed {
 
 listed! {
     /// How a file comes in.
-    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest, Program
+    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest, Program, Download
 }
 
 listed! {

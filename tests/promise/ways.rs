@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use harness::disk::mark_online_only;
 use harness::http::{Answer, Client};
 use harness::library::ran;
 use harness::pictures::{put, sidecar, small};
@@ -37,7 +38,7 @@ impl World {
         );
         if matches!(
             way,
-            Way::Folder | Way::Archive | Way::Watched | Way::ImmichServer
+            Way::Folder | Way::Archive | Way::Watched | Way::ImmichServer | Way::Download
         ) {
             photos.extend([1, 2].map(|nth| self.new_picture(step, nth)));
         }
@@ -59,6 +60,7 @@ impl World {
                 .succeeded();
                 expect_sum(&import(device, &folder.join("all.tgz"))?, 3, &OTHERS);
             }
+            Way::Download => expect_sum(&download(device, &source(&folder, &bytes))?, 3, &OTHERS),
             Way::Watched => watch(device, &source(&folder, &bytes))?,
             Way::ImmichServer => expect_sum(
                 &move_in(device, &folder, &bytes)?,
@@ -105,6 +107,20 @@ pub fn accepted(answer: Answer) -> Option<Answer> {
 /// The receipt of an import that has read its source to the end.
 pub fn import(device: &Device, path: &Path) -> Option<Value> {
     receipt(device.home.command(["import", "--json"]).arg(path), device)
+}
+
+/// Imports a folder in which one picture is only online. Wine does not show that mark to its programs.
+fn download(device: &Device, folder: &Path) -> Option<Value> {
+    mark_online_only(&folder.join("~1.png"));
+    if !device.home.is_in_wine() {
+        expect_sum(
+            &import(device, folder)?,
+            2,
+            &[&OTHERS[..], &["~1.png"]].concat(),
+        );
+    }
+    let mut command = device.home.command(["import", "--json", "--download"]);
+    receipt(command.arg(folder), device)
 }
 
 fn receipt(command: &mut Command, device: &Device) -> Option<Value> {
