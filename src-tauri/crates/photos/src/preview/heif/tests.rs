@@ -3,6 +3,14 @@
 use super::*;
 use crate::preview::{BUDGET_BYTES, LARGE_PX};
 
+/// How much a sample differs on average, out of 255.
+fn mean_distance(first: &Pixels<'_>, second: &Pixels<'_>) -> f64 {
+    let shape = |pixels: &Pixels<'_>| (pixels.full, pixels.orientation, pixels.data.len());
+    assert_eq!(shape(first), shape(second));
+    let pairs = first.data.iter().zip(&second.data);
+    pairs.map(|(a, b)| f64::from(a.abs_diff(*b))).sum::<f64>() / first.data.len() as f64
+}
+
 #[test]
 fn heifer_and_ffmpeg_draw_the_same_picture_from_each_public_file() {
     let folder = harness::tools::project("../shared/public-photos");
@@ -32,17 +40,35 @@ fn heifer_and_ffmpeg_draw_the_same_picture_from_each_public_file() {
             continue;
         };
         let second = picture.hevc_by_ffmpeg(Some(&ffmpeg), &budget).unwrap();
-        let shape = |pixels: &Pixels<'_>| (pixels.full, pixels.orientation, pixels.data.len());
-        assert_eq!(shape(&first), shape(&second), "{path:?}");
-        let distances = first
-            .data
-            .iter()
-            .zip(&second.data)
-            .map(|(a, b)| f64::from(a.abs_diff(*b)));
-        let mean = distances.sum::<f64>() / first.data.len() as f64;
+        let mean = mean_distance(&first, &second);
         println!("{mean:.2} of 255: {}", path.display());
         assert!(mean < 2.0, "{path:?}");
         compared += 1;
     }
     assert!(compared >= 5, "only {compared} files were compared");
+}
+
+#[test]
+fn ffmpeg_draws_a_picture_that_heifer_refuses() {
+    /// Where the file has the low byte of its picture's length, and where the picture ends.
+    const LENGTH_AT: usize = 0x6a;
+    const END_AT: usize = 0x3ce;
+    /// A unit whose forbidden bit is set, after its length.
+    const STRAY_UNIT: [u8; 7] = [0, 0, 0, 3, 0xce, 1, 0x80];
+
+    let Ok(ffmpeg) = crate::ffmpeg::find() else {
+        return harness::skip::because("ffmpeg is missing");
+    };
+    let budget = Budget::new(BUDGET_BYTES, LARGE_PX);
+    let path = harness::tools::project("tests/it/cases/heic-named-jpg/photo.heic");
+    let mut bytes = std::fs::read(path).unwrap();
+    let expected = decode(&bytes, None, &budget).unwrap();
+    bytes[LENGTH_AT] += STRAY_UNIT.len() as u8;
+    bytes[END_AT..][..STRAY_UNIT.len()].copy_from_slice(&STRAY_UNIT);
+
+    assert!(decode(&bytes, Some(Path::new("no ffmpeg")), &budget).is_err());
+    let drawn = decode(&bytes, Some(&ffmpeg), &budget).unwrap();
+    assert!(drawn.fault.is_some());
+    let mean = mean_distance(&expected, &drawn);
+    assert!(mean < 4.0, "{mean}");
 }
