@@ -2,8 +2,8 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
-use std::path::PathBuf;
-use std::process::Command;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 
 use harness::library::{Household, eventually, ran};
 use harness::program::Program;
@@ -15,14 +15,23 @@ use super::{import, wine_prefix};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+/// Runs an installer without its output, which Wine's desktop process would keep open.
+fn run_silently(installer: &Path) {
+    let mut wine = Command::new("wine");
+    wine.arg(installer)
+        .arg("/S")
+        .stdout(Stdio::null())
+        .stderr(Stdio::null());
+    assert!(wine.status().unwrap().success());
+}
+
 #[test]
 #[ignore = "needs Wine"]
 fn the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library() {
-    let wine = || Command::new("wine");
     let installer = project(&format!(
         "target/package-windows/kinfolio-{VERSION}-setup.exe"
     ));
-    ran(wine().arg(installer).arg("/S")).succeeded();
+    run_silently(&installer);
     let users = wine_prefix().join("drive_c/users").read_dir().unwrap();
     let mut folders = users.map(|user| user.unwrap().path().join("AppData/Local"));
     let local: PathBuf = folders
@@ -69,7 +78,7 @@ fn the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library()
 
     ran(program.command().args(["init", "--name", "Default folder"])).succeeded();
     ran(program.command().arg("import").arg(&folder)).succeeded();
-    ran(wine().arg(installed.join("uninstall.exe")).arg("/S")).succeeded();
+    run_silently(&installed.join("uninstall.exe"));
     eventually("the program's folder is gone", || {
         (!installed.exists()).then_some(())
     });

@@ -202,10 +202,10 @@ fn verification_names_every_fault() {
         },
         OriginalFault::Missing { id: missing },
         OriginalFault::Unexpected {
-            path: format!("blobs/{}", orphan.key()),
+            path: format!("blobs/{}", orphan.key()).replace('/', std::path::MAIN_SEPARATOR_STR),
         },
         OriginalFault::Unexpected {
-            path: "blobs/stray.txt".to_owned(),
+            path: format!("blobs{}stray.txt", std::path::MAIN_SEPARATOR),
         },
     ];
     expect.sort_by_key(text);
