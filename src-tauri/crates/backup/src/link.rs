@@ -166,8 +166,12 @@ impl Link {
             let state = self.lock();
             (state.url.clone()?, state.opened.clone())
         };
-        if let Some(bucket) = opened.filter(|bucket| bucket.is_in_place()) {
-            return Some(self.update_keys(&bucket).await.map(|()| bucket));
+        if let Some(bucket) = opened {
+            if bucket.is_in_place() {
+                return Some(self.update_keys(&bucket).await.map(|()| bucket));
+            }
+            // A disk that was pulled out may have lost its last writes, so it is opened and checked again.
+            self.lock().opened.take_if(|now| Arc::ptr_eq(now, &bucket));
         }
         let opened = self.reopen(&url).await;
         if let Err(error) = &opened {
