@@ -6,6 +6,17 @@ use std::process::Command;
 
 use crate::skip;
 
+/// A temporary folder on another file system than the libraries.
+///
+/// # Panics
+/// It cannot be made.
+#[must_use]
+pub fn other_disk() -> tempfile::TempDir {
+    let is_in_memory = std::env::temp_dir().starts_with("/dev/shm");
+    tempfile::tempdir_in(if is_in_memory { "/tmp" } else { "/dev/shm" })
+        .expect("a temporary folder")
+}
+
 /// A file system of its own; unmounted when dropped.
 pub struct Disk(PathBuf);
 

@@ -61,3 +61,12 @@ pub fn combined<T>(
         .skip(size(usize::from(is_second), 0))
         .step_by(size(2, 1))
 }
+
+/// The sizes or themes in which to check a page. Only `make soak` and `make shots` include the one at `optional`.
+pub fn looks<T>(all: impl IntoIterator<Item = T>, optional: usize) -> Vec<T> {
+    let mut all = Vec::from_iter(all);
+    if size(true, false) && std::env::var_os("KINFOLIO_SHOTS").is_none() {
+        all.remove(optional);
+    }
+    all
+}

@@ -67,7 +67,7 @@ fn a_plain_path_is_backed_up_to_and_restored_from() {
 #[test]
 fn the_command_takes_relative_paths_and_warns_of_the_librarys_disk() {
     let home = Household::found();
-    let other_disk = tempfile::tempdir_in("/dev/shm").unwrap();
+    let other_disk = harness::disk::other_disk();
     let set = |text| {
         ran(home
             .command(["household", "--json", "--bucket", text])
@@ -93,10 +93,7 @@ fn the_command_takes_relative_paths_and_warns_of_the_librarys_disk() {
 #[test]
 fn a_connected_disk_is_offered_and_gets_a_folder() {
     let home = Household::found();
-    let (mounts, usb) = (
-        home.folder("media"),
-        tempfile::tempdir_in("/dev/shm").unwrap(),
-    );
+    let (mounts, usb) = (home.folder("media"), harness::disk::other_disk());
     fs::create_dir_all(mounts.join("Own/Letters")).unwrap();
     symlink(usb.path(), mounts.join("USB")).unwrap();
     let node = home.serve_with([("KINFOLIO_MOUNTS".into(), mounts.display().to_string())]);

@@ -99,10 +99,7 @@ fn the_json_of_a_locked_photo_is_hidden_while_it_waits_for_the_photo() {
 #[test]
 fn all_files_of_a_hidden_photo_are_backed_up_and_restored_as_hidden() {
     let home = Household::found();
-    let (card, backup) = (
-        home.folder("card"),
-        tempfile::tempdir_in("/dev/shm").unwrap(),
-    );
+    let (card, backup) = (home.folder("card"), harness::disk::other_disk());
     for (extension, bytes) in with_raw_and_video(&mut Prng::new(1), 2) {
         put(&card.join(format!("IMG_1.{extension}")), &bytes);
     }

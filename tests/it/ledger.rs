@@ -35,13 +35,13 @@ fn experiment(nodes: u32, entries: u32, more: &[&str]) -> Value {
 
 #[test]
 fn three_processes_agree_on_one_chain() {
-    experiment(3, 9_000, &[]);
+    experiment(3, harness::size(2_000, 9_000), &[]);
 }
 
 #[test]
 fn five_and_seven_processes_agree_on_one_chain() {
-    experiment(5, 5_000, &[]);
-    experiment(7, 5_000, &[]);
+    experiment(5, harness::size(1_000, 5_000), &[]);
+    experiment(7, harness::size(1_000, 5_000), &[]);
 }
 
 #[test]

@@ -21,7 +21,7 @@ const WELL: &str = "[data-testid=bucket-card][data-standing=well]";
 /// Checks the page with axe-core, and keeps pictures: light and dark, and in a browser also as narrow as a phone.
 pub(crate) fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
     let page = &session.page;
-    for theme in ["dark", "light"] {
+    for theme in harness::looks(["dark", "light"], 0) {
         page.eval(&format!(
             "document.documentElement.dataset.theme = '{theme}'"
         ))?;

@@ -23,8 +23,7 @@ const LIGHT: &str = "rgb(253, 252, 250)";
 const DARK: &str = "rgb(22, 21, 20)";
 
 in_window_and_browser! {
-    differs: german_and_dark;
-    same: the_theme_follows_the_light_or_dark_setting;
+    same: german_and_dark, the_theme_follows_the_light_or_dark_setting;
 }
 
 fn german_and_dark(kind: Kind) -> Result<(), Failure> {
@@ -113,7 +112,7 @@ fn until_background(page: &Page, wanted: &str) -> Result<(), Failure> {
 /// Every page in every size, by day and by night, without a fault that axe-core knows.
 #[test]
 fn every_page_renders_in_light_and_dark_themes() -> Result<(), Failure> {
-    for dark in [false, true] {
+    for dark in harness::looks([false, true], 1) {
         let preferences = Preferences {
             german: false,
             dark,
@@ -167,7 +166,7 @@ pub(crate) fn until_shown(page: &Page, name: &str) -> Result<(), Failure> {
 
 /// Takes pictures of what is open, and checks it at the sizes of a phone, a tablet and a desktop.
 pub(crate) fn look_at_all_sizes(page: &Page, name: &str) -> Result<(), Failure> {
-    for (width, height) in [(390, 844), (820, 1180), (1440, 900)] {
+    for (width, height) in harness::looks([(390, 844), (820, 1180), (1440, 900)], 1) {
         resize(page, width, height)?;
         page.until("no movement", || {
             Ok((page.eval("return document.getAnimations().length")? == 0).then_some(()))

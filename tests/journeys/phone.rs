@@ -43,7 +43,7 @@ fn expect_in_reach(page: &Page, name: &str) -> Result<(), Failure> {
 
 #[test]
 fn every_page_is_reachable_by_touch() -> Result<(), Failure> {
-    for dark in [false, true] {
+    for dark in harness::looks([false, true], 0) {
         let session = UiSession::at(
             Kind::Browser,
             organised(),

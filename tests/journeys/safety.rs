@@ -4,11 +4,12 @@ use std::ffi::OsString;
 use std::fs;
 
 use harness::desktop::Failure;
+use harness::disk::other_disk;
 use harness::library::{Household, eventually};
 use harness::pictures;
 use harness::prng::Prng;
 use harness::session::{Kind, Preferences, UiSession};
-use tempfile::{TempDir, tempdir_in};
+use tempfile::TempDir;
 
 use crate::backup::{fill, look};
 use crate::in_window_and_browser;
@@ -16,11 +17,6 @@ use crate::steps::{click, named, until_attribute, until_found, until_gone, until
 
 in_window_and_browser! {
     same: the_status_line_leads_to_a_second_copy, late_changes_from_a_lost_pc_can_be_accepted;
-}
-
-/// A folder on another file system than the libraries.
-fn other_disk() -> std::io::Result<TempDir> {
-    tempdir_in("/dev/shm")
 }
 
 /// Both vote, and both are off.
@@ -61,7 +57,7 @@ fn take_turn(pc: &Household, seed: u64) -> Result<(), Failure> {
 }
 
 fn the_status_line_leads_to_a_second_copy(kind: Kind) -> Result<(), Failure> {
-    let ([here, _laptop], disk) = (two_pcs(None), other_disk()?);
+    let ([here, _laptop], disk) = (two_pcs(None), other_disk());
     let (backup, unplugged) = (disk.path().join("backup"), disk.path().join("unplugged"));
     fs::create_dir(&backup)?;
     import(&here, 1)?;
@@ -102,10 +98,10 @@ fn the_status_line_leads_to_a_second_copy(kind: Kind) -> Result<(), Failure> {
 }
 
 fn late_changes_from_a_lost_pc_can_be_accepted(kind: Kind) -> Result<(), Failure> {
-    let disk = other_disk()?;
+    let disk = other_disk();
     let [here, laptop] = two_pcs(Some(&disk));
     take_turn(&laptop, 1)?;
-    let elsewhere = other_disk()?;
+    let elsewhere = other_disk();
     let late = held_back(&disk, &elsewhere, || take_turn(&laptop, 2))?;
     let session = UiSession::at(
         kind,

@@ -107,9 +107,7 @@ impl World {
     pub fn found(count: usize) -> Self {
         let dir = TempDir::new().expect("a temporary folder");
         // Only a backup on another file system makes photos safe.
-        let disk = TempDir::new_in("/dev/shm")
-            .or_else(|_| TempDir::new())
-            .expect("a temporary folder");
+        let disk = harness::disk::other_disk();
         let backup = Backup {
             mounted: disk.path().join("backup"),
             drawer: disk.path().join("drawer"),

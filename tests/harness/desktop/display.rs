@@ -26,6 +26,11 @@ impl Display {
         let runtime = home.join("run");
         fs::create_dir_all(&runtime)
             .map_err(|source| Failure::io("make a runtime folder", source))?;
+        if crate::size(true, false) {
+            // WebKit then asks pages for reduced motion.
+            let settings = b"[Settings]\ngtk-enable-animations=0\ngtk-cursor-blink=0\n";
+            crate::pictures::put(&home.join(".config/gtk-3.0/settings.ini"), settings);
+        }
         let mut server = Command::new("Xvfb");
         server.args([
             "-displayfd",

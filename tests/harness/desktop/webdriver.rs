@@ -284,6 +284,23 @@ impl Page {
     /// # Errors
     /// It cannot be typed into.
     pub fn type_into(&self, element: &Element, text: &str) -> Result<(), Failure> {
+        // The page is drawn after each key, and people paste keys and invitations anyway.
+        if text.len() > crate::size(40, usize::MAX)
+            && text.chars().all(|one| matches!(one, ' '..='~'))
+        {
+            let script = "const [field, text] = arguments;
+                if (field.type === 'file' || field.value !== '') return false;
+                field.focus();
+                return document.activeElement === field && document.execCommand('insertText', false, text)";
+            let request =
+                json!({ "script": script, "args": [{ ELEMENT: element.reference }, text] });
+            if self
+                .call("POST", "/execute/sync", Some(&request))
+                .is_ok_and(|pasted| pasted == true)
+            {
+                return Ok(());
+            }
+        }
         let request = json!({ "text": text });
         self.call_on(element, "POST", "value", Some(&request))
             .map(|_| ())
