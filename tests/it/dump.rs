@@ -83,7 +83,10 @@ fn the_script_computes_the_same_tip_and_detects_changed_or_missing_data() {
     let (text, verified) = (dump(&home), home.json(["verify"]));
     let told = check(&home, &text).succeeded().stdout;
     let counts = format!("{} blocks, {} edits", verified["blocks"], verified["edits"]);
-    let tip = home.json(["status"])["tip"].clone();
+    // Opening the library may add a block, so its tip may be a later one.
+    let (node, height) = (home.serve(), verified["blocks"].as_u64().unwrap() - 1);
+    let tip = home.ask_node(&format!("/api/v1/ledger/blocks/{height}"))["hash"].clone();
+    assert!(node.terminate().success());
     assert!(told.contains(&counts), "{told}");
     assert!(told.contains(tip.as_str().unwrap()), "{told}");
 
