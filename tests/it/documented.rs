@@ -13,8 +13,13 @@ fn root() -> PathBuf {
 
 /// README and all pages, with their texts.
 pub fn pages() -> Vec<(PathBuf, String)> {
-    let docs = fs::read_dir(root().join("docs")).expect("listed");
-    let docs = docs.map(|entry| entry.expect("read").path());
+    let docs =
+        ["docs", "docs/guide"].map(|folder| fs::read_dir(root().join(folder)).expect("listed"));
+    let docs = docs
+        .into_iter()
+        .flatten()
+        .map(|entry| entry.expect("read").path())
+        .filter(|path| path.is_file());
     let top = ["README.md", "ARCHITECTURE.md"].map(|name| root().join(name));
     let read = |path: PathBuf| {
         let text = fs::read_to_string(&path).expect("a text");

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 27] = [
+const DEPENDENCIES: [(&str, &str); 28] = [
     ("common", ""),
     ("consensus", ""),
     ("chain", "common"),
@@ -33,7 +33,8 @@ const DEPENDENCIES: [(&str, &str); 27] = [
     ("access", "catalog common core node"),
     ("recognition", "catalog common core node photos search vision"),
     ("export", "catalog common core photos vision"),
-    ("library", "access backup catalog common core export ingest messages node photos places recognition replication search vision"),
+    ("tidy", "catalog common core photos places search"),
+    ("library", "access backup catalog common core export ingest messages node photos places recognition replication search tidy vision"),
     ("immich", "common library"),
     ("http", "common immich library"),
     ("cli", "common http library"),
@@ -41,13 +42,14 @@ const DEPENDENCIES: [(&str, &str); 27] = [
 ];
 
 /// The features of a library. None of them may use another one, whatever the list above says.
-const FEATURES: [&str; 6] = [
+const FEATURES: [&str; 7] = [
     "access",
     "backup",
     "export",
     "ingest",
     "recognition",
     "replication",
+    "tidy",
 ];
 
 /// Lines of a feature, of `core` and of `library`, without their tests.

@@ -19,6 +19,10 @@ const COVERED: &[(Kind, &str)] = &[
         "photos_changed caption rating favorite taken_at position_set add_tags add_albums add_people",
     ),
     (Kind::Edit, "remove_tags remove_albums remove_people"),
+    (
+        Kind::TidyUp,
+        "found_in_folder guessed_time guessed_position answer replaced_by",
+    ),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),
     (Kind::Undo, "action_undone"),

@@ -23,6 +23,7 @@ mod promises;
 mod removals;
 mod safety;
 mod step;
+mod tidy_up;
 mod upkeep;
 mod ways;
 mod world;
@@ -120,6 +121,11 @@ fn keeping_the_best_and_changing_the_backup_lose_nothing() {
             KeepBest, Rename, Undo, Redo, Recover, SecondDisk, NewAddress,
         ],
     );
+}
+
+#[test]
+fn accepted_proposals_outlast_the_loss_of_all_devices() {
+    plays(1, [Kind::TidyUp, Kind::Backup, Kind::Settle, Kind::Burn]);
 }
 
 #[test]

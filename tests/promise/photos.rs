@@ -53,6 +53,7 @@ impl World {
                 self.work(step, at, work, photo)
             }
             Kind::Race(work) => self.race(step, work),
+            Kind::TidyUp => self.tidy_up(step, at),
             Kind::KeepBest => self.keep_best(step, at),
             Kind::Rename => self.rename(step, at),
             Kind::Redo => Some(format!(

@@ -80,6 +80,8 @@ pub enum Kind {
     Race(Work),
     /// A copy of a photo of several files is kept as the best.
     KeepBest,
+    /// A folder is imported, and the proposals for it are accepted.
+    TidyUp,
     /// A tag is made and renamed, and a place is named.
     Rename,
     /// A device repeats what it has taken back.
@@ -131,6 +133,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .flat_map(|&work| [(Kind::Work(work), 2), (Kind::Race(work), 1)]);
     let others = [
         Kind::KeepBest,
+        Kind::TidyUp,
         Kind::Rename,
         Kind::Redo,
         Kind::Observe,

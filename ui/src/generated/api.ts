@@ -548,6 +548,29 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/exports/folders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the folders that this device keeps up to date */
+        get: operations["updated_folders"];
+        put?: never;
+        /**
+         * Keeps a folder up to date
+         * @description It gets the originals of all photos that are neither hidden nor in the trash, with sidecars. Only files that this
+         *     device wrote, and that nobody has changed since, are ever replaced or deleted.
+         */
+        post: operations["keep_updated"];
+        /** Stops keeping a folder up to date; its files stay */
+        delete: operations["stop_updating"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/exports/{id}": {
         parameters: {
             query?: never;
@@ -691,6 +714,23 @@ export interface paths {
          *     the record is committed or durably pending.
          */
         post: operations["upload"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/folders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the folders in which photos were found, one level at a time */
+        get: operations["source_folders"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2019,6 +2059,31 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tidy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists proposals for sorting the library
+         * @description They are the same on all devices, and never include hidden photos. This changes nothing.
+         */
+        get: operations["proposals"];
+        put?: never;
+        /**
+         * Accepts or dismisses proposals
+         * @description One undo reverts it. If one of the named proposals has changed, nothing happens and the answer is 409
+         *     `proposals_changed`.
+         */
+        post: operations["answer_proposals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/timeline": {
         parameters: {
             query?: never;
@@ -2028,6 +2093,23 @@ export interface paths {
         };
         /** Returns the number of photos by month */
         get: operations["months"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/timeline/undated": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the photos that have only the time of their file */
+        get: operations["undated"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2750,6 +2832,11 @@ export interface components {
             /** @description Brand and model, most frequent first. */
             cameras: components["schemas"]["Counted"][];
         };
+        /**
+         * @description A kind of proposal.
+         * @enum {string}
+         */
+        CardName: "copies" | "clutter" | "clocks" | "dates" | "places" | "folders" | "trips";
         /** @description The cards and cameras that are plugged in. */
         Cards: {
             /** @description The paths of their `DCIM` folders. */
@@ -2757,6 +2844,8 @@ export interface components {
         };
         /** @description A change of one or more photos; absent fields stay unchanged. */
         ChangeBody: {
+            /** @description Only in answers: whether the change accepted or dismissed a proposal. An accepted date or place is a guess. */
+            accepted?: boolean | null;
             /** @description Albums to add the photo to. */
             add_albums?: string[];
             /** @description People to add. */
@@ -3399,6 +3488,11 @@ export interface components {
              */
             total: number;
         };
+        /**
+         * @description Where a guessed value came from.
+         * @enum {string}
+         */
+        GuessedFrom: "neighbours" | "folder" | "clock" | "track";
         /** @description The result of the health check. */
         Health: {
             /** @description Always `ok`. */
@@ -3625,6 +3719,16 @@ export interface components {
              * @description Number of rejected files that `download` would import.
              */
             online_only?: number;
+            /**
+             * Format: int64
+             * @description How many of the rest are no photos or videos.
+             */
+            other_files?: number;
+            /**
+             * Format: int64
+             * @description Once it is over: how many of those belong to another file, such as the video of a Live Photo.
+             */
+            parts?: number;
             /** @description The imported paths. */
             paths: string[];
             /**
@@ -4203,6 +4307,15 @@ export interface components {
             /** @description What it allows. */
             scope: components["schemas"]["ScopeBody"];
         };
+        /** @description A folder to keep up to date. */
+        NewUpdatedFolder: {
+            /** @description Its absolute path. It is created if it is missing. */
+            path: string;
+            /** @description As for an export; `{yyyy}/{yyyy}-{mm}/{name}` by default. With `{album}`, a photo is in each of its albums. */
+            template?: string | null;
+            /** @description Whether the answer waits until all photos are written. */
+            wait?: boolean;
+        };
         /** @description A link that a visitor opens. */
         NewVisit: {
             /** @description Its password, if it has one. */
@@ -4384,6 +4497,11 @@ export interface components {
             adjusted?: string;
             /** @description What it has besides its picture. */
             badges?: components["schemas"]["Badge"][];
+            /**
+             * Format: int64
+             * @description The length of a video in milliseconds, if it was recorded.
+             */
+            duration_ms?: number;
             /** @description Whether it is a favourite. */
             favorite: boolean;
             /** @description With `group`: the files that belong to it and are not in the list themselves. */
@@ -4420,6 +4538,8 @@ export interface components {
             taken_precision?: components["schemas"]["TakenPrecision"];
             /** @description A tiny placeholder image, base64; empty if there is none. */
             thumbhash: string;
+            /** @description Whether `taken_at` is only the time of its file. */
+            undated?: boolean;
             /**
              * Format: int32
              * @description Width as displayed, px; 0 if unknown.
@@ -4535,12 +4655,15 @@ export interface components {
              * @description EXIF orientation of the original, 1 to 8.
              */
             orientation: number;
+            /** @description The other folders in which its file was found. */
+            other_folders?: string[];
             /** @description People in the photo. */
             people: string[];
             /** @description The name of the place, if known. */
             place?: string | null;
             /** @description `[lat, lon]` in degrees. */
             position?: number[] | null;
+            position_guess?: null | components["schemas"]["GuessedFrom"];
             /** @description Whether its original was deleted on all devices. Lists and searches no longer include it. */
             purged: boolean;
             /**
@@ -4567,11 +4690,12 @@ export interface components {
             taken_at: string;
             /** @description Whether a user corrected `taken_at`. */
             taken_by_hand: boolean;
+            taken_guess?: null | components["schemas"]["GuessedFrom"];
             /** @description Whether the time of day, the day and the month are known. */
             taken_precision?: components["schemas"]["TakenPrecision"];
             /**
              * @description The source of the original capture time: `exif_original`, `exif_digitized`, `xmp`, `gps`, `video`, `takeout`,
-             *     `file_name`, `exif_modified` or `file_time`.
+             *     `file_name`, `exif_modified`, `folder_name` or `file_time`.
              */
             taken_source: string;
             /** @description The text that was read in it. */
@@ -4582,6 +4706,8 @@ export interface components {
             thumbhash: string;
             /** @description Whether it is in the trash. */
             trashed: boolean;
+            /** @description Whether `taken_at` is only the time of its file. */
+            undated?: boolean;
             /** @description Problems with the file, if any. */
             warning?: string | null;
             /** @description The same as separate messages, for translation. */
@@ -4717,6 +4843,49 @@ export interface components {
              * @description All photos of the work.
              */
             of: number;
+        };
+        /** @description Something that can be accepted or dismissed. It has the same id on every device. */
+        ProposalBody: {
+            /** @description `false` if only a person can tell the date. Set it with an edit, or dismiss the proposal. */
+            acceptable: boolean;
+            /**
+             * Format: int64
+             * @description The number of its photos.
+             */
+            count: number;
+            /** @description The earliest capture time afterwards, as exactly as it is known. */
+            first?: string | null;
+            /** @description A hash of all that it would do. */
+            id: string;
+            /** @description The latest one. */
+            last?: string | null;
+            /** @description Its first photos. */
+            photos: components["schemas"]["ProposedPhoto"][];
+            /** @description Why it is made. */
+            reason: components["schemas"]["ProposalReason"];
+            /**
+             * Format: int64
+             * @description By how much a clock is corrected.
+             */
+            shift_seconds?: number | null;
+            /** @description The album, folder, camera or place that it is about, or empty. */
+            title: string;
+        };
+        /**
+         * @description Why something is proposed.
+         * @enum {string}
+         */
+        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album";
+        /** @description What would happen to one photo. */
+        ProposedPhoto: {
+            /** @description The photo. */
+            id: string;
+            /** @description The photo that stays in place of this copy. */
+            keep?: string | null;
+            /** @description Its new `[lat, lon]`. */
+            position?: number[] | null;
+            /** @description Its new capture time, as exactly as it is known. */
+            taken_at?: string | null;
         };
         /** @description How much of a new device's state is verified. */
         ProvingBody: {
@@ -4881,6 +5050,11 @@ export interface components {
              *     part of a burst.
              */
             burst?: string;
+            /**
+             * Format: int64
+             * @description The length of a video in milliseconds, if it was recorded.
+             */
+            duration_ms?: number;
             /** @description Whether it is a favourite. */
             favorite: boolean;
             /** @description With `group`: the files that belong to it and are not in the list themselves. */
@@ -4909,6 +5083,8 @@ export interface components {
             taken_precision?: components["schemas"]["TakenPrecision"];
             /** @description A tiny placeholder image, base64; empty if there is none. */
             thumbhash: string;
+            /** @description Set in the list of undated photos, where `taken_at` is only the time of the file. */
+            undated?: boolean;
         };
         /** @description How many of the photos outside the trash are safe. Each file counts. */
         SafetyBody: {
@@ -4939,7 +5115,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "the household has only one copy: connect the backup or start another PC" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands date, gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "its caption stays as it is here; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "the household has only one copy: connect the backup or start another PC" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -5122,6 +5298,23 @@ export interface components {
             /** @description A browser that opens this address is signed in. */
             url: string;
         };
+        /** @description A folder in which photos were found. */
+        SourceFolder: {
+            /**
+             * Format: int64
+             * @description The photos in it and in its folders, without hidden ones.
+             */
+            count: number;
+            /** @description Whether it has folders with photos. */
+            has_folders: boolean;
+            /** @description Its path from the imported folder on. `path:` in a query finds its photos. */
+            path: string;
+        };
+        /** @description The folders directly in one. */
+        SourceFolders: {
+            /** @description By name. */
+            folders: components["schemas"]["SourceFolder"][];
+        };
         /**
          * @description Whether the data is already in the chain.
          * @enum {string}
@@ -5236,6 +5429,56 @@ export interface components {
             /** @description The name of its token. */
             name: string;
         };
+        /**
+         * @description What people answer. `trash` is like `accept`, but moves clutter to the trash instead of the archive.
+         * @enum {string}
+         */
+        TidyAnswer: "accept" | "trash" | "dismiss";
+        /** @description An answer to proposals of one card. */
+        TidyBody: {
+            /** @description The answer. */
+            answer: components["schemas"]["TidyAnswer"];
+            /** @description The card. */
+            card: components["schemas"]["CardName"];
+            /** @description Photos that stay as they are, and are not proposed again. */
+            except?: string[];
+            /** @description The ids of proposals, or the card's `version`. Without it, whatever the card has now. */
+            proposals?: string[] | null;
+        };
+        /** @description The proposals of one kind. */
+        TidyCard: {
+            /**
+             * Format: int64
+             * @description How many of them can be accepted.
+             */
+            acceptable: number;
+            /**
+             * Format: int64
+             * @description The size of these photos.
+             */
+            bytes: number;
+            /** @description The kind. */
+            card: components["schemas"]["CardName"];
+            /**
+             * Format: int64
+             * @description The sum of their counts.
+             */
+            photos: number;
+            /** @description The requested ones. */
+            proposals: components["schemas"]["ProposalBody"][];
+            /**
+             * Format: int64
+             * @description The number of its proposals.
+             */
+            total: number;
+            /** @description Stands for all its proposals in an answer. It changes with any of them. */
+            version: string;
+        };
+        /** @description What is left to sort. */
+        TidyCards: {
+            /** @description The cards that have proposals, in the best order for working through them. */
+            cards: components["schemas"]["TidyCard"][];
+        };
         /** @description Number of photos by month. */
         Timeline: {
             /**
@@ -5247,9 +5490,19 @@ export interface components {
             months: components["schemas"]["MonthCount"][];
             /**
              * Format: int64
+             * @description The same for files that are no photos or videos.
+             */
+            other_files?: number | null;
+            /**
+             * Format: int64
              * @description Number of photos, not counting the trash.
              */
             total: number;
+            /**
+             * Format: int64
+             * @description With `dated`: the number of photos that have only the time of their file. They are not in `total`.
+             */
+            undated?: number | null;
         };
         /** @description A named token, without its secret. */
         TokenBody: {
@@ -5333,6 +5586,11 @@ export interface components {
              */
             height: number;
             label?: null | components["schemas"]["MovedBody"];
+            /**
+             * Format: int64
+             * @description How many of those are files that belong to another one, if any are.
+             */
+            parts?: number | null;
             /** @description With `changed`: whether a newer version had read the files again, and found better dates or places. */
             reread?: boolean;
             /**
@@ -5383,6 +5641,25 @@ export interface components {
         UnlockBody: {
             /** @description The household's password, if it has one. */
             password?: string | null;
+        };
+        /** @description A folder with all originals and their sidecars. */
+        UpdatedFolder: {
+            /** @description Its absolute path. */
+            path: string;
+            /** @description The path of each photo in it. */
+            template: string;
+            /** @description Why it is not up to date. */
+            trouble?: string | null;
+            /**
+             * Format: int64
+             * @description The photos that still have to be looked at or written; `null` until the folder is looked at.
+             */
+            waiting?: number | null;
+        };
+        /** @description The folders that this device keeps up to date. */
+        UpdatedFolders: {
+            /** @description In the order in which they were added. */
+            folders: components["schemas"]["UpdatedFolder"][];
         };
         /** @description A form with files. The names of its fields do not matter, and fields without a file name are ignored. */
         UploadForm: {
@@ -5623,6 +5900,7 @@ export type BlockDetail = components['schemas']['BlockDetail'];
 export type BlockEvent = components['schemas']['BlockEvent'];
 export type BucketBody = components['schemas']['BucketBody'];
 export type Cameras = components['schemas']['Cameras'];
+export type CardName = components['schemas']['CardName'];
 export type Cards = components['schemas']['Cards'];
 export type ChangeBody = components['schemas']['ChangeBody'];
 export type ChangesBody = components['schemas']['ChangesBody'];
@@ -5671,6 +5949,7 @@ export type FormatBody = components['schemas']['FormatBody'];
 export type FormatName = components['schemas']['FormatName'];
 export type GroupBody = components['schemas']['GroupBody'];
 export type GroupFaces = components['schemas']['GroupFaces'];
+export type GuessedFrom = components['schemas']['GuessedFrom'];
 export type Health = components['schemas']['Health'];
 export type HiddenKey = components['schemas']['HiddenKey'];
 export type History = components['schemas']['History'];
@@ -5720,6 +5999,7 @@ export type NewPassword = components['schemas']['NewPassword'];
 export type NewPhone = components['schemas']['NewPhone'];
 export type NewSignInCode = components['schemas']['NewSignInCode'];
 export type NewToken = components['schemas']['NewToken'];
+export type NewUpdatedFolder = components['schemas']['NewUpdatedFolder'];
 export type NewVisit = components['schemas']['NewVisit'];
 export type NewWatched = components['schemas']['NewWatched'];
 export type NewWebhook = components['schemas']['NewWebhook'];
@@ -5756,6 +6036,9 @@ export type PlannedUpload = components['schemas']['PlannedUpload'];
 export type Prepared = components['schemas']['Prepared'];
 export type Problem = components['schemas']['Problem'];
 export type ProgressBody = components['schemas']['ProgressBody'];
+export type ProposalBody = components['schemas']['ProposalBody'];
+export type ProposalReason = components['schemas']['ProposalReason'];
+export type ProposedPhoto = components['schemas']['ProposedPhoto'];
 export type ProvingBody = components['schemas']['ProvingBody'];
 export type PurgeBody = components['schemas']['PurgeBody'];
 export type PurgeForeseen = components['schemas']['PurgeForeseen'];
@@ -5791,6 +6074,8 @@ export type SharedPage = components['schemas']['SharedPage'];
 export type SharedPhoto = components['schemas']['SharedPhoto'];
 export type ShiftBody = components['schemas']['ShiftBody'];
 export type SignInCode = components['schemas']['SignInCode'];
+export type SourceFolder = components['schemas']['SourceFolder'];
+export type SourceFolders = components['schemas']['SourceFolders'];
 export type State = components['schemas']['State'];
 export type StreetMapBody = components['schemas']['StreetMapBody'];
 export type StreetMaps = components['schemas']['StreetMaps'];
@@ -5803,6 +6088,10 @@ export type Tasks = components['schemas']['Tasks'];
 export type TheftSteps = components['schemas']['TheftSteps'];
 export type ThingBody = components['schemas']['ThingBody'];
 export type ThisPhone = components['schemas']['ThisPhone'];
+export type TidyAnswer = components['schemas']['TidyAnswer'];
+export type TidyBody = components['schemas']['TidyBody'];
+export type TidyCard = components['schemas']['TidyCard'];
+export type TidyCards = components['schemas']['TidyCards'];
 export type Timeline = components['schemas']['Timeline'];
 export type TokenBody = components['schemas']['TokenBody'];
 export type TokenCreated = components['schemas']['TokenCreated'];
@@ -5814,6 +6103,8 @@ export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
 export type UnlockBody = components['schemas']['UnlockBody'];
+export type UpdatedFolder = components['schemas']['UpdatedFolder'];
+export type UpdatedFolders = components['schemas']['UpdatedFolders'];
 export type UploadForm = components['schemas']['UploadForm'];
 export type UploadPaths = components['schemas']['UploadPaths'];
 export type UploadPlan = components['schemas']['UploadPlan'];
@@ -5932,8 +6223,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -5973,8 +6264,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -6112,8 +6403,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -6198,8 +6489,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -6908,8 +7199,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -7048,6 +7339,105 @@ export interface operations {
             409: components["responses"]["Problem"];
             413: components["responses"]["Problem"];
             415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    updated_folders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdatedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    keep_updated: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "path": "/srv/photos"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewUpdatedFolder"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdatedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    stop_updating: {
+        parameters: {
+            query: {
+                /**
+                 * @description Its absolute path.
+                 * @example /srv/photos
+                 */
+                path: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpdatedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
             422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
@@ -7500,6 +7890,34 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    source_folders: {
+        parameters: {
+            query?: {
+                /** @description The path of a folder. Without it, those that were imported are listed. */
+                path?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourceFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -8837,8 +9255,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -8878,8 +9296,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -9262,8 +9680,8 @@ export interface operations {
                 group?: boolean;
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -10391,8 +10809,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -10694,8 +11112,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -10735,8 +11153,8 @@ export interface operations {
             query?: {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-                 *     otherwise `yes`.
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
                  */
                 share?: "ask" | "yes";
             };
@@ -10808,11 +11226,95 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    proposals: {
+        parameters: {
+            query?: {
+                /** @description Only this card. */
+                card?: components["schemas"]["CardName"];
+                /** @description Only the proposal with this id. */
+                proposal?: string;
+                /** @description Most proposals of each card; 50 by default. */
+                limit?: number;
+                /** @description Most photos of each proposal; 6 by default. */
+                photos?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TidyCards"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    answer_proposals: {
+        parameters: {
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals, and otherwise `yes`.
+                 */
+                share?: "ask" | "yes";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "answer": "accept",
+                 *       "card": "trips"
+                 *     }
+                 */
+                "application/json": components["schemas"]["TidyBody"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EditsDone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     months: {
         parameters: {
             query?: {
                 /** @description `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
+                /** @description `true`: undated photos, and files that are no photos or videos, are counted apart from the months. */
+                dated?: boolean;
             };
             header?: never;
             path?: never;
@@ -10836,6 +11338,40 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    undated: {
+        parameters: {
+            query?: {
+                /** @description Number of photos to skip, starting with the newest. */
+                from?: number;
+                /** @description Maximum number of photos; all by default. */
+                limit?: number;
+                /** @description `true`: files that belong together are one row, such as a Live Photo and its video, or a RAW file and its JPEG. */
+                group?: boolean;
+                /** @description `true`: a month leaves out undated photos, and files that are no photos or videos. */
+                dated?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Month"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     month: {
         parameters: {
             query?: {
@@ -10845,6 +11381,8 @@ export interface operations {
                 limit?: number;
                 /** @description `true`: files that belong together are one row, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
+                /** @description `true`: a month leaves out undated photos, and files that are no photos or videos. */
+                dated?: boolean;
             };
             header?: never;
             path: {
@@ -10884,6 +11422,8 @@ export interface operations {
                 limit?: number;
                 /** @description `true`: files that belong together are one row, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
+                /** @description `true`: a month leaves out undated photos, and files that are no photos or videos. */
+                dated?: boolean;
             };
             header?: never;
             path: {

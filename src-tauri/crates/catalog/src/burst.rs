@@ -102,6 +102,7 @@ mod tests {
             camera,
             likeness,
             has_motion: false,
+            duration_ms: None,
             parts: Vec::new(),
             favorite: false,
             rating: 0,

@@ -253,6 +253,7 @@ fn by_camera(taken: Taken) -> Option<(i64, Option<i16>)> {
         TakenSource::Takeout
         | TakenSource::FileName
         | TakenSource::ExifModified
+        | TakenSource::FolderName
         | TakenSource::FileTime => false,
     };
     let is_exact = taken.at.precision == Precision::Time;

@@ -64,6 +64,10 @@ impl FeatureLevel {
     pub const FAMILY_PHONES: Self = Self(3);
     /// [`LibraryEdit::Place`](crate::LibraryEdit::Place) is supported, and photos are named after areas.
     pub const OWN_PLACES: Self = Self(3);
+    /// [`LibraryEdit::FoundIn`](crate::LibraryEdit::FoundIn) and dates from the names of folders are supported.
+    pub const FOLDERS: Self = Self(3);
+    /// Guessed values and answers to proposals are supported.
+    pub const PROPOSALS: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

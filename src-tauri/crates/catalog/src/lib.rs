@@ -8,6 +8,7 @@ pub mod album;
 pub mod burst;
 pub mod catalog;
 pub mod field;
+mod guess;
 pub mod item;
 pub mod label;
 pub mod level;
@@ -33,6 +34,7 @@ pub use catalog::{
     Snapshot, Update, View,
 };
 pub use field::{FieldError, FieldType};
+pub use guess::{Answer, Guess, GuessSource};
 pub use item::Role;
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};

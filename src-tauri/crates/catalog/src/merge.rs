@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use kinfolio_chain::{DeviceId, EditId, Height, Incarnation};
 use serde::{Deserialize, Serialize};
 
+use crate::guess::{Answer, Guess};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::payload::{ActionName, Change};
@@ -186,6 +187,10 @@ pub(crate) struct Annotations {
     archived: Register<bool>,
     adjustments: Register<Adjustments>,
     fields: BTreeMap<String, Register<Option<String>>>,
+    pub(crate) guessed_time: Register<Guess<WallTime>>,
+    pub(crate) guessed_position: Register<Guess<Position>>,
+    /// Whether proposals were accepted, by topic.
+    answers: BTreeMap<u64, Register<bool>>,
     pub(crate) faces: MarkLog,
     worked: RecentWork,
     /// The last undo that put the photo back into the trash, after the edit whose value it brought back.
@@ -304,6 +309,18 @@ impl Annotations {
         }
         self.faces.write(author, &change.faces);
         // Nothing is lost if somebody else decided these otherwise, so that is no conflict.
+        if let Some(guess) = change.guessed_time {
+            self.guessed_time.write(author, guess);
+        }
+        if let Some(guess) = change.guessed_position {
+            self.guessed_position.write(author, guess);
+        }
+        if let Some(Answer { topic, accepted }) = change.answer {
+            self.answers
+                .entry(topic)
+                .or_default()
+                .write(author, accepted);
+        }
         for (register, value) in [
             (&mut self.separate, change.separate),
             (&mut self.hidden, change.hidden),
@@ -358,6 +375,13 @@ impl Annotations {
     /// The position, if a user set or removed one.
     pub(crate) fn position(&self) -> Option<Option<Position>> {
         self.position.value().copied()
+    }
+
+    /// The answers to proposals, by topic.
+    pub(crate) fn answers(&self) -> impl Iterator<Item = Answer> {
+        self.answers.iter().filter_map(|(&topic, register)| {
+            register.value().map(|&accepted| Answer { topic, accepted })
+        })
     }
 
     /// The custom fields with a value, by name.

@@ -131,6 +131,13 @@ pub enum LibraryEdit {
         /// Which photos.
         photos: Vec<PhotoId>,
     },
+    /// The files of these photos were also found in another folder. Needs [`FeatureLevel::FOLDERS`].
+    FoundIn {
+        /// Which photos.
+        photos: Vec<PhotoId>,
+        /// The folder, relative to the imported path.
+        folder: String,
+    },
     /// Notes about the uploads of phones. Needs [`FeatureLevel::PHONES`].
     Uploads(Vec<UploadNote>),
     /// The author has found the backup in a folder. Needs [`FeatureLevel::BACKUP_FOLDERS`].

@@ -6,6 +6,7 @@ use kinfolio_chain::{DeviceId, EditId, Height};
 use kinfolio_metadata::{Adjustments, Kind, Metadata, Position, WallTime, YearMonth};
 use serde::{Deserialize, Serialize};
 
+use crate::guess::{Answer, GuessSource};
 use crate::item::Role;
 use crate::label::{LabelKind, LabelRename};
 use crate::own_place::{OwnPlace, PlaceChange};
@@ -23,6 +24,8 @@ pub struct Photo {
     pub name: String,
     /// Its folder, relative to the imported path.
     pub folder: String,
+    /// The other folders in which its file was found, sorted.
+    pub other_folders: Vec<String>,
     /// Size of the original in bytes.
     pub size: u64,
     /// What the import read from the file. Users may have changed the capture time and the position since.
@@ -31,8 +34,18 @@ pub struct Photo {
     pub taken_at: WallTime,
     /// Whether a user set `taken_at`.
     pub taken_by_hand: bool,
+    /// Where `taken_at` came from, if it is an accepted guess.
+    pub taken_guess: Option<GuessSource>,
+    /// `false` if `taken_at` is only the time of its file.
+    pub has_date: bool,
     /// The current position.
     pub position: Option<Position>,
+    /// Whether a user set or removed `position`.
+    pub position_by_hand: bool,
+    /// Where `position` came from, if it is an accepted guess.
+    pub position_guess: Option<GuessSource>,
+    /// What people have answered to proposals about it.
+    pub answers: Vec<Answer>,
     /// The household's own places that it lies in, the smallest first.
     pub own_places: Vec<OwnPlace>,
     /// Its tags, sorted.
@@ -74,6 +87,17 @@ pub struct Photo {
 }
 
 impl Photo {
+    /// Most folders that a photo remembers besides its first one.
+    pub const OTHER_FOLDERS_MAX: usize = 100;
+
+    /// All folders in which its file was found, the first one first.
+    pub fn folders(&self) -> impl Iterator<Item = &String> {
+        [&self.folder]
+            .into_iter()
+            .chain(&self.other_folders)
+            .filter(|folder| !folder.is_empty())
+    }
+
     /// Its width and height in pixels with its adjustments; 0 if unknown.
     pub fn shown_size(&self) -> (u32, u32) {
         self.adjustments
@@ -183,6 +207,8 @@ pub struct TimelineRow {
     pub likeness: Option<u64>,
     /// Whether its file contains a short video.
     pub has_motion: bool,
+    /// See [`Metadata::duration_ms`].
+    pub duration_ms: Option<u64>,
     /// The files that belong to it; only in a list of items.
     pub parts: Vec<Part>,
     /// Whether it is a favourite.

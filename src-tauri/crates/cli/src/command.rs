@@ -32,6 +32,7 @@ pub(crate) mod search;
 pub(crate) mod serve;
 pub(crate) mod show;
 pub(crate) mod status;
+mod tidy;
 pub(crate) mod tokens;
 pub(crate) mod transfers;
 pub(crate) mod undo;
@@ -96,6 +97,8 @@ pub(crate) enum Command {
     Edit(edit::EditArgs),
     /// List photos that look alike, or keep the best of some
     Alike(alike::AlikeArgs),
+    /// List proposals for albums, dates, places, copies and clutter, or accept or dismiss them
+    Tidy(tidy::TidyArgs),
     /// List the household's tags, or add, rename, merge or remove one
     Tags(labels::LabelsArgs),
     /// List the household's albums, or add, rename, merge or remove one
@@ -177,6 +180,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Export(args) => export::run(&root()?, &args, output).await,
         Command::Edit(args) => with_api!(edit::run, &args, output),
         Command::Alike(args) => with_api!(alike::run, &args, output),
+        Command::Tidy(args) => with_api!(tidy::run, &args, output),
         Command::Tags(args) => with_api!(labels::run, TAGS, &args, output),
         Command::Albums(args) => with_api!(labels::run, ALBUMS, &args, output),
         Command::People(args) => with_api!(labels::run, PEOPLE, &args, output),

@@ -41,6 +41,8 @@ paths! {
     pub backup_credentials = "backup-credentials.json";
     /// How far this device has delivered each webhook.
     pub webhooks = "webhooks.json";
+    /// The folders that this device keeps up to date.
+    pub updated_folders = "updated-folders.json";
     /// Uploads that can be continued.
     pub uploads = "uploads";
     /// The socket on which a running node serves the API to the current user of this machine, mode

@@ -95,6 +95,14 @@ impl Past {
         (!is_off).then_some(label)
     }
 
+    /// The better photo, if this one was last moved to the trash as its copy.
+    pub fn replaced_by(&self) -> Option<PhotoId> {
+        self.changes()
+            .filter(|change| change.trash.is_some())
+            .last()?
+            .replaced_by
+    }
+
     /// The last whole sidecar that was imported with the photo, packed.
     pub fn sidecar(&self) -> Option<&[u8]> {
         let all = self.said_by_files().filter_map(|by| by.sidecar.as_deref());

@@ -7,6 +7,9 @@ use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::shown::At;
 
+/// The folder of the files that visitors of a link have sent. It tells the household who has added them.
+pub const GUEST_FOLDER: &str = "Guests";
+
 /// A value that refers to devices, together with their names.
 #[derive(Clone, Debug)]
 pub struct WithDeviceNames<T> {

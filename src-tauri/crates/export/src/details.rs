@@ -236,7 +236,9 @@ fn current(photo: &Photo, past: &Past) -> CurrentDetails {
     CurrentDetails {
         renamed_people: renamed.collect(),
         removed: removed(photo, past),
-        is_date_corrected: photo.taken_by_hand || metadata.taken.source == TakenSource::Takeout,
+        is_date_corrected: photo.taken_by_hand
+            || photo.taken_guess.is_some()
+            || metadata.taken.source == TakenSource::Takeout,
         is_position_corrected: photo.position.is_some() && photo.position != metadata.position,
         facts,
         ..CurrentDetails::default()

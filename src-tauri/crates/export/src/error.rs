@@ -11,6 +11,12 @@ use crate::template::ParseTemplateError;
 /// Why an export failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
+    /// A folder that is kept up to date is not there, or has lost its list of files.
+    #[error("{} is not there, or is not the folder that was chosen: connect its disk, or choose it again", .0.display())]
+    FolderMissing(PathBuf),
+    /// Something in such a folder has to stay as it is, for this reason.
+    #[error("{} was left as it is, because {}", .0.display(), .1)]
+    LeftAlone(PathBuf, &'static str),
     /// No export has this id.
     #[error("there is no export with the id {id}: start it again")]
     Unknown {
@@ -114,7 +120,10 @@ impl FeatureError for ExportError {
     fn code(&self) -> Code {
         match self {
             Self::Unknown { .. } => Code::NotFound("export_unknown"),
-            Self::Folder { .. } | Self::OtherDisk { .. } => Code::Conflict("export_folder"),
+            Self::Folder { .. }
+            | Self::FolderMissing(_)
+            | Self::LeftAlone(..)
+            | Self::OtherDisk { .. } => Code::Conflict("export_folder"),
             Self::VideoHasPlace => Code::Conflict("video_has_place"),
             Self::NoFfmpeg => Code::Conflict("copy_needs_ffmpeg"),
             Self::VideoNotCopied(_) => Code::Conflict("video_not_copied"),

@@ -19,6 +19,7 @@ mod purpose;
 mod run;
 mod selecting;
 mod template;
+pub mod updated;
 mod zip;
 
 use std::fs;
@@ -235,8 +236,8 @@ impl Exporter {
 }
 
 /// The exports of one open library.
-#[derive(Debug)]
 pub(crate) struct Exports {
+    updated: updated::State,
     jobs: Jobs<Job, CancellationToken>,
     turns: Semaphore,
     albums: details::AlbumCache,
@@ -245,6 +246,7 @@ pub(crate) struct Exports {
 impl Default for Exports {
     fn default() -> Self {
         Self {
+            updated: updated::State::default(),
             jobs: Jobs::default(),
             albums: details::AlbumCache::default(),
             turns: Semaphore::new(AT_ONCE),

@@ -19,9 +19,19 @@ impl Part {
     /// Creates a file in `folder`. Its name contains the export's id, so that it does not overwrite
     /// anything. An export writes only one file at a time.
     pub(crate) async fn create(folder: &Path, export: ExportId) -> io::Result<Self> {
-        let path = folder.join(format!(".kinfolio-{export}.part"));
+        let path = Self::path_in(folder, export);
         let file = File::create_new(&path).await?;
         Ok(Self { path, file })
+    }
+
+    /// The same for a writer whose id outlasts a crash.
+    pub(crate) async fn replace(folder: &Path, writer: ExportId) -> io::Result<Self> {
+        files::ignore_missing(files::remove_file(Self::path_in(folder, writer)))?;
+        Self::create(folder, writer).await
+    }
+
+    fn path_in(folder: &Path, export: ExportId) -> PathBuf {
+        folder.join(format!(".kinfolio-{export}.part"))
     }
 
     /// Writes the next bytes.

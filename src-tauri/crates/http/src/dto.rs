@@ -51,8 +51,10 @@ pub mod said;
 pub mod search;
 pub mod tasks;
 pub mod theft;
+pub mod tidy;
 pub mod timeline;
 pub mod transfers;
+pub mod updated;
 pub mod watched;
 
 use jiff::Timestamp;

@@ -31,9 +31,11 @@ mod session;
 mod sharing;
 mod streets;
 mod tasks;
+mod tidy;
 mod timeline;
 mod tokens;
 mod undo;
+mod updated;
 mod upload_plan;
 pub(crate) mod uploads;
 mod videos;
@@ -86,7 +88,8 @@ api! {
     map: map, places, cameras;
     places: place_tree, place_reviews, own_places, add_own_place, change_own_place, remove_own_place;
     streets: street_maps, add_street_map, remove_street_map, street_tile;
-    timeline: months, month, days;
+    timeline: months, month, days, undated;
+    tidy: proposals, answer_proposals, source_folders;
     alike: groups, keep_best;
     labels: tags, make_tags, rename_tags, remove_tags, make_albums, rename_albums, remove_albums,
         people, make_people, rename_people, remove_people;
@@ -107,6 +110,7 @@ api! {
     watched: watched_folders, watch, unwatch, cards;
     phones: list_phones, allow_phones, connect_phone, this_phone, known_photos, own_uploads;
     exports: exports, start_export, export_job, cancel_export, photo_list;
+    updated: updated_folders, keep_updated, stop_updating;
     events: stream;
     changes: changes;
     webhooks: list_webhooks, create_webhook, remove_webhook;

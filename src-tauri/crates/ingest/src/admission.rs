@@ -7,10 +7,12 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, Change, EditContext, ImportId, LabelKind, Photo, PhotoId};
+use kinfolio_catalog::{
+    ActionId, Change, EditContext, FeatureLevel, ImportId, LabelKind, Photo, PhotoId,
+};
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
-use kinfolio_core::photo::is_stored;
+use kinfolio_core::photo::{GUEST_FOLDER, is_stored};
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, Sent, edit_context, send};
 use kinfolio_messages::Message;
@@ -20,8 +22,9 @@ use crate::Ingest;
 use crate::arrangements::Arrangements;
 use crate::batch::Batch;
 use crate::delivered::is_import_undone;
+use crate::folders::Folders;
 use crate::merge::{MetadataMerger, change_of, together};
-use crate::origin::{Guest, Origin, Rights};
+use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
 use crate::shared_labels::missing_labels;
 use crate::takeout_parts::TakeoutParts;
@@ -34,6 +37,8 @@ pub(crate) enum File {
     Known {
         id: PhotoId,
         path: String,
+        /// Its folder, relative to the imported path.
+        folder: String,
         described: Box<Described>,
         /// Whether this device's copy was damaged, and is good again.
         repaired: bool,
@@ -93,6 +98,7 @@ pub(crate) struct Admission {
     batch: Batch,
     merger: MetadataMerger,
     arrangements: Arrangements,
+    folders: Folders,
     /// Existing photos whose files this source has brought too, until that is written.
     delivered: Vec<PhotoId>,
     pub(crate) written: Written,
@@ -114,7 +120,7 @@ impl Admission {
             import: origin.own_import(import),
             rights: origin.rights(),
             origin: origin.clone(),
-            folder: matches!(origin, Origin::Guest(_)).then_some(Guest::FOLDER),
+            folder: matches!(origin, Origin::Guest(_)).then_some(GUEST_FOLDER),
             tags: Vec::new(),
             albums: match origin {
                 Origin::Guest(guest) => vec![guest.album.clone()],
@@ -123,6 +129,7 @@ impl Admission {
             batch: Batch::default(),
             merger: MetadataMerger::default(),
             arrangements: Arrangements::default(),
+            folders: Folders::default(),
             delivered: Vec::new(),
             written: Written::default(),
         }
@@ -169,12 +176,17 @@ impl Admission {
             File::Known {
                 id,
                 path,
+                folder,
                 described,
                 repaired,
-            } => return self.duplicate(id, path, *described, repaired).await,
+            } => return self.duplicate(id, path, folder, *described, repaired).await,
             File::Read(prepared) => *prepared,
         };
         let (ingest, id) = (self.ingest.clone(), prepared.id);
+        if record::folder_date(&prepared.metadata, &prepared.folder).is_some() {
+            // A new library may not have announced its level yet. With older devices, the file's time is recorded.
+            let _ = features::need(&ingest, FeatureLevel::FOLDERS).await;
+        }
         while !ingest.claims().take(id) {
             // Our own claims are released first, so that two imports cannot deadlock.
             self.write_records().await?;
@@ -190,7 +202,15 @@ impl Admission {
         {
             drop(claim);
             let path = prepared.path.display().to_string();
-            return self.duplicate(id, path, prepared.believed(), false).await;
+            return self
+                .duplicate(
+                    id,
+                    path,
+                    prepared.folder.clone(),
+                    prepared.believed(),
+                    false,
+                )
+                .await;
         }
         if !is_stored(&ingest, id) {
             // Previews that were drawn meanwhile must go too. The next start would also delete them.
@@ -233,6 +253,7 @@ impl Admission {
         &mut self,
         id: PhotoId,
         path: String,
+        folder: String,
         described: Described,
         repaired: bool,
     ) -> Result<Verdict> {
@@ -260,6 +281,7 @@ impl Admission {
         });
         let duplicate = look.await?;
         if duplicate.may_change {
+            self.folders.note(id, folder);
             let described = self.allowed(described)?;
             self.arrangements.note(id, false, &described.album_places);
             self.note_undefined(&described);
@@ -308,6 +330,18 @@ impl Admission {
             self.merger.note(id, String::new(), change, &[]);
         }
         self.write_merged().await?;
+        // A duplicate can be reported before the first copy has its record, so these come last.
+        let folders = std::mem::take(&mut self.folders);
+        let edits = self.ingest.read(move |view| folders.edits(view)).await?;
+        if !edits.is_empty()
+            && features::need(&self.ingest, FeatureLevel::FOLDERS)
+                .await
+                .is_ok()
+        {
+            for edits in together(edits) {
+                self.send(edits).await?;
+            }
+        }
         std::mem::take(&mut self.arrangements)
             .write(&self.ingest)
             .await?;

@@ -6,6 +6,7 @@ use kinfolio_catalog::{ImportId, PhotoId};
 use kinfolio_common::random;
 use kinfolio_core::error::Result;
 use kinfolio_core::jobs::{self, Jobs};
+use kinfolio_core::past::Past;
 use kinfolio_core::safety::{Places, Safety};
 use kinfolio_messages::Message;
 use kinfolio_photos::names::escaped_path;
@@ -32,7 +33,7 @@ pub enum Verdict {
     Missing,
     /// Its photo is in the trash.
     Trashed,
-    /// It is no picture, and an import leaves it out or only reads it.
+    /// It is no picture, and an import leaves it out or only reads it. Or it was tidied up as a copy of a safe photo.
     LeftOut,
     /// It could not be read.
     Failed,
@@ -185,6 +186,13 @@ fn judge(
             left_out.unwrap_or_else(|| messages::NOT_IN_LIBRARY.into()),
         ));
     };
+    if photo.trashed
+        && let Some(kept) = Past::of(&view, &id)?.replaced_by()
+        && view.photo(&kept)?.is_some_and(|kept| !kept.trashed)
+        && judge(ingest, places, kept, None)?.0 == Verdict::Safe
+    {
+        return Ok((Verdict::LeftOut, messages::REPLACED.into()));
+    }
     let copies = places.copies(&view, &id)?;
     // This is the last moment at which the file can repair it.
     let is_damaged = copies.is_on(ingest.device())

@@ -56,6 +56,10 @@ pub struct Job {
     pub found: u64,
     /// Photos added.
     pub added: u64,
+    /// Once it is over: how many of those belong to another file, such as the video of a Live Photo.
+    pub parts: u64,
+    /// How many of the rest are no photos or videos.
+    pub other_files: u64,
     /// Files whose bytes already existed, in the trash or not.
     pub duplicate: u64,
     /// Duplicates whose photos are in the trash. They stay there.
@@ -155,6 +159,8 @@ impl Job {
             state: JobState::Scanning,
             found: 0,
             added: 0,
+            parts: 0,
+            other_files: 0,
             duplicate: 0,
             trashed: 0,
             returned: 0,

@@ -9,6 +9,7 @@ pub mod check;
 pub mod delivered;
 mod error;
 pub mod file_list;
+mod folders;
 mod hashing;
 pub mod import;
 mod merge;

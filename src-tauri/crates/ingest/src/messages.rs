@@ -19,6 +19,7 @@ kinfolio_messages::messages! {
     NOT_IN_LIBRARY = "it is not in the library: import it";
     NO_FILES = "this folder has no files: connect its disk, or check without it";
     IN_TRASH = "its photo is in the trash";
+    REPLACED = "it was tidied up as a copy, and the better photo is safe";
     OF_PARTNER = "it belongs to another account: import it with the key of that account";
     NOT_PERMITTED = "some details are missing, because the key lacks the permission {permission}: add it, and import again";
     NOT_COUNTED = "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics";

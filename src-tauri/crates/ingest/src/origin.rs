@@ -35,11 +35,6 @@ pub struct Guest {
     pub bytes_max: u64,
 }
 
-impl Guest {
-    /// The folder of their files. It tells the household who has added them.
-    pub(crate) const FOLDER: &str = "Guests";
-}
-
 /// What the files of an origin may do.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rights {

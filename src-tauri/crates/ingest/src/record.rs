@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{
-    Change, FeatureLevel, FieldType, ImportId, LabelKind, LibraryEdit, Metadata, PhotoAdded,
-    PhotoId, Position, Taken,
+    Change, FeatureLevel, FieldType, ImportId, Kind, LabelKind, LibraryEdit, Metadata, PhotoAdded,
+    PhotoId, Position, Taken, TakenSource, WallTime,
 };
-use kinfolio_photos::Described;
+use kinfolio_photos::{Described, folder_name};
 use kinfolio_search::folded;
 
 /// What is recorded about an original in addition to the file's own metadata.
@@ -37,6 +37,7 @@ pub(crate) fn added(
     described: Described,
     origin: ImportSource<'_>,
 ) -> LibraryEdit {
+    let taken = taken(&metadata, &origin);
     LibraryEdit::PhotoAdded(Box::new(PhotoAdded {
         id,
         import: origin.import,
@@ -45,10 +46,7 @@ pub(crate) fn added(
         folder: origin.folder,
         size,
         metadata: Metadata {
-            taken: Taken {
-                at: metadata.taken.at.clamped(),
-                ..metadata.taken
-            },
+            taken,
             // Ignore positions that do not exist on Earth.
             position: metadata
                 .position
@@ -70,6 +68,32 @@ pub(crate) fn added(
         fields: own_fields(origin.fields, &described.fields),
         sidecar: described.sidecar.map(Vec::from).unwrap_or_default(),
     }))
+}
+
+/// The capture time. The name of the folder counts for more than the time of the file.
+fn taken(metadata: &Metadata, origin: &ImportSource<'_>) -> Taken {
+    let Taken { at, source } = metadata.taken;
+    if origin.level >= FeatureLevel::FOLDERS
+        && let Some(named) = folder_date(metadata, &origin.folder)
+    {
+        // A file time that agrees with the month is more exact.
+        let agrees = named.precision == kinfolio_catalog::Precision::Month
+            && named.possible_ms().contains(&at.wall_ms);
+        return Taken {
+            at: if agrees { at } else { named },
+            source: TakenSource::FolderName,
+        };
+    }
+    Taken {
+        at: at.clamped(),
+        source,
+    }
+}
+
+/// The date in the name of its folder, for a photo or video that has only a file time.
+pub(crate) fn folder_date(metadata: &Metadata, folder: &str) -> Option<WallTime> {
+    let is_undated = metadata.taken.source == TakenSource::FileTime && metadata.kind != Kind::File;
+    is_undated.then(|| folder_name::date(folder, kinfolio_common::now_ms()))?
 }
 
 /// The labels that the user chose and those from the file, without duplicates. Invalid labels are

@@ -4,8 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use kinfolio_catalog::{Change, Photo, PhotoId, View};
 use kinfolio_core::error::Result;
-
-use crate::origin::Guest;
+use kinfolio_core::photo::GUEST_FOLDER;
 
 /// The labels, caption and stars that some files lack and others of the same item have, as changes. Only for items
 /// with one of `files`.
@@ -33,7 +32,7 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
                 .map(|photo| (photo.id, hidden.clone())),
         );
         // 088a1b0 recorded no uploader. Its guests' files must not take the household's into a shared album.
-        photos.retain(|photo| photo.folder != Guest::FOLDER);
+        photos.retain(|photo| photo.folder != GUEST_FOLDER);
         let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
             photos.iter().flat_map(labels).cloned().collect()
         };

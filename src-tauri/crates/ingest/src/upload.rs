@@ -247,6 +247,7 @@ fn store_and_read(
             .map(|described| File::Known {
                 id: stored.id,
                 path: String::new(),
+                folder: kinfolio_photos::names::uploaded_folder(name),
                 described: Box::new(described),
                 repaired: stored.repaired,
             })

@@ -14,7 +14,7 @@ use kinfolio_catalog::{Change, ChangeError, Kind, LibraryEdit, Photo, PhotoId, R
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::known;
-use kinfolio_core::submit::{Done, send, undoable_context};
+use kinfolio_core::submit::{Done, payloads, send, undoable_context};
 use kinfolio_photos::{OriginalStore, frames, messages, original_check};
 
 use crate::Library;
@@ -118,62 +118,88 @@ pub async fn keep(
     }
     let (count, places) = (1 + others.len() as u64, Places::of(library));
     let originals = library.originals().clone();
-    let plan = library.read(move |view| {
-        let files = |id: PhotoId| {
-            if of_items {
-                view.item(&id)
-            } else {
-                Ok(vec![id])
-            }
+    let merged = library.read(move |view| merge(view, &places, &originals, kept, others, of_items));
+    let Merged {
+        gains,
+        replaced,
+        stayed,
+    } = merged.await?;
+    let (trash, context) = (
+        Change {
+            trash: Some(true),
+            ..Change::default()
+        },
+        undoable_context(),
+    );
+    let edits = gains
+        .iter()
+        .map(|edit| edit.encode_on(context))
+        .chain(payloads(&replaced, &trash, context))
+        .collect();
+    Ok((send(library, edits).await?.done(count), stayed))
+}
+
+/// What keeping one of several photos comes to.
+pub(crate) struct Merged {
+    /// The edits of the photo that is kept.
+    pub(crate) gains: Vec<LibraryEdit>,
+    /// The files that can go to the trash.
+    pub(crate) replaced: Vec<PhotoId>,
+    /// The names of the others.
+    pub(crate) stayed: Vec<String>,
+}
+
+/// Works that out, and changes nothing.
+pub(crate) fn merge(
+    view: &View,
+    places: &Places,
+    originals: &OriginalStore,
+    kept: PhotoId,
+    others: Vec<PhotoId>,
+    of_items: bool,
+) -> Result<Merged> {
+    let files = |id: PhotoId| {
+        if of_items {
+            view.item(&id)
+        } else {
+            Ok(vec![id])
+        }
+    };
+    known(view, [&[kept], &others[..]].concat())?;
+    let own = files(kept)?;
+    let mut theirs = BTreeSet::new();
+    for id in others {
+        theirs.extend(files(id)?.into_iter().filter(|file| !own.contains(file)));
+    }
+    let mut remaining = Vec::new();
+    for file in view.photos(&view.item(&kept)?)? {
+        // A file whose original is lost or damaged replaces nothing.
+        let is_spoilt_here = || {
+            originals.path(&file.id).exists()
+                && original_check::inspect(originals, file.id, file.size).is_some()
         };
-        known(view, [&[kept], &others[..]].concat())?;
-        let own = files(kept)?;
-        let mut theirs = BTreeSet::new();
-        for id in others {
-            theirs.extend(files(id)?.into_iter().filter(|file| !own.contains(file)));
+        if !theirs.contains(&file.id)
+            && !places.is_lost(view, &file.id)?
+            && !is_damaged(&file)
+            && !is_spoilt_here()
+        {
+            remaining.push(file);
         }
-        let mut remaining = Vec::new();
-        for file in view.photos(&view.item(&kept)?)? {
-            // A file whose original is lost or damaged replaces nothing.
-            let is_spoilt_here = || {
-                originals.path(&file.id).exists()
-                    && original_check::inspect(&originals, file.id, file.size).is_some()
-            };
-            if !theirs.contains(&file.id)
-                && !places.is_lost(view, &file.id)?
-                && !is_damaged(&file)
-                && !is_spoilt_here()
-            {
-                remaining.push(file);
-            }
+    }
+    let theirs = view.photos(&Vec::from_iter(theirs))?;
+    let gains = gains::edits(view, kept, own, &theirs)?;
+    let (mut replaced, mut stayed) = (Vec::new(), Vec::new());
+    for file in theirs {
+        match is_replaced(view, originals, &file, &remaining)? {
+            true => replaced.push(file.id),
+            false => stayed.push(file.name),
         }
-        let theirs = view.photos(&Vec::from_iter(theirs))?;
-        let mut edits = gains::edits(view, kept, own, &theirs)?;
-        let (mut photos, mut stayed) = (Vec::new(), Vec::new());
-        for file in theirs {
-            match is_replaced(view, &originals, &file, &remaining)? {
-                true => photos.push(file.id),
-                false => stayed.push(file.name),
-            }
-        }
-        if !photos.is_empty() {
-            edits.push(LibraryEdit::Change {
-                photos,
-                change: Change {
-                    trash: Some(true),
-                    ..Change::default()
-                },
-            });
-        }
-        Ok((edits, stayed))
-    });
-    let ((edits, stayed), context) = (plan.await?, undoable_context());
-    let sent = send(
-        library,
-        edits.iter().map(|edit| edit.encode_on(context)).collect(),
-    )
-    .await?;
-    Ok((sent.done(count), stayed))
+    }
+    Ok(Merged {
+        gains,
+        replaced,
+        stayed,
+    })
 }
 
 /// Whether the file was already damaged when it was imported.

@@ -18,17 +18,47 @@ pub use kinfolio_core::shown::At;
 pub use kinfolio_photos::{PREVIEW_REVISION, PreviewSize};
 pub use kinfolio_replication::reading::{original, preview};
 
-/// The number of photos in each month, newest month first, without photos in the trash. With `of_items`, files that
-/// belong together count as one.
+/// The counts of the timeline.
+#[derive(Clone, Debug)]
+pub struct Months {
+    /// The newest month first.
+    pub months: Vec<MonthCount>,
+    /// The undated photos and the other files, if the months leave them out.
+    pub apart: Option<(u64, u64)>,
+}
+
+/// The number of photos in each month, without photos in the trash. The flags are those of [`MonthPart`].
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn months(library: &Library, of_items: bool) -> Result<At<Vec<MonthCount>>> {
-    let read = move |catalog: &View| match of_items {
-        true => Ok(catalog.item_months()?),
-        false => Ok(catalog.months()?),
+pub async fn months(library: &Library, of_items: bool, only_dated: bool) -> Result<At<Months>> {
+    let read = move |view: &View| {
+        let view = if only_dated { &view.only_dated() } else { view };
+        Ok(Months {
+            months: if of_items {
+                view.item_months()?
+            } else {
+                view.months()?
+            },
+            apart: only_dated.then(|| view.count_apart(of_items)).transpose()?,
+        })
     };
     library.read_at(read).await
+}
+
+/// Up to `limit` of the photos that have only the time of their file, after skipping `from`.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn undated(
+    library: &Library,
+    from: usize,
+    limit: usize,
+    of_items: bool,
+) -> Result<At<Vec<TimelineRow>>> {
+    library
+        .read_at(move |view| Ok(view.undated(from, limit, of_items)?))
+        .await
 }
 
 /// A part of a month.
@@ -42,6 +72,8 @@ pub struct MonthPart {
     pub limit: usize,
     /// Whether files that belong together are one row.
     pub of_items: bool,
+    /// Whether undated photos, and files that are no photos or videos, are left out.
+    pub only_dated: bool,
 }
 
 impl MonthPart {
@@ -49,6 +81,11 @@ impl MonthPart {
         let Self {
             month, from, limit, ..
         } = self;
+        let catalog = if self.only_dated {
+            &catalog.only_dated()
+        } else {
+            catalog
+        };
         match self.of_items {
             true => Ok(catalog.item_month(month, from, limit)?),
             false => Ok(catalog.month(month, from, limit)?),

@@ -49,13 +49,7 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
         }
         return Ok(done);
     }
-    // The parts go on if the caller leaves. An undo waits for the last one.
-    let here = library.clone();
-    let written = library.tasks().spawn(async move {
-        let _alone = here.undoing().lock().await;
-        parts::write(&here, parts, files, count).await
-    });
-    written.await?
+    parts::write_to_the_end(library, parts, files, count).await
 }
 
 /// The change with its labels in the household's spelling.

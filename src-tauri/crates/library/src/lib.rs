@@ -34,6 +34,7 @@ pub mod reindex;
 pub mod shift;
 pub mod streets;
 pub mod suggest;
+pub mod tidy;
 pub mod undo;
 pub mod verify;
 pub mod videos;
@@ -95,6 +96,7 @@ struct Inner {
     backup: backup::Backup,
     ingest: kinfolio_ingest::Ingest,
     replication: kinfolio_replication::Replication,
+    tidy: kinfolio_tidy::Tidy,
     events: broadcast::Sender<Event>,
     albums: albums::Cache,
     conversions: videos::Conversions,
@@ -154,6 +156,11 @@ impl Library {
     /// The copies of its files.
     pub fn replication(&self) -> &kinfolio_replication::Replication {
         &self.inner.replication
+    }
+
+    /// Its folders, and the proposals for sorting it.
+    pub fn tidy(&self) -> &kinfolio_tidy::Tidy {
+        &self.inner.tidy
     }
 
     /// Its search.

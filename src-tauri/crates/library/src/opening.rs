@@ -170,6 +170,7 @@ impl Opened {
             ingest,
             replication,
             events,
+            tidy: kinfolio_tidy::Tidy::new(&core),
             albums: Default::default(),
             conversions: Default::default(),
             phones: Default::default(),
@@ -185,6 +186,7 @@ impl Opened {
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
             background::start(&library, crate::household::removal::FinishingRemovals);
+            kinfolio_export::updated::start(library.exporter());
         }
         Ok(library)
     }

@@ -6,7 +6,9 @@
 
 mod redo;
 
-use kinfolio_catalog::{Action, ActionKind, LibraryEdit, View};
+use std::collections::HashSet;
+
+use kinfolio_catalog::{Action, ActionKind, EditId, LibraryEdit, PhotoId, View};
 use kinfolio_core::changing;
 use kinfolio_core::copy_counts::CopyCounts;
 use kinfolio_core::error::Result;
@@ -29,6 +31,8 @@ pub struct Undone {
     pub action: Action,
     /// Number of photos that were reverted, at least in part.
     pub undone: u64,
+    /// How many of those are files that belong to another one, such as the video of a Live Photo.
+    pub parts: u64,
     /// Number of photos that stay as they are, because they were changed again later.
     pub skipped: u64,
     /// Whether the undo is in the ledger.
@@ -68,9 +72,15 @@ pub async fn undo(library: &Library) -> Result<Undone> {
         send(library, idle.into_iter().map(undoing).collect()).await?;
     }
     let sent = send(library, vec![undoing(action.name)]).await?;
-    let came =
-        library.read(move |view| Ok((view.undone_by(&sent.first)?, view.to_undo(device)?.1)));
-    let (came, before) = came.await?;
+    let came = library.read(move |view| {
+        Ok((
+            view.undone_by(&sent.first)?,
+            view.to_undo(device)?.1,
+            undone_parts(view, &edits, &sent.first)?,
+            edits,
+        ))
+    });
+    let (came, before, parts, edits) = came.await?;
     let came = came.unwrap_or_default();
     // Files are read again only once.
     let edits = if action.kind == ActionKind::Reread {
@@ -82,20 +92,35 @@ pub async fn undo(library: &Library) -> Result<Undone> {
     Ok(Undone {
         action,
         undone: came.undone,
+        parts,
         skipped: came.skipped,
         settled: sent.settled,
         height: sent.height,
     })
 }
 
+/// See [`Undone::parts`].
+fn undone_parts(view: &View, edits: &[LibraryEdit], undo: &EditId) -> Result<u64> {
+    let mut parts = HashSet::new();
+    for id in files_of(edits) {
+        if view.is_part(id)? && view.is_as_undone_by(id, undo)? {
+            parts.insert(id);
+        }
+    }
+    Ok(parts.len() as u64)
+}
+
+fn files_of(edits: &[LibraryEdit]) -> impl Iterator<Item = &PhotoId> {
+    edits.iter().flat_map(|edit| match edit {
+        LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.as_slice(),
+        _ => &[],
+    })
+}
+
 /// Refuses an action whose edits changed photos that the view leaves out. Undoing it could show them again, and its
 /// description says what was recorded about them.
 fn expect_shown(view: &View, edits: &[LibraryEdit]) -> Result<()> {
-    let photos = edits.iter().flat_map(|edit| match edit {
-        LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.as_slice(),
-        _ => &[],
-    });
-    match crate::withheld::is_among(view, photos.copied())? {
+    match crate::withheld::is_among(view, files_of(edits).copied())? {
         true => Err(EditError::OfHiddenPhotos.into()),
         false => Ok(()),
     }

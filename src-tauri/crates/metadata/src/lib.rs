@@ -156,6 +156,8 @@ pub enum TakenSource {
     FileName,
     /// EXIF `DateTime`, when the image was last modified.
     ExifModified,
+    /// A year or month in the name of the file's folder.
+    FolderName,
     /// The file's modification time (UTC).
     #[default]
     FileTime,

@@ -12,6 +12,7 @@ pub mod converted_videos;
 pub mod described;
 pub mod exif;
 pub mod ffmpeg;
+pub mod folder_name;
 pub mod frames;
 pub mod messages;
 pub mod metadata;

@@ -172,6 +172,8 @@ pub enum Outcome {
     Duplicate {
         /// The file's path, with unprintable characters escaped.
         path: String,
+        /// As [`Prepared::folder`].
+        folder: String,
         /// The SHA-256 of its content.
         id: PhotoId,
         /// Length in bytes.

@@ -1,6 +1,7 @@
 //! Generates photos for demos, screenshots and benchmarks: landscapes with realistic EXIF data. The same seed gives
 //! the same files. This module does not depend on the library.
 
+pub mod mess;
 mod scene;
 mod tags;
 
@@ -63,6 +64,15 @@ pub enum SampleError {
 
 /// Writes photos to `dir`, using all cores; returns their total size in bytes.
 pub fn generate(dir: &Path, options: &SampleOptions) -> Result<u64, SampleError> {
+    write_all(dir, options.count, |n| photo(n, options))
+}
+
+/// Writes the files that `make` returns for the numbers below `count`.
+fn write_all(
+    dir: &Path,
+    count: u64,
+    make: impl Fn(u64) -> Result<(PathBuf, Vec<u8>), SampleError> + Sync,
+) -> Result<u64, SampleError> {
     let next = AtomicU64::new(0);
     let bytes = AtomicU64::new(0);
     let failed = Mutex::new(None);
@@ -72,13 +82,13 @@ pub fn generate(dir: &Path, options: &SampleOptions) -> Result<u64, SampleError>
             scope.spawn(|| {
                 loop {
                     let n = next.fetch_add(1, Ordering::Relaxed);
-                    if n >= options.count {
+                    if n >= count {
                         return;
                     }
-                    match write(dir, n, options) {
+                    match make(n).and_then(|(path, content)| write(&dir.join(path), &content)) {
                         Ok(size) => bytes.fetch_add(size, Ordering::Relaxed),
                         Err(error) => {
-                            next.store(options.count, Ordering::Relaxed);
+                            next.store(count, Ordering::Relaxed);
                             failed.lock().get_or_insert(error);
                             return;
                         }
@@ -112,18 +122,16 @@ pub fn photo(n: u64, options: &SampleOptions) -> Result<(PathBuf, Vec<u8>), Samp
     Ok((path, with_exif(&jpeg, &exif)))
 }
 
-fn write(dir: &Path, n: u64, options: &SampleOptions) -> Result<u64, SampleError> {
-    let (path, jpeg) = photo(n, options)?;
-    let path = dir.join(path);
+fn write(path: &Path, content: &[u8]) -> Result<u64, SampleError> {
     let failed = |source| SampleError::Write {
-        path: escaped_path(&path),
+        path: escaped_path(path),
         source,
     };
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent).map_err(failed)?;
     }
-    fs::write(&path, &jpeg).map_err(failed)?;
-    Ok(jpeg.len() as u64)
+    fs::write(path, content).map_err(failed)?;
+    Ok(content.len() as u64)
 }
 
 /// Inserts an EXIF block (at most 64 KB) after the start of a JPEG.

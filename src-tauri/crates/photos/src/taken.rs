@@ -15,6 +15,7 @@
 //! | Google Takeout | UTC |
 //! | the file's name | local; UTC for Pixel phones and for milliseconds since 1970 |
 //! | EXIF `DateTime`, the last change of the image | local |
+//! | the [name of its folder](crate::folder_name), which is looked at when the photo is recorded | a year or month |
 //! | the file's modification time | UTC |
 //!
 //! - **Corrections.** A sidecar or Takeout that only repeats the camera's time, also in another time zone, corrects
@@ -24,6 +25,7 @@
 //!   within that period; the dates of file changes do so only within a day.
 //! - **Time zones.** A time in UTC is converted to local time: by the position, by the clock in the file's name, or
 //!   by the time zone of the device that imports or uploads.
+//! - **Reset clocks.** A camera's date near a factory setting yields to a much later one from GPS or the name.
 //! - **The future.** No photo was taken later than tomorrow, so such dates are ignored.
 
 mod evidence;
@@ -107,13 +109,30 @@ impl DateSources {
             (self.exif_modified, TakenSource::ExifModified),
             (written, TakenSource::FileTime),
         ];
-        let all: Vec<(Evidence, TakenSource)> = camera
+        let independent = [past(self.gps), named];
+        let is_reset = |said: Evidence| {
+            is_near_factory_date(said.ms())
+                && independent
+                    .iter()
+                    .flatten()
+                    .any(|other| other.is_after(said.ms() + 365 * DAY_MS))
+        };
+        let mut all: Vec<(Evidence, TakenSource)> = camera
             .into_iter()
             .chain(others)
             .filter_map(|(said, source)| Some((past(said)?, source)))
             .collect();
         let duration_ms = surroundings.duration_ms;
-        let (best, source) = corrected(past(self.sidecar), past(self.takeout), &all, duration_ms)
+        let corrected = corrected(past(self.sidecar), past(self.takeout), &all, duration_ms);
+        // People write dates into XMP and Google Photos, unless these only repeat the camera's.
+        let is_wrong = |(said, source): &(Evidence, TakenSource)| {
+            let is_of_camera = !matches!(source, TakenSource::Xmp | TakenSource::Takeout)
+                || self.original.is_some_and(|camera| said.repeats(camera, 0));
+            is_of_camera && said.is_exact() && is_reset(*said)
+        };
+        all.retain(|one| !is_wrong(one));
+        let (best, source) = corrected
+            .filter(|one| !is_wrong(one))
             .or_else(|| all.first().copied())
             .unwrap_or((Evidence::Instant(now_ms), TakenSource::FileTime));
         let at = surroundings.local(best, source);
@@ -135,6 +154,19 @@ impl DateSources {
         (self.xmp, self.xmp_created) = (details.embedded.original, details.embedded.created);
         self.takeout = details.takeout.original;
     }
+}
+
+/// Whether a clock shows this time in the first two months after it has lost its setting.
+pub fn is_near_factory_date(wall_ms: i64) -> bool {
+    /// The first of January of 1970, 1980 and 2000, in days since 1970.
+    const FACTORY_DAYS: [i64; 3] = [0, 3_652, 10_957];
+    /// Some Android phones write 8 December 2002 into every photo.
+    const ANDROID_DAY: i64 = 12_029;
+    let day = wall_ms.div_euclid(DAY_MS);
+    day == ANDROID_DAY
+        || FACTORY_DAYS
+            .iter()
+            .any(|first| (0..60).contains(&(day - first)))
 }
 
 /// The date that a person corrected in a sidecar or in Google Photos; `all` has the other sources in their order.

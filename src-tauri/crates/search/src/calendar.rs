@@ -12,13 +12,13 @@ pub(crate) fn day_number(date: Date) -> u64 {
 }
 
 /// The day of a local time in milliseconds.
-pub(crate) fn date_of(wall_ms: i64) -> Date {
+pub fn date_of(wall_ms: i64) -> Date {
     let days = wall_ms.div_euclid(86_400_000);
     jiff::civil::date(1970, 1, 1).saturating_add(days.days())
 }
 
 /// Good Friday and Easter Monday of the Western churches (Meeus, Astronomical Algorithms, chapter 8).
-pub(crate) fn easter(year: i16) -> Option<(Date, Date)> {
+pub fn easter(year: i16) -> Option<(Date, Date)> {
     let y = i32::from(year);
     let (a, b, c) = (y % 19, y / 100, y % 100);
     let h = (19 * a + b - b / 4 - (b - (b + 8) / 25 + 1) / 3 + 15) % 30;

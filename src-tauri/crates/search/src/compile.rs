@@ -65,11 +65,18 @@ impl Compiler<'_> {
             }
             Node::Words(words) => self.anywhere(words),
             Node::Forms(_) => Filter::EVERYTHING,
+            Node::DatedWithForms(_) if !self.has_forms() => Filter::NOTHING,
+            Node::DatedWithForms(true) => self.node(&Node::Flag(Flag::Date)),
+            Node::DatedWithForms(false) => {
+                Filter::Not(Box::new(self.node(&Node::Flag(Flag::Date))))
+            }
             Node::PlacePath(path) => token(self.fields.place_path, path),
+            Node::FolderPath(path) => token(self.fields.folder_path, path),
             Node::Within(field, words) => {
                 let field = match field {
                     TextField::Camera => self.fields.camera,
                     TextField::Lens => self.fields.lens,
+                    TextField::Folder if self.has_forms() => self.fields.folders,
                     TextField::Folder => self.fields.folder,
                     TextField::Place => return self.in_place(words),
                     TextField::Person => self.fields.person,

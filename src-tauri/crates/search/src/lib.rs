@@ -4,7 +4,7 @@
 //! but not on blocks, files, previews or the network.
 
 pub mod alike;
-mod calendar;
+pub mod calendar;
 mod cameras;
 mod compile;
 mod doc_set;

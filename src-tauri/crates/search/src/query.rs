@@ -101,8 +101,12 @@ pub(crate) enum Node {
     Within(TextField, Words),
     /// A level of the page *Places*, such as `/Greece/Crete`.
     PlacePath(String),
+    /// A folder on the page *Folders*, with those in it.
+    FolderPath(String),
     /// Says whether other forms of words count in the whole query. It matches every photo.
     Forms(bool),
+    /// "With a date" or "no date". Without forms it matches nothing, because these were only words in released versions.
+    DatedWithForms(bool),
     Album(Label),
     /// A condition for a custom field.
     Own(Own),
@@ -217,6 +221,10 @@ pub(crate) enum Flag {
     Hidden,
     Archived,
     Gps,
+    /// More is known than the time of its file.
+    Date,
+    /// It is no photo or video. Unlike `type:file`, this does not match a photo to which such a file belongs.
+    OtherFile,
     Caption,
     Conflict,
     Tags,

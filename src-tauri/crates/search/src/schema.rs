@@ -17,7 +17,7 @@ use crate::words::{self, WordCache, Words};
 use crate::{calendar, cameras, fold, geo, own, place_terms};
 
 /// Version of the schema, of [`fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 15 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 16 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -55,7 +55,11 @@ pub(crate) struct Fields {
     pub(crate) beginning: Field,
     pub(crate) camera: Field,
     pub(crate) lens: Field,
+    /// The words in its first folder, and in all its folders.
     pub(crate) folder: Field,
+    pub(crate) folders: Field,
+    /// The paths of all its folders, and of those above them.
+    pub(crate) folder_path: Field,
     /// See [`place_terms`].
     pub(crate) area: Field,
     pub(crate) place_path: Field,
@@ -123,6 +127,8 @@ impl Fields {
             camera: schema.add_text_field("camera", words.clone()),
             lens: schema.add_text_field("lens", words.clone()),
             folder: schema.add_text_field("folder", words.clone()),
+            folders: schema.add_text_field("folders", words.clone()),
+            folder_path: schema.add_text_field("folder_path", STRING),
             area: schema.add_text_field("area", STRING),
             place_path: schema.add_text_field("place_path", STRING),
             place_leaf: schema.add_text_field(PLACE_LEAF, column.clone()),
@@ -344,6 +350,12 @@ impl Fields {
         document.add_text(self.camera, whole_and_parts(&cameras));
         document.add_text(self.lens, whole_and_parts(&lens));
         document.add_text(self.folder, whole_and_parts(&[cache.words(&photo.folder)]));
+        for folder in photo.folders() {
+            document.add_text(self.folders, whole_and_parts(&[cache.words(folder)]));
+            for (end, _) in folder.match_indices('/').chain([(folder.len(), "")]) {
+                document.add_text(self.folder_path, &folder[..end]);
+            }
+        }
         if !camera.is_empty() {
             document.add_text(self.camera_name, camera);
         }
@@ -358,6 +370,8 @@ impl Flag {
             Flag::Hidden => "hidden",
             Flag::Archived => "archived",
             Flag::Gps => "gps",
+            Flag::Date => "date",
+            Flag::OtherFile => "file",
             Flag::Caption => "caption",
             Flag::Conflict => "conflict",
             Flag::Tags => "tags",
@@ -403,6 +417,8 @@ fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
         (Flag::Hidden, photo.hidden),
         (Flag::Archived, photo.archived),
         (Flag::Gps, photo.position.is_some()),
+        (Flag::Date, photo.has_date),
+        (Flag::OtherFile, photo.metadata.kind == Kind::File),
         (Flag::Caption, !photo.caption.is_empty()),
         (Flag::Conflict, !photo.conflicts.is_empty()),
         (Flag::Tags, !photo.tags.is_empty()),

@@ -102,6 +102,7 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[PhotoId]> {
         }
         LibraryEdit::Change { photos, .. }
         | LibraryEdit::Found { photos, .. }
+        | LibraryEdit::FoundIn { photos, .. }
         | LibraryEdit::Delivered { photos } => Some(photos),
         LibraryEdit::Stored { .. }
         | LibraryEdit::Kept { .. }

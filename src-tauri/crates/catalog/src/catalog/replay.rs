@@ -184,6 +184,7 @@ impl<'t> Replay<'t> {
                 Ok(())
             }
             LibraryEdit::Delivered { photos } => self.delivered(place, &photos),
+            LibraryEdit::FoundIn { photos, folder } => self.found_in(place, &photos, &folder),
             LibraryEdit::Settings(change) => {
                 self.keep_arranged(place, &change)?;
                 self.state.put_settings(&place.author, change)
@@ -286,6 +287,7 @@ impl<'t> Replay<'t> {
                 }
                 let before = annotations.import_again(&place.author, &brought, &names);
                 working.now.changed = stamp.height;
+                working.now.add_folder(&photo.folder);
                 HistoryKind::AddedAgain(before)
             }
             None => {
@@ -330,6 +332,26 @@ impl<'t> Replay<'t> {
         self.merge(place, photos, change, raw, |author, row, change, names| {
             HistoryKind::Found(row.annotations.import_again(author, change, names))
         })
+    }
+
+    /// Nobody has looked at the photos for this, so it is no work on them and has no entry in their histories.
+    fn found_in(
+        &mut self,
+        place: &EditOrigin,
+        photos: &[PhotoId],
+        folder: &str,
+    ) -> Result<(), CatalogError> {
+        for id in photos {
+            let Some(photo) = self.working(id)? else {
+                // The edit that adds the photo may still turn up.
+                self.was_wide = true;
+                continue;
+            };
+            if photo.now.add_folder(folder) {
+                photo.now.changed = place.author.stamp.height;
+            }
+        }
+        Ok(())
     }
 
     fn merge(

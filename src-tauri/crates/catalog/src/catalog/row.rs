@@ -1,18 +1,23 @@
 //! The values of table rows, and their encoding.
 
+use std::collections::BTreeSet;
+
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::CatalogError;
 use super::state::EditPosition;
 use crate::burst;
+use crate::guess::{Guess, GuessSource};
 use crate::item::Clues;
 use crate::label::{LabelKind, LabelRename};
 use crate::merge::{Annotations, PENDING, PreviousValues, Stamp};
 use crate::payload::PhotoAdded;
-use crate::photo::{Field, FieldValue, TimelineRow, Written};
+use crate::photo::{Field, FieldValue, Photo, TimelineRow, Written};
 use crate::photo_id::{ImportId, PhotoId};
-use kinfolio_metadata::{Adjustments, Kind, Metadata, Precision, READING_REVISION, WallTime};
+use kinfolio_metadata::{
+    Adjustments, Kind, Metadata, Precision, READING_REVISION, TakenSource, WallTime,
+};
 
 /// A photo without the facts from its file. It is small, because every change rewrites it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -35,6 +40,8 @@ pub(super) struct PhotoRow {
     pub(super) removal: Removal,
     /// The height at which it was purged before its file was added again; 0 if it never was.
     pub(super) generation: u64,
+    /// The folders in which its file was found again.
+    pub(super) folders: BTreeSet<String>,
     sketch: TimelineFacts,
     clues: Clues,
     pub(super) annotations: Annotations,
@@ -67,6 +74,8 @@ pub(super) struct Purge {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct TimelineFacts {
     taken_at: WallTime,
+    is_file_time: bool,
+    duration_ms: Option<u64>,
     kind: Kind,
     ratio: f32,
     thumbhash: Vec<u8>,
@@ -92,6 +101,8 @@ impl TimelineFacts {
         };
         TimelineFacts {
             taken_at: metadata.taken.at,
+            is_file_time: metadata.taken.source == TakenSource::FileTime,
+            duration_ms: metadata.duration_ms,
             kind: metadata.kind,
             ratio,
             thumbhash: metadata.thumbhash.clone(),
@@ -121,6 +132,7 @@ impl PhotoRow {
             purged: None,
             removal: Removal::default(),
             generation: 0,
+            folders: BTreeSet::new(),
             sketch: TimelineFacts::of(&photo.metadata),
             clues: Clues::of(photo),
             annotations: Annotations::default(),
@@ -161,7 +173,36 @@ impl PhotoRow {
     }
 
     pub(super) fn taken_at(&self) -> WallTime {
-        self.annotations.taken_at().unwrap_or(self.sketch.taken_at)
+        let guessed = self.guessed_time().map(|guess| guess.value);
+        self.annotations
+            .taken_at()
+            .or(guessed)
+            .unwrap_or(self.sketch.taken_at)
+    }
+
+    /// The guessed capture time, if that is the one that counts.
+    pub(super) fn guessed_time(&self) -> Option<Guess<WallTime>> {
+        let guess = *self.annotations.guessed_time.value()?;
+        let beats_file = self.sketch.is_file_time || guess.source == GuessSource::Clock;
+        (beats_file && self.annotations.taken_at().is_none()).then_some(guess)
+    }
+
+    /// Whether more is known than the time of its file.
+    pub(super) fn has_date(&self) -> bool {
+        !self.sketch.is_file_time
+            || self.annotations.taken_at().is_some()
+            || self.guessed_time().is_some()
+    }
+
+    pub(super) fn kind(&self) -> Kind {
+        self.sketch.kind
+    }
+
+    /// Remembers another folder. Returns whether it is new.
+    pub(super) fn add_folder(&mut self, folder: &str) -> bool {
+        !folder.is_empty()
+            && self.folders.len() < Photo::OTHER_FOLDERS_MAX
+            && self.folders.insert(folder.to_owned())
     }
 
     /// All its labels.
@@ -187,6 +228,7 @@ impl PhotoRow {
             camera: self.clues.own_camera(self.sketch.camera),
             likeness: self.sketch.likeness,
             has_motion: self.sketch.has_motion,
+            duration_ms: self.sketch.duration_ms,
             favorite: self.annotations.favorite(),
             rating: self.annotations.rating(),
         }
@@ -205,6 +247,7 @@ pub(super) struct TimelineValue {
     camera: u32,
     likeness: Option<u64>,
     has_motion: bool,
+    duration_ms: Option<u64>,
     favorite: bool,
     rating: u8,
 }
@@ -225,6 +268,7 @@ impl TimelineValue {
             camera: self.camera,
             likeness: self.likeness,
             has_motion: self.has_motion,
+            duration_ms: self.duration_ms,
             parts: Vec::new(),
             favorite: self.favorite,
             rating: self.rating,

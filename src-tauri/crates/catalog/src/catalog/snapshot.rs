@@ -9,7 +9,7 @@ use redb::ReadTransaction;
 use super::layers::{ReadableTable, Reader};
 use super::row::{self, HistoryKind, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
-use super::unlisted::{ALL_DAYS, visibility};
+use super::unlisted::{ALL_DAYS, Apart, visibility};
 use super::{Catalog, CatalogError, hash, tables};
 use crate::label::LabelKind;
 use crate::merge::{PENDING, Visibility};
@@ -161,8 +161,9 @@ impl Snapshot {
     /// Number of photos, without the trash.
     pub fn count(&self) -> Result<u64, CatalogError> {
         let all = self.transaction.open_table(tables::BY_TIME)?.len()?;
-        let withheld =
-            self.unlisted_days(ALL_DAYS, |is_hidden, _| is_hidden && !self.shows_hidden)?;
+        let withheld = self.unlisted_days(ALL_DAYS, |apart, _| {
+            apart == Apart::Hidden && !self.shows_hidden
+        })?;
         Ok(all.saturating_sub(withheld.values().sum()))
     }
 
@@ -426,8 +427,15 @@ fn record(
     };
     let fields = annotations.fields();
     let fields = fields.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let position = annotations.position().unwrap_or(facts.metadata.position);
+    let given = annotations.position().or(facts.metadata.position.map(Some));
+    let guessed = annotations
+        .guessed_position
+        .value()
+        .filter(|_| given.is_none());
+    let position = given.unwrap_or(guessed.map(|guess| guess.value));
+    let other_folders = row.folders.iter().filter(|other| **other != facts.folder);
     Ok(Photo {
+        other_folders: other_folders.cloned().collect(),
         id: facts.id,
         import: facts.import,
         name: facts.name,
@@ -436,6 +444,11 @@ fn record(
         taken_at: row.taken_at(),
         taken_by_hand: annotations.taken_at().is_some(),
         position,
+        taken_guess: row.guessed_time().map(|guess| guess.source),
+        has_date: row.has_date(),
+        position_by_hand: annotations.position().is_some(),
+        position_guess: guessed.map(|guess| guess.source),
+        answers: annotations.answers().collect(),
         own_places: OwnPlace::around(places, position),
         metadata: facts.metadata,
         tags: labels(LabelKind::Tags),

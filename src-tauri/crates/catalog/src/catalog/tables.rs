@@ -13,7 +13,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 28;
+pub(super) const FORMAT: u64 = 29;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -97,12 +97,12 @@ pub(super) const PART_DAYS: TableDefinition<'_, Day, u64> = TableDefinition::new
 /// As [`LABELS`], but only files in [`HEADS`].
 pub(super) const PART_LABELS: TableDefinition<'_, (u8, &str), u64> =
     TableDefinition::new("part_labels");
-/// A hidden or archived file → its entry in [`super::unlisted`], including the trash and purged files.
+/// A file that a timeline may leave out → its entry in [`super::unlisted`], including the trash and purged files.
 pub(super) const UNLISTED: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("unlisted");
 /// The hidden ones among them.
 pub(super) const HIDDEN: TableDefinition<'_, Id, ()> = TableDefinition::new("hidden");
-/// (Day, whether they are hidden, whether they are in [`HEADS`]) → the share of these files in [`DAYS`].
-pub(super) const UNLISTED_DAYS: TableDefinition<'_, (Day, bool, bool), u64> =
+/// (Day, why they are left out, whether they are in [`HEADS`]) → the share of these files in [`DAYS`].
+pub(super) const UNLISTED_DAYS: TableDefinition<'_, (Day, u8, bool), u64> =
     TableDefinition::new("unlisted_days");
 /// (List, label, whether they are in [`HEADS`]) → the share of hidden files in [`LABELS`].
 pub(super) const HIDDEN_LABELS: TableDefinition<'_, (u8, &str, bool), u64> =

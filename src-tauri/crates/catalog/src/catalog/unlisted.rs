@@ -1,4 +1,4 @@
-//! Hidden and archived files, and their share in the counts.
+//! The files that a timeline may leave out, and their share in the counts.
 //!
 //! If one file of an item is hidden or archived, all are. So the video of a hidden Live Photo is hidden however late it
 //! arrives. The other tables include these files, and readers leave them out.
@@ -24,9 +24,41 @@ type Id = &'static [u8; 32];
 /// All days that a photo can have.
 pub(super) const ALL_DAYS: Range<Day> = (i32::MIN, 0)..(i32::MAX, 0);
 
-/// A hidden or archived file, with what it adds to the counts.
+/// Why a timeline may leave a file out. If several reasons apply, the first one counts.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Apart {
+    Hidden,
+    Archived,
+    /// It is no photo or video.
+    OtherFile,
+    Undated,
+}
+
+impl Apart {
+    /// By their numbers in keys.
+    const ALL: [Self; 4] = [Self::Hidden, Self::Archived, Self::OtherFile, Self::Undated];
+
+    fn of(visibility: Visibility, row: &PhotoRow) -> Option<Self> {
+        Self::ALL.into_iter().find(|reason| match reason {
+            Self::Hidden => visibility.hidden,
+            Self::Archived => visibility.archived,
+            Self::OtherFile => row.kind() == crate::Kind::File,
+            Self::Undated => !row.has_date(),
+        })
+    }
+
+    pub(super) fn read(
+        table: &impl ReadableTable<Id, &'static [u8]>,
+        id: &PhotoId,
+    ) -> Result<Option<Self>, CatalogError> {
+        Ok(Entry::read(table, id)?.map(|entry| entry.apart))
+    }
+}
+
+/// Such a file, with what it adds to the counts.
 #[derive(PartialEq, Serialize, Deserialize)]
 struct Entry {
+    apart: Apart,
     visibility: Visibility,
     is_part: bool,
     /// `None` in the trash.
@@ -37,12 +69,11 @@ struct Entry {
 
 impl Entry {
     fn new(visibility: Visibility, is_part: bool, row: &PhotoRow) -> Option<Self> {
-        if visibility == Visibility::default() {
-            return None;
-        }
+        let apart = Apart::of(visibility, row)?;
         let day = Listing::of(row).map(|listing| listing.day());
         let labels = row.labels().filter(|_| visibility.hidden && day.is_some());
         Some(Self {
+            apart,
             visibility,
             is_part,
             day,
@@ -75,7 +106,7 @@ pub(super) fn visibility(
 pub(super) struct Unlisted<'t> {
     entries: Table<'t, Id, &'static [u8]>,
     hidden: Table<'t, Id, ()>,
-    days: Table<'t, (Day, bool, bool), u64>,
+    days: Table<'t, (Day, u8, bool), u64>,
     labels: Table<'t, (u8, &'static str, bool), u64>,
     /// Files whose items have gained or lost one since the last update.
     pub(super) regrouped: BTreeSet<PhotoId>,
@@ -115,11 +146,7 @@ impl<'t> Unlisted<'t> {
 
     fn count(&mut self, entry: &Entry, by: i64) -> Result<(), CatalogError> {
         if let Some(day) = entry.day {
-            tables::adjust(
-                &mut self.days,
-                (day, entry.visibility.hidden, entry.is_part),
-                by,
-            )?;
+            tables::adjust(&mut self.days, (day, entry.apart as u8, entry.is_part), by)?;
         }
         for (list, label) in &entry.labels {
             tables::adjust(
@@ -140,7 +167,7 @@ impl Tables<'_> {
     ) -> Result<(), CatalogError> {
         let mut open = std::mem::take(&mut self.unlisted.regrouped);
         for (id, photo) in changed {
-            if photo.now.annotations.visibility() != Visibility::default()
+            if Apart::of(photo.now.annotations.visibility(), &photo.now).is_some()
                 || self.unlisted.entries.get(&id.0)?.is_some()
             {
                 open.insert(*id);
@@ -205,19 +232,19 @@ impl Snapshot {
         Ok(shown)
     }
 
-    /// The numbers of hidden and archived files by day. `counts` gets whether they are hidden, and whether they are
-    /// parts of an item.
+    /// The numbers of such files by day. `counts` gets the reason, and whether they are parts of an item.
     pub(super) fn unlisted_days(
         &self,
         days: Range<Day>,
-        counts: impl Fn(bool, bool) -> bool,
+        counts: impl Fn(Apart, bool) -> bool,
     ) -> Result<BTreeMap<Day, u64>, CatalogError> {
         let table = self.transaction.open_table(tables::UNLISTED_DAYS)?;
         let mut sums = BTreeMap::new();
-        for row in table.range((days.start, false, false)..(days.end, false, false))? {
+        for row in table.range((days.start, 0, false)..(days.end, 0, false))? {
             let (key, count) = row?;
-            let (day, is_hidden, is_part) = key.value();
-            if counts(is_hidden, is_part) {
+            let (day, apart, is_part) = key.value();
+            let apart = Apart::ALL.get(usize::from(apart));
+            if counts(*apart.ok_or(CatalogError::Row("unlisted"))?, is_part) {
                 *sums.entry(day).or_default() += count.value();
             }
         }

@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::layers::ReadableTable;
 use super::pending::{self, BatchRow};
+use super::unlisted::Apart;
 use super::{Catalog, CatalogError, Snapshot, tables};
 use crate::album::Album;
 use crate::label::LabelKind;
@@ -37,7 +38,8 @@ pub struct View {
     decided: Snapshot,
     pub(super) last_batch: Option<BatchRow>,
     revision: Revision,
-    lists_archived: bool,
+    /// What its months leave out.
+    left_out: &'static [Apart],
 }
 
 impl View {
@@ -50,7 +52,7 @@ impl View {
             decided,
             last_batch,
             revision: 1,
-            lists_archived: false,
+            left_out: &[Apart::Hidden, Apart::Archived],
         })
     }
 
@@ -66,7 +68,21 @@ impl View {
     #[must_use]
     pub fn with_archived(&self) -> View {
         View {
-            lists_archived: true,
+            left_out: &[Apart::Hidden],
+            ..self.clone()
+        }
+    }
+
+    /// The same view, whose months have only photos and videos with a date.
+    #[must_use]
+    pub fn only_dated(&self) -> View {
+        View {
+            left_out: &[
+                Apart::Hidden,
+                Apart::Archived,
+                Apart::OtherFile,
+                Apart::Undated,
+            ],
             ..self.clone()
         }
     }

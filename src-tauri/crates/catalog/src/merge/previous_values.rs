@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::labels::LabelState;
 use super::register::Register;
 use super::{Annotations, Stamp};
+use crate::guess::Guess;
 use crate::label::LabelKind;
 use crate::payload::Change;
 use crate::photo::FieldValue;
@@ -31,6 +32,9 @@ pub(crate) struct PreviousValues {
     archived: Option<Register<bool>>,
     adjustments: Option<Register<Adjustments>>,
     fields: Vec<(String, Register<Option<String>>)>,
+    guessed_time: Option<Register<Guess<WallTime>>>,
+    guessed_position: Option<Register<Guess<Position>>>,
+    answer: Option<(u64, Register<bool>)>,
 }
 
 impl PreviousValues {
@@ -53,6 +57,16 @@ impl PreviousValues {
             favorite: change.favorite.map(|_| annotations.favorite.clone()),
             taken_at: change.taken_at.map(|_| annotations.taken_at.clone()),
             position: change.position.map(|_| annotations.position.clone()),
+            guessed_time: change
+                .guessed_time
+                .map(|_| annotations.guessed_time.clone()),
+            guessed_position: change
+                .guessed_position
+                .map(|_| annotations.guessed_position.clone()),
+            answer: change.answer.map(|answer| {
+                let before = annotations.answers.get(&answer.topic);
+                (answer.topic, before.cloned().unwrap_or_default())
+            }),
             trash: change.trash.map(|_| annotations.trash.clone()),
             separate: change.separate.map(|_| annotations.separate.clone()),
             hidden: change.hidden.map(|_| annotations.hidden.clone()),
@@ -88,6 +102,17 @@ impl PreviousValues {
             (&self.archived, change.archived),
         ];
         change.faces.is_empty()
+            && change.answer.is_none()
+            && same(
+                self.guessed_time.as_ref(),
+                change.guessed_time.as_ref(),
+                None,
+            )
+            && same(
+                self.guessed_position.as_ref(),
+                change.guessed_position.as_ref(),
+                None,
+            )
             && self.labels.iter().all(is_same_label)
             && fields.all(|(name, before)| same(Some(before), change.fields.get(name), Some(&None)))
             && same(
@@ -151,6 +176,18 @@ impl Annotations {
                 }
             }
         }
+        if let Some((topic, register)) = before.answer
+            && let Some(now) = self.answers.get_mut(&topic)
+        {
+            any |= now.take_back(stamp, register, forgets);
+        }
+        any |= put_back(&mut self.guessed_time, stamp, before.guessed_time, forgets);
+        any |= put_back(
+            &mut self.guessed_position,
+            stamp,
+            before.guessed_position,
+            forgets,
+        );
         any |= put_back(&mut self.caption, stamp, before.caption, forgets);
         any |= put_back(&mut self.rating, stamp, before.rating, forgets);
         any |= put_back(&mut self.favorite, stamp, before.favorite, forgets);

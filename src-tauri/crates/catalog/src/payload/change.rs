@@ -6,6 +6,7 @@ use kinfolio_common::limits::CHANGE_LABELS_MAX;
 
 use super::{CAPTION_CHARS_MAX, RATING_MAX};
 use crate::field::{self, FieldError};
+use crate::guess::{Answer, Guess};
 use crate::label::{LabelError, LabelFault, LabelKind};
 use crate::level::FeatureLevel;
 use crate::people::MARKS_MAX;
@@ -53,6 +54,14 @@ pub struct Change {
     pub adjustments: Option<Adjustments>,
     /// Decisions about faces. Needs [`FeatureLevel::RECOGNITION`].
     pub faces: Vec<FaceMark>,
+    /// A guessed capture time. This and the next two need [`FeatureLevel::PROPOSALS`].
+    pub guessed_time: Option<Guess<WallTime>>,
+    /// A guessed position.
+    pub guessed_position: Option<Guess<Position>>,
+    /// The answer to a proposal.
+    pub answer: Option<Answer>,
+    /// With `trash` and `answer`: the photo of which they are copies. Only their history has it.
+    pub replaced_by: Option<crate::PhotoId>,
 }
 
 /// Why a change is invalid.
@@ -98,7 +107,10 @@ impl Change {
         let adjustments = self.adjustments.map(|_| FeatureLevel::ADJUSTMENTS);
         let faces = self.faces.first().map(|_| FeatureLevel::RECOGNITION);
         let is_mixed = self.sets_visibility() && !self.sets_only_visibility();
+        let is_proposed =
+            self.answer.is_some() || self.guessed_time.is_some() || self.guessed_position.is_some();
         separate
+            .max(is_proposed.then_some(FeatureLevel::PROPOSALS))
             .max(is_mixed.then_some(FeatureLevel::HIDING))
             .max(adjustments)
             .max(faces)

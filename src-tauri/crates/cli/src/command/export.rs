@@ -1,5 +1,7 @@
 //! `kinfolio export`: starts an export job and reports its progress until it ends.
 
+mod updated;
+
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -19,6 +21,7 @@ use crate::usage::query;
 use clap::Args;
 use kinfolio_library::export::TEMPLATE;
 use kinfolio_library::export::Template;
+use kinfolio_library::export::updated::BY_DATE;
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
@@ -34,7 +37,7 @@ pub(crate) struct ExportArgs {
     #[arg(long, value_name = "DIR")]
     pub(crate) to: PathBuf,
     /// Path of each file in that folder, with {yyyy}, {mm}, {dd}, {name}, {stem}, {ext}, {id}, {album}, {folder}
-    #[arg(long, value_name = "T", default_value = TEMPLATE)]
+    #[arg(long, value_name = "T", default_value = TEMPLATE, default_value_if("keep_updated", "true", BY_DATE))]
     pub(crate) template: Template,
     /// Write each photo's tags, caption and other details to an XMP file beside it
     #[arg(long)]
@@ -72,6 +75,12 @@ pub(crate) struct ExportArgs {
     /// Remove the place from videos that have one, instead of leaving them out
     #[arg(long, requires = "jpeg")]
     pub(crate) clean_videos: bool,
+    /// Keep all originals and their XMP files up to date in that folder from now on, by default by year and month
+    #[arg(long, conflicts_with_all = ["photos", "jpeg", "embed", "adobe_names"])]
+    pub(crate) keep_updated: bool,
+    /// Stop keeping that folder up to date; its files stay
+    #[arg(long, conflicts_with_all = ["photos", "keep_updated"])]
+    pub(crate) stop_updating: bool,
 }
 
 /// Result of an export.
@@ -104,6 +113,11 @@ struct Exported {
 
 pub(crate) async fn run(root: &Path, args: &ExportArgs, output: &Output) -> Result<ExitCode> {
     let api = Api::open(root).await?;
+    if args.keep_updated || args.stop_updating {
+        let done = updated::run(&api, args, output).await;
+        api.close().await;
+        return done;
+    }
     let job = exporting(&api, args, output).await;
     api.close().await;
     let job = job?;

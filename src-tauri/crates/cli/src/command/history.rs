@@ -105,8 +105,15 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         separate,
         adjustments,
         faces,
+        accepted,
     } = change;
     let mut parts: Vec<String> = faces.iter().map(face).collect();
+    parts.extend(accepted.map(|accepted| {
+        format!(
+            "{} a proposal",
+            if accepted { "accepted" } else { "dismissed" }
+        )
+    }));
     let lists = [
         (add_tags, "+#", ""),
         (remove_tags, "-#", ""),

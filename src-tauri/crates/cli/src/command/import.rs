@@ -50,6 +50,8 @@ pub(crate) struct ImportArgs {
 struct Receipt {
     found: u64,
     added: u64,
+    /// Added files that are no photos or videos.
+    other_files: u64,
     duplicate: u64,
     /// Duplicates whose photos are in the trash and stay there.
     trashed: u64,
@@ -232,6 +234,7 @@ async fn receipt(api: &Api, job: ImportJob) -> Receipt {
     Receipt {
         found: job.found,
         added: job.added,
+        other_files: job.other_files,
         duplicate: job.duplicate,
         trashed: job.trashed,
         returned: job.returned,

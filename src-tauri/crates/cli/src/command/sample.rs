@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use kinfolio_library::sample::{SampleOptions, generate};
+use kinfolio_library::sample::{SampleOptions, generate, mess};
 use serde::Serialize;
 
 use crate::failure::Result;
@@ -12,9 +12,12 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct SampleArgs {
-    /// Number of photos
-    #[arg(long, value_name = "N")]
-    pub(crate) count: u32,
+    /// Number of photos [default with --mess: 2000]
+    #[arg(long, value_name = "N", required_unless_present = "mess")]
+    pub(crate) count: Option<u32>,
+    /// Write ten unsorted years of a family into DIR/Photos, and what is true about them into DIR/truth.json
+    #[arg(long)]
+    pub(crate) mess: bool,
     /// Folder to write them to; created if missing
     #[arg(long, value_name = "DIR")]
     pub(crate) to: PathBuf,
@@ -35,13 +38,21 @@ struct Made {
 }
 
 pub(crate) fn run(args: &SampleArgs, output: &Output) -> Result<ExitCode> {
-    let count = u64::from(args.count);
+    let count = u64::from(args.count.unwrap_or(2_000));
     let small = SampleOptions::new(count, args.seed);
     let options = SampleOptions {
-        pixels: args.pixels.unwrap_or(small.pixels),
+        pixels: args.pixels.unwrap_or(if args.mess {
+            mess::PIXELS
+        } else {
+            small.pixels
+        }),
         ..small
     };
-    let bytes_made = generate(&args.to, &options)?;
+    let bytes_made = if args.mess {
+        mess::generate(&args.to, &options)?
+    } else {
+        generate(&args.to, &options)?
+    };
     let to = args.to.display().to_string();
     let made = Made {
         count,

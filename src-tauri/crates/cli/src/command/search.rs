@@ -36,7 +36,12 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     let query = args.query.join(" ");
     warn_if_behind(api).await;
     if args.csv {
-        return list(api, &query, args).await;
+        // A list is an export, so it has to ask for what a search finds. An error must point into the query as it was
+        // typed, and a released node knows no `match:`.
+        return match list(api, &format!("match:forms {query}"), args).await {
+            Err(Failure::BadQuery { .. }) => list(api, &query, args).await,
+            listed => listed,
+        };
     }
     let results = find(api, &query, args.limit.unwrap_or(LIMIT)).await;
     output.print(&results?, describe)

@@ -3,6 +3,7 @@
 use clap::Args;
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::photo::{PhotoRecord, TakenPrecision};
+use kinfolio_http::dto::tidy::GuessedFrom;
 
 use super::history;
 use crate::api::{Api, encoded};
@@ -36,7 +37,9 @@ async fn record(api: &Api, path: &str, output: &Output) -> Result<()> {
 fn source(photo: &PhotoRecord) -> String {
     let source = match photo.taken_by_hand {
         true => "corrected".to_owned(),
-        false => photo.taken_source.replace('_', " "),
+        false => photo
+            .taken_guess
+            .map_or_else(|| photo.taken_source.replace('_', " "), guessed),
     };
     match photo.taken_precision {
         TakenPrecision::Time => source,
@@ -46,11 +49,22 @@ fn source(photo: &PhotoRecord) -> String {
     }
 }
 
+fn guessed(from: GuessedFrom) -> String {
+    let source = match from {
+        GuessedFrom::Neighbours => "the photos before and after it",
+        GuessedFrom::Folder => "the name of a folder",
+        GuessedFrom::Clock => "the error of its camera's clock",
+        GuessedFrom::Track => "a GPX track",
+    };
+    format!("guessed from {source}")
+}
+
 fn describe(photo: &PhotoRecord) -> String {
     let mut rows: Vec<(&str, String)> = vec![
         ("id", photo.id.clone()),
         ("name", photo.name.clone()),
         ("folder", photo.folder.clone()),
+        ("also in", photo.other_folders.join(", ")),
         ("taken", format!("{} ({})", photo.taken_at, source(photo))),
         ("type", format!("{}, {}", photo.mime, bytes(photo.size))),
     ];
@@ -61,7 +75,13 @@ fn describe(photo: &PhotoRecord) -> String {
     rows.push(("lens", photo.lens.clone().unwrap_or_default()));
     rows.push(("exposure", exposure(photo)));
     if let Some([lat, lon]) = photo.position {
-        rows.push(("position", format!("{lat:.6}, {lon:.6}")));
+        let guess = photo
+            .position_guess
+            .map(|from| format!(" ({})", guessed(from)));
+        rows.push((
+            "position",
+            format!("{lat:.6}, {lon:.6}{}", guess.unwrap_or_default()),
+        ));
     }
     rows.push(("place", photo.place.clone().unwrap_or_default()));
     rows.push(("caption", photo.caption.clone()));

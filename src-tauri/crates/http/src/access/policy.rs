@@ -48,6 +48,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "hidden/unlock",
             "hidden/lock",
             "alike/keep",
+            "tidy",
             "tags",
             "tags/{name}",
             "albums",

@@ -71,6 +71,7 @@ fn body(schema: &str) -> Option<Value> {
         "FaceDecision" => json!({ "action": "name", "groups": [DEVICE[..16]], "name": "Anna" }),
         "BirthdayChange" => json!({ "birthday": "2015-06-01" }),
         "RecognitionChange" => json!({ "text": true }),
+        "TidyBody" => json!({"card": "trips", "answer": "accept"}),
         "KeepBody" => json!({ "keep": PHOTO, "others": [OTHER_PHOTO] }),
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
@@ -83,6 +84,7 @@ fn body(schema: &str) -> Option<Value> {
         "PhonesChange" => json!({ "allowed": false }),
         "NewPhone" => json!({ "name": "Kitchen tablet" }),
         "PhotoIds" => json!({ "ids": [PHOTO] }),
+        "NewUpdatedFolder" => json!({ "path": "/srv/photos" }),
         "NewWatched" => json!({ "path": "/srv/photos", "albums": ["Scans"] }),
         "NewVisit" => json!({ "secret": DEVICE }),
         "EditsBody" => {

@@ -83,6 +83,9 @@ pub struct ChangeBody {
     /// Only in answers: decisions about faces. `POST /api/v1/face-decisions` makes them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub faces: Vec<FaceMarkBody>,
+    /// Only in answers: whether the change accepted or dismissed a proposal. An accepted date or place is a guess.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accepted: Option<bool>,
 }
 
 /// Distinguishes `null` (remove) from an absent field (keep).
@@ -127,7 +130,6 @@ impl TryFrom<ChangeBody> for Change {
             .into());
         }
         Ok(Self {
-            faces: Vec::new(),
             add_tags: body.add_tags,
             remove_tags: body.remove_tags,
             add_albums: body.add_albums,
@@ -145,9 +147,9 @@ impl TryFrom<ChangeBody> for Change {
                 .map(|position| position.map(|[lat, lon]| Position { lat, lon })),
             fields: body.fields,
             trash: body.trash,
-            sidecar: None,
             separate: body.separate,
             adjustments: body.adjustments.map(TryInto::try_into).transpose()?,
+            ..Self::default()
         })
     }
 }
@@ -210,6 +212,9 @@ pub struct EditsDone {
 pub struct UndoDone {
     /// Number of photos on which something was undone; while the undo is pending, as seen on this device.
     pub undone: u64,
+    /// How many of those are files that belong to another one, if any are.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub parts: Option<u64>,
     /// Number of photos that were left unchanged because of later edits.
     pub skipped: u64,
     /// The kind of action that was undone.
@@ -296,6 +301,7 @@ impl From<Undone> for UndoDone {
         let (what, change, label) = action_kind(&done.action.kind);
         Self {
             undone: done.undone,
+            parts: (done.parts > 0).then_some(done.parts),
             skipped: done.skipped,
             what,
             change,

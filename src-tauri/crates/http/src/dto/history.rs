@@ -182,9 +182,14 @@ impl From<&Change> for ChangeBody {
             favorite: change.favorite,
             hidden: change.hidden,
             archived: change.archived,
-            taken_at: change.taken_at.map(|at| at.to_string()),
+            accepted: change.answer.map(|answer| answer.accepted),
+            taken_at: change
+                .taken_at
+                .or(change.guessed_time.map(|guess| guess.value))
+                .map(|at| at.to_string()),
             position: change
                 .position
+                .or(change.guessed_position.map(|guess| Some(guess.value)))
                 .map(|place| place.map(|at| [at.lat, at.lon])),
             trash: change.trash,
             separate: change.separate,

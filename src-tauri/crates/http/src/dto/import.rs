@@ -60,6 +60,12 @@ pub struct ImportJob {
     pub processed: u64,
     /// Photos added.
     pub added: u64,
+    /// Once it is over: how many of those belong to another file, such as the video of a Live Photo.
+    #[serde(default)]
+    pub parts: u64,
+    /// How many of the rest are no photos or videos.
+    #[serde(default)]
+    pub other_files: u64,
     /// Files that are already in the library.
     pub duplicate: u64,
     /// How many of the duplicates have photos in the trash, which stay there.
@@ -201,6 +207,8 @@ impl ImportJob {
             found: job.found,
             processed: job.processed(),
             added: job.added,
+            parts: job.parts,
+            other_files: job.other_files,
             duplicate: job.duplicate,
             trashed: job.trashed,
             returned: job.returned,

@@ -17,6 +17,7 @@ use super::history::{ConflictBody, Names};
 use super::items::{Badge, ItemFacts, OtherFile, PartBody};
 use super::recognition::{Age, ThingBody};
 use super::said::SaidBody;
+use super::tidy::GuessedFrom;
 use super::{State, moment};
 
 /// The kind of file.
@@ -88,6 +89,13 @@ pub struct PhotoCard {
     /// Absent if the time of day is known.
     #[serde(default, skip_serializing_if = "TakenPrecision::is_time")]
     pub taken_precision: TakenPrecision,
+    /// Whether `taken_at` is only the time of its file.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub undated: bool,
+    /// The length of a video in milliseconds, if it was recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub duration_ms: Option<u64>,
     /// Tags, sorted.
     pub tags: Vec<String>,
     /// `[lat, lon]` in degrees.
@@ -140,6 +148,8 @@ impl PhotoCard {
             name: photo.name.clone(),
             taken_at: photo.taken_at.to_string(),
             taken_precision: photo.taken_at.precision.into(),
+            undated: !photo.has_date,
+            duration_ms: photo.metadata.duration_ms,
             tags: photo.tags.clone(),
             position: photo.position.map(|position| [position.lat, position.lon]),
             place: browse::place(photo),
@@ -171,16 +181,28 @@ pub struct PhotoRecord {
     pub name: String,
     /// The folder that it was imported from, relative to the imported path.
     pub folder: String,
+    /// The other folders in which its file was found.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_folders: Vec<String>,
     /// The camera's local time, RFC 3339; the offset is `-00:00` if it is unknown.
     pub taken_at: String,
     /// Whether the time of day, the day and the month are known.
     #[serde(default)]
     pub taken_precision: TakenPrecision,
     /// The source of the original capture time: `exif_original`, `exif_digitized`, `xmp`, `gps`, `video`, `takeout`,
-    /// `file_name`, `exif_modified` or `file_time`.
+    /// `file_name`, `exif_modified`, `folder_name` or `file_time`.
     pub taken_source: String,
     /// Whether a user corrected `taken_at`.
     pub taken_by_hand: bool,
+    /// Whether `taken_at` is only the time of its file.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub undated: bool,
+    /// Where `taken_at` came from, if it is an accepted guess.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taken_guess: Option<GuessedFrom>,
+    /// The same for `position`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub position_guess: Option<GuessedFrom>,
     /// Tags, sorted.
     pub tags: Vec<String>,
     /// `[lat, lon]` in degrees.
@@ -346,6 +368,10 @@ impl PhotoRecord {
             taken_precision: card.taken_precision,
             taken_source: taken_source(metadata.taken.source).to_owned(),
             taken_by_hand: photo.taken_by_hand,
+            undated: card.undated,
+            taken_guess: photo.taken_guess.map(Into::into),
+            position_guess: photo.position_guess.map(Into::into),
+            other_folders: photo.other_folders.clone(),
             tags: card.tags,
             position: card.position,
             altitude_m: metadata.altitude_m,
@@ -416,6 +442,7 @@ fn taken_source(source: TakenSource) -> &'static str {
         TakenSource::Gps => "gps",
         TakenSource::FileName => "file_name",
         TakenSource::ExifModified => "exif_modified",
+        TakenSource::FolderName => "folder_name",
         TakenSource::FileTime => "file_time",
     }
 }

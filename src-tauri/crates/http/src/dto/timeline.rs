@@ -19,6 +19,24 @@ pub struct Timeline {
     pub height: u64,
     /// Newest first; months without photos are absent.
     pub months: Vec<MonthCount>,
+    /// With `dated`: the number of photos that have only the time of their file. They are not in `total`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub undated: Option<u64>,
+    /// The same for files that are no photos or videos.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub other_files: Option<u64>,
+}
+
+/// Selects what the timeline counts.
+#[derive(Clone, Debug, Default, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct TimelineParams {
+    /// `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG.
+    #[serde(default)]
+    pub group: bool,
+    /// `true`: undated photos, and files that are no photos or videos, are counted apart from the months.
+    #[serde(default)]
+    pub dated: bool,
 }
 
 /// One month of the timeline.
@@ -43,6 +61,9 @@ pub struct MonthParams {
     /// `true`: files that belong together are one row, such as a Live Photo and its video, or a RAW file and its JPEG.
     #[serde(default)]
     pub group: bool,
+    /// `true`: a month leaves out undated photos, and files that are no photos or videos.
+    #[serde(default)]
+    pub dated: bool,
 }
 
 /// Photos of one month.
@@ -96,6 +117,13 @@ pub struct Row {
     /// Absent if the time of day is known.
     #[serde(default, skip_serializing_if = "TakenPrecision::is_time")]
     pub taken_precision: TakenPrecision,
+    /// Set in the list of undated photos, where `taken_at` is only the time of the file.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub undated: bool,
+    /// The length of a video in milliseconds, if it was recorded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub duration_ms: Option<u64>,
     /// Aspect ratio as displayed (width / height).
     pub ratio: f32,
     /// If it was edited: the value for `adjust` in the addresses of its pictures.
@@ -137,12 +165,14 @@ impl Row {
         rows.map(|(row, burst)| Row::new(row, burst)).collect()
     }
 
-    fn new(row: &catalog::TimelineRow, burst: Option<catalog::PhotoId>) -> Self {
+    pub(crate) fn new(row: &catalog::TimelineRow, burst: Option<catalog::PhotoId>) -> Self {
         let item = ItemFacts::new(row.id, row.has_motion, &row.parts);
         Self {
             id: row.id.to_string(),
             taken_at: row.taken_at.to_string(),
             taken_precision: row.taken_at.precision.into(),
+            undated: false,
+            duration_ms: row.duration_ms,
             ratio: row.ratio,
             adjusted: super::adjustments::short(row.adjustments),
             thumbhash: STANDARD.encode(&row.thumbhash),

@@ -150,7 +150,7 @@ pub(crate) async fn photo_list(
     Ok((headers, Body::from_stream(list)).into_response())
 }
 
-fn local_only(caller: &Caller) -> Result<(), Problem> {
+pub(super) fn local_only(caller: &Caller) -> Result<(), Problem> {
     let detail = "exports work only on the machine that holds the library: run `kinfolio export QUERY --to FOLDER` \
         there, or download originals from /api/v1/photos/ID/original";
     caller.expect_local(detail)

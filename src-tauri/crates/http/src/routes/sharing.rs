@@ -23,8 +23,8 @@ pub(crate) enum Share {
 #[into_params(parameter_in = Query)]
 pub(crate) struct ShareParams {
     /// `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-    /// change is made. The default is `ask` for renaming or removing a label and for keeping the best photo, and
-    /// otherwise `yes`.
+    /// change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+    /// proposals, and otherwise `yes`.
     #[param(inline)]
     share: Option<Share>,
 }
@@ -34,7 +34,7 @@ impl ShareParams {
     pub(super) async fn check(self, library: &Library, planned: Planned) -> Result<(), Problem> {
         // Whoever merges or removes a label has not chosen the photos that a link gains.
         let default = match planned {
-            Planned::Rename(..) | Planned::Keep(..) => Share::Ask,
+            Planned::Rename(..) | Planned::Keep(..) | Planned::Proposed(_) => Share::Ask,
             Planned::Edit(..) | Planned::Shift(..) | Planned::Settings(..) => Share::Yes,
         };
         if self.share.unwrap_or(default) == Share::Ask

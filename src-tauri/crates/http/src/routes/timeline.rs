@@ -6,8 +6,9 @@ use kinfolio_library::Library;
 use kinfolio_library::browse::{self, MonthPart};
 use kinfolio_library::catalog::YearMonth;
 
-use crate::dto::items::GroupParams;
-use crate::dto::timeline::{DayPlace, Month, MonthCount, MonthDays, MonthParams, Row, Timeline};
+use crate::dto::timeline::{
+    DayPlace, Month, MonthCount, MonthDays, MonthParams, Row, Timeline, TimelineParams,
+};
 use crate::extract::{Query, Segment};
 use crate::problem::Problem;
 use crate::routes::search::bounded;
@@ -17,16 +18,18 @@ use crate::routes::search::bounded;
     get,
     path = "/api/v1/timeline",
     tag = "photos",
-    params(GroupParams),
+    params(TimelineParams),
     responses((status = 200, body = Timeline))
 )]
 pub(crate) async fn months(
     State(library): State<Library>,
-    Query(params): Query<GroupParams>,
+    Query(params): Query<TimelineParams>,
 ) -> Result<Json<Timeline>, Problem> {
-    let at = browse::months(&library, params.group).await?;
+    let at = browse::months(&library, params.group, params.dated).await?;
+    let (undated, other_files) = at.value.apart.unzip();
     let months: Vec<_> = at
         .value
+        .months
         .iter()
         .map(|row| MonthCount {
             month: row.month.to_string(),
@@ -38,6 +41,30 @@ pub(crate) async fn months(
         total,
         height: at.height,
         months,
+        undated,
+        other_files,
+    }))
+}
+
+/// Lists the photos that have only the time of their file
+#[utoipa::path(get, path = "/api/v1/timeline/undated", tag = "photos", params(MonthParams), responses((status = 200, body = Month)))]
+pub(crate) async fn undated(
+    State(library): State<Library>,
+    Query(params): Query<MonthParams>,
+) -> Result<Json<Month>, Problem> {
+    let (from, limit) = (
+        params.from.unwrap_or_default() as usize,
+        bounded(params.limit, u32::MAX, u32::MAX)?,
+    );
+    let at = browse::undated(&library, from, limit, params.group).await?;
+    let rows = at.value.iter().map(|row| Row {
+        undated: true,
+        ..Row::new(row, None)
+    });
+    Ok(Json(Month {
+        month: "undated".to_owned(),
+        height: at.height,
+        rows: rows.collect(),
     }))
 }
 
@@ -47,6 +74,7 @@ fn part(month: YearMonth, params: &MonthParams) -> Result<MonthPart, Problem> {
         from: params.from.unwrap_or_default() as usize,
         limit: bounded(params.limit, u32::MAX, u32::MAX)?,
         of_items: params.group,
+        only_dated: params.dated,
     })
 }
 

@@ -56,13 +56,13 @@ pub(crate) async fn watch(
     watched_folders(State(library)).await
 }
 
-/// Names a watched folder.
+/// Names a folder of this device.
 #[derive(Debug, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct FolderParams {
     /// Its absolute path.
-    path: String,
+    pub(super) path: String,
 }
 
 /// Stops watching a folder; its photos stay

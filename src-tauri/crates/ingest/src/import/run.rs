@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use std::mem::take;
 use std::time::{Duration, Instant};
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::{Kind, PhotoId, View};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
 use kinfolio_messages::Message;
@@ -113,6 +113,20 @@ pub(super) fn event(job: &Job) -> Job {
     }
 }
 
+/// [`Job::parts`] and [`Job::other_files`].
+fn count_no_photos(view: &View, added: &[PhotoId]) -> Result<(u64, u64)> {
+    let (mut parts, mut others) = (0, 0);
+    for some in added.chunks(1_000) {
+        for file in view.photos(some)? {
+            match view.is_part(&file.id)? {
+                true => parts += 1,
+                false => others += u64::from(file.metadata.kind == Kind::File),
+            }
+        }
+    }
+    Ok((parts, others))
+}
+
 struct Import<'a> {
     ingest: &'a Ingest,
     plan: &'a Plan,
@@ -205,6 +219,7 @@ impl Import<'_> {
                 self.admit(prepared.id, path, File::Read(prepared)).await?;
             }
             Outcome::Duplicate {
+                folder,
                 path,
                 id,
                 described,
@@ -220,6 +235,7 @@ impl Import<'_> {
                     File::Known {
                         id,
                         path,
+                        folder,
                         described,
                         repaired,
                     },
@@ -247,6 +263,7 @@ impl Import<'_> {
                         id,
                         path,
                         described,
+                        folder: String::new(),
                         repaired: false,
                     })
                     .await?;
@@ -364,7 +381,15 @@ impl Import<'_> {
         let undefined = (!undefined.is_empty())
             .then(|| messages::UNDEFINED_FIELDS.with("fields", undefined.join(", ")));
         let clock = wrong_clock::wrong_day().map(|day| messages::CLOCK.with("day", day));
+        let added = ids.clone();
+        // The receipt is still right about the files if the catalogue cannot be read.
+        let counts = self
+            .ingest
+            .read(move |view| count_no_photos(view, &added))
+            .await
+            .unwrap_or_default();
         self.change(|job| {
+            (job.parts, job.other_files) = counts;
             job.current = None;
             job.ids = ids;
             job.notes = undefined.into_iter().chain(clock).collect();

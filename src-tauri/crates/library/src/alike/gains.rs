@@ -62,6 +62,16 @@ pub(crate) fn edits(
             change: picture,
         });
     }
+    if level >= FeatureLevel::FOLDERS {
+        let folders = others
+            .iter()
+            .flat_map(Photo::folders)
+            .filter(|folder| photo.folders().all(|own| own != *folder));
+        edits.extend(folders.map(|folder| LibraryEdit::FoundIn {
+            photos: vec![id],
+            folder: folder.clone(),
+        }));
+    }
     Ok(edits)
 }
 
@@ -89,7 +99,8 @@ fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
     let all = || [photo].into_iter().chain(others);
     let position = all()
         .find_map(entered_position)
-        .or_else(|| all().find_map(|one| one.position));
+        .or_else(|| all().find_map(|one| one.position.filter(|_| one.position_guess.is_none())))
+        .or(photo.position);
     let fields = others
         .iter()
         .flat_map(|other| &other.fields)
@@ -140,15 +151,18 @@ fn differing(photo: &Photo, gained: &Change, other: &Photo) -> Change {
 fn entered_position(photo: &Photo) -> Option<Position> {
     photo
         .position
-        .filter(|at| Some(*at) != photo.metadata.position)
+        .filter(|at| photo.position_guess.is_none() && Some(*at) != photo.metadata.position)
 }
 
 fn better_date(photo: &Photo, others: &[Photo]) -> Option<WallTime> {
     let trust = |one: &Photo| match one.metadata.taken.source {
-        _ if one.taken_by_hand => 3,
+        _ if one.taken_by_hand => 5,
+        _ if one.taken_guess == Some(kinfolio_catalog::GuessSource::Clock) => 4,
+        _ if one.taken_guess.is_some() => 1,
         TakenSource::FileTime | TakenSource::ExifModified => 0,
-        TakenSource::FileName => 1,
-        _ => 2,
+        TakenSource::FolderName => 1,
+        TakenSource::FileName => 2,
+        _ => 3,
     };
     let best = others
         .iter()

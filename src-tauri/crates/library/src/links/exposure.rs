@@ -32,6 +32,8 @@ pub enum Planned {
     Settings(String, Vec<AlbumSetting>),
     /// [`alike::keep`]: the kept photo, and the others.
     Keep(PhotoId, Selection),
+    /// [`crate::tidy::carry_out`]
+    Proposed(Vec<LibraryEdit>),
 }
 
 /// An album with a link, as the change would leave it.
@@ -105,17 +107,36 @@ pub async fn warning(library: &Library, planned: Planned) -> Result<Option<Messa
             let plan = move |view: &View| {
                 alike::gains::edits(view, kept, vec![kept], &view.photos(&others)?)
             };
-            let edits = library.read(plan).await?;
-            let gain = |photo: &mut Photo| {
-                for edit in &edits {
-                    if let LibraryEdit::Change { change, .. } = edit {
-                        apply(change, photo);
-                    }
-                }
-            };
-            of_files(library, targets, &[kept], false, gain).await
+            of_edits(library, targets, &library.read(plan).await?).await
+        }
+        Planned::Proposed(edits) => of_edits(library, targets, &edits).await,
+    }
+}
+
+async fn of_edits(
+    library: &Library,
+    targets: Targets,
+    edits: &[LibraryEdit],
+) -> Result<Option<Message>> {
+    let mut by_file = BTreeMap::<PhotoId, Vec<&LibraryEdit>>::new();
+    for edit in edits {
+        if let LibraryEdit::Change { photos, .. } | LibraryEdit::FoundIn { photos, .. } = edit {
+            for id in photos {
+                by_file.entry(*id).or_default().push(edit);
+            }
         }
     }
+    let files: Vec<_> = by_file.keys().copied().collect();
+    let change = |photo: &mut Photo| {
+        for edit in &by_file[&photo.id] {
+            match edit {
+                LibraryEdit::Change { change, .. } => apply(change, photo),
+                LibraryEdit::FoundIn { folder, .. } => photo.other_folders.push(folder.clone()),
+                _ => {}
+            }
+        }
+    };
+    of_files(library, targets, &files, false, change).await
 }
 
 async fn of_rename(
@@ -242,8 +263,14 @@ fn apply(change: &Change, photo: &mut Photo) {
     }
     photo.rating = change.rating.unwrap_or(photo.rating);
     photo.favorite = change.favorite.unwrap_or(photo.favorite);
-    photo.taken_at = change.taken_at.unwrap_or(photo.taken_at);
-    photo.position = change.position.unwrap_or(photo.position);
+    if let Some(taken_at) = change
+        .taken_at
+        .or(change.guessed_time.map(|guess| guess.value))
+    {
+        (photo.taken_at, photo.has_date) = (taken_at, true);
+    }
+    let guessed = change.guessed_position.map(|guess| guess.value);
+    photo.position = change.position.unwrap_or(photo.position.or(guessed));
     photo.adjustments = change.adjustments.unwrap_or(photo.adjustments);
     photo.trashed = change.trash.unwrap_or(photo.trashed);
     photo.hidden = change.hidden.unwrap_or(photo.hidden);

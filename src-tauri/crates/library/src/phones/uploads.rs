@@ -327,7 +327,7 @@ pub fn has_estimated_date(photo: &Photo) -> bool {
     !photo.taken_by_hand
         && matches!(
             photo.metadata.taken.source,
-            TakenSource::FileTime | TakenSource::FileName
+            TakenSource::FileTime | TakenSource::FileName | TakenSource::FolderName
         )
 }
 

@@ -98,10 +98,13 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     };
     let (device, action) = (library.device(), entry.action.clone());
     let repeated = library.read(move |view| match view.to_undo(device)?.1 == entry.before {
-        true => entry.repeated(view, undoable_context()).map(Some),
+        true => Ok(Some((
+            super::undone_parts(view, &entry.edits, &entry.undo)?,
+            entry.repeated(view, undoable_context())?,
+        ))),
         false => Ok(None),
     });
-    let Some((edits, undone, skipped)) = repeated.await? else {
+    let Some((parts, (edits, undone, skipped))) = repeated.await? else {
         stack.0.clear();
         return Ok(None);
     };
@@ -116,6 +119,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     Ok(Some(Undone {
         action,
         undone,
+        parts,
         skipped,
         settled: done.settled,
         height: done.height,

@@ -37,9 +37,10 @@ type Queued = (Found, Option<Unpacked>);
 /// A processed file for the publisher.
 struct Finished {
     path: PathBuf,
+    folder: String,
     staged: Staged,
     /// `None` if the ledger knows the file, but its stored copy was missing or damaged.
-    fresh: Option<(String, String, Metadata, Option<Message>)>,
+    fresh: Option<(String, Metadata, Option<Message>)>,
     /// Details from the file and its sidecars; for known files, as in [`Outcome::Duplicate`].
     described: Described,
 }
@@ -139,6 +140,7 @@ impl Job<'_> {
     fn duplicate(
         &self,
         path: &Path,
+        folder: String,
         (id, size): (PhotoId, u64),
         described: Described,
         repaired: bool,
@@ -147,6 +149,7 @@ impl Job<'_> {
         let is_silent = described == Described::default();
         self.send(Outcome::Duplicate {
             path: escaped_path(path),
+            folder,
             id,
             size,
             described: (!is_silent).then(|| Box::new(described)),
@@ -249,7 +252,7 @@ impl Job<'_> {
             });
         }
         if let Some((photo, described)) = first {
-            self.duplicate(&path, (photo.id, photo.size), described, false);
+            self.duplicate(&path, folder, (photo.id, photo.size), described, false);
             return Ok(());
         }
         let Pipeline {
@@ -284,7 +287,7 @@ impl Job<'_> {
         let (fresh, described) = if known(&staged.id) {
             let described = duplicate_details(&staged);
             if self.holds(&staged) {
-                self.duplicate(&path, copy, described, false);
+                self.duplicate(&path, folder, copy, described, false);
                 return Ok(());
             }
             (None, described)
@@ -301,15 +304,16 @@ impl Job<'_> {
             let advice = super::advice(source, &name, &folder, &metadata);
             described.hidden |= advice.is_some() && crate::described::late_json::is_hidden(source);
             described.hidden |= crate::described::late_json::is_locked_folder(&folder);
-            (Some((name, folder, metadata, advice)), described)
+            (Some((name, metadata, advice)), described)
         } else {
-            self.duplicate(&path, copy, duplicate_details(&staged), false);
+            self.duplicate(&path, folder, copy, duplicate_details(&staged), false);
             return Ok(());
         };
         // The publisher outlives the workers, unless there is a bug.
         publisher
             .send(Finished {
                 path,
+                folder,
                 staged,
                 fresh,
                 described,
@@ -365,13 +369,18 @@ impl Job<'_> {
         let mut about = Vec::with_capacity(group.len());
         let mut files = Vec::with_capacity(group.len());
         for finished in group {
-            about.push((finished.path, finished.fresh, finished.described));
+            about.push((
+                finished.path,
+                finished.folder,
+                finished.fresh,
+                finished.described,
+            ));
             files.push(finished.staged);
         }
         let stored = self.pipeline.originals.publish(files)?;
-        for ((path, fresh, described), stored) in about.into_iter().zip(stored) {
+        for ((path, folder, fresh, described), stored) in about.into_iter().zip(stored) {
             let (id, size, new) = (stored.id, stored.size, stored.new);
-            if let Some((name, folder, metadata, advice)) = fresh {
+            if let Some((name, metadata, advice)) = fresh {
                 self.counts.ready.fetch_add(1, Ordering::Relaxed);
                 self.send(Outcome::Ready(Box::new(Prepared {
                     path,
@@ -389,7 +398,7 @@ impl Job<'_> {
                     // They may show the damage.
                     self.pipeline.previews.remove(&id)?;
                 }
-                self.duplicate(&path, (id, size), described, stored.repaired);
+                self.duplicate(&path, folder, (id, size), described, stored.repaired);
             }
         }
         self.tick(false);

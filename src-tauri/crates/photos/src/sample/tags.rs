@@ -326,7 +326,7 @@ impl Story {
     }
 }
 
-fn field(tag: Tag, value: Value) -> Field {
+pub(super) fn field(tag: Tag, value: Value) -> Field {
     Field {
         tag,
         ifd_num: In::PRIMARY,
@@ -334,7 +334,7 @@ fn field(tag: Tag, value: Value) -> Field {
     }
 }
 
-fn text(text: &str) -> Value {
+pub(super) fn text(text: &str) -> Value {
     Value::Ascii(vec![text.as_bytes().to_vec()])
 }
 
@@ -345,7 +345,7 @@ fn rational(value: f64, denom: u32) -> Rational {
     }
 }
 
-fn degrees(value: f64) -> Value {
+pub(super) fn degrees(value: f64) -> Value {
     let value = value.abs();
     let (whole, minutes) = (value.floor(), value.fract() * 60.0);
     Value::Rational(vec![

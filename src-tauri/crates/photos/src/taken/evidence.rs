@@ -18,9 +18,14 @@ pub(crate) enum Evidence {
 impl Evidence {
     /// Whether the date is later than this moment, in any time zone.
     pub(super) fn is_after(self, unix_ms: i64) -> bool {
+        self.ms() > unix_ms
+    }
+
+    /// Milliseconds since 1970 on its own clock.
+    pub(super) fn ms(self) -> i64 {
         match self {
-            Self::Instant(ms) => ms > unix_ms,
-            Self::Local(at) => at.wall_ms > unix_ms,
+            Self::Instant(ms) => ms,
+            Self::Local(at) => at.wall_ms,
         }
     }
 

@@ -50,6 +50,22 @@ impl Compiler<'_> {
         if words.typos {
             ways.extend(self.other_forms(&words.tokens.concat(), known));
         }
+        // `2019` means when a photo was taken, and not that it was in "Backup 2019".
+        if self.has_forms()
+            && words
+                .tokens
+                .iter()
+                .any(|token| token.parse::<u16>().is_err() || token.len() != 4)
+        {
+            let exactly = Words {
+                typos: false,
+                ..as_place
+            };
+            ways.push((
+                SCORE_TYPO,
+                self.unscored_words(self.fields.folders, &exactly),
+            ));
+        }
         ways.sort_by(|one, other| other.0.total_cmp(&one.0));
         Filter::Tiers(ways)
     }
@@ -113,7 +129,7 @@ impl Compiler<'_> {
     }
 
     /// Forms only ever add photos. So a search shows all that the same words would edit.
-    fn has_forms(&self) -> bool {
+    pub(super) fn has_forms(&self) -> bool {
         self.query.forms == Some(true) && !self.is_excluding
     }
 

@@ -205,6 +205,9 @@ impl Parser<'_> {
         };
         let words: Result<Vec<_>, _> = (0..count).map(word).collect();
         let mut ways = match &meaning {
+            Meaning::Term(term) if term.ends_with("has:date") => {
+                vec![Node::DatedWithForms(!term.starts_with('-'))]
+            }
             Meaning::Term(term) => {
                 Vec::from_iter(parse(term, None).ok().and_then(|query| query.root))
             }

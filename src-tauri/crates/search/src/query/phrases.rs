@@ -20,7 +20,7 @@ pub enum Meaning {
 }
 
 /// Phrases, separated by commas, and their terms.
-const FIXED: [(&str, &str); 11] = [
+const FIXED: [(&str, &str); 12] = [
     ("video, videos, movies, filme", "is:video"),
     (
         "favorite, favorites, favourite, favourites, favorit, favoriten, lieblingsfotos",
@@ -33,6 +33,7 @@ const FIXED: [(&str, &str); 11] = [
         "rating:0",
     ),
     ("untagged", "-has:tags"),
+    ("undated, undatiert, undatierte", "-has:date"),
     // `portrait` and `landscape` by themselves are what a photo shows.
     (
         "portrait format, portrait orientation, vertical, upright, hochformat, hochkant",
@@ -48,7 +49,8 @@ const FIXED: [(&str, &str); 11] = [
 ];
 
 /// What can follow `with` and `without`.
-const PROPERTIES: [(&str, &str); 5] = [
+const PROPERTIES: [(&str, &str); 6] = [
+    ("date, datum", "date"),
     (
         "tag, tags, keywords, schlagwort, schlagworte, schlagworter, stichwort, stichworter",
         "tags",

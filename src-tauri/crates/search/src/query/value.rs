@@ -15,7 +15,7 @@ use crate::geo::{Circle, Rectangle};
 use crate::own::Between;
 
 const FIELDS: &str = "tag, album, person, thing, text, place, camera, lens, iso, taken, day, near, in, has, is, \
-    rating, type, size, pixels, width, height, device, folder, like, about, field.NAME";
+    rating, type, size, pixels, width, height, device, folder, path, like, about, field.NAME";
 
 /// Parses `name:value`; `start` is the position of the name.
 pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, QueryError> {
@@ -35,6 +35,7 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "camera" => |value: &Value| within(TextField::Camera, value),
         "lens" => |value: &Value| within(TextField::Lens, value),
         "folder" => |value: &Value| within(TextField::Folder, value),
+        "path" => |value: &Value| Ok(Node::FolderPath(value.text.trim_matches('/').to_owned())),
         "match" => |value: &Value| match value.text.to_ascii_lowercase().as_str() {
             "forms" => Ok(Node::Forms(true)),
             "words" => Ok(Node::Forms(false)),
@@ -189,6 +190,7 @@ fn spelled(value: &Value, node: impl Fn(Words) -> Node) -> Result<Node, QueryErr
 fn has(value: &Value) -> Result<Node, QueryError> {
     let flag = match value.text.to_ascii_lowercase().as_str() {
         "gps" => Flag::Gps,
+        "date" => Flag::Date,
         "caption" => Flag::Caption,
         "conflict" => Flag::Conflict,
         "tags" => Flag::Tags,
@@ -211,6 +213,7 @@ fn is(value: &Value) -> Result<Node, QueryError> {
         "safe" => Ok(Node::Safety(Safety::Safe)),
         "only-copy" => Ok(Node::Safety(Safety::OneCopy)),
         "lost" => Ok(Node::Safety(Safety::Lost)),
+        "file" => Ok(Node::Flag(Flag::OtherFile)),
         "video" => Ok(Node::Flag(Flag::Video)),
         "duplicate" => Ok(Node::Flag(Flag::Duplicate)),
         "portrait" => Ok(Node::Flag(Flag::Portrait)),

@@ -93,6 +93,7 @@ impl Model {
             | LibraryEdit::Settings(_)
             | LibraryEdit::Uploads(_)
             | LibraryEdit::Delivered { .. }
+            | LibraryEdit::FoundIn { .. }
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),

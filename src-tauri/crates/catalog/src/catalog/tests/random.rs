@@ -133,11 +133,8 @@ fn change() -> impl Strategy<Value = Change> {
                 position,
                 trash,
                 adjustments,
-                sidecar: None,
-                hidden: None,
-                archived: None,
-                separate: None,
                 faces,
+                ..Change::default()
             }
         },
     )

@@ -11,7 +11,7 @@ use super::View;
 use crate::catalog::layers::ReadableTable;
 use crate::catalog::listing::{DAY_MS, Day};
 use crate::catalog::row::{self, TimelineValue};
-use crate::catalog::unlisted::{ALL_DAYS, visibility};
+use crate::catalog::unlisted::{ALL_DAYS, Apart};
 use crate::catalog::{CatalogError, tables};
 use crate::photo::{MonthCount, TimelineRow};
 use crate::photo_id::PhotoId;
@@ -39,7 +39,7 @@ impl View {
         limit: usize,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let (span, from) = skip_days(month, self.days(days_of(month), false)?, from);
-        self.page(span, from, limit, |_| Ok(true))
+        self.page(span, from, limit, false, |apart| self.lists(apart))
     }
 
     /// As [`View::month`], but each item is one row, with its other files.
@@ -49,14 +49,48 @@ impl View {
         from: usize,
         limit: usize,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let heads = self.transaction.open_table(tables::HEADS)?;
-        let is_shown = |id: &PhotoId| Ok(heads.get(&id.0)?.is_none());
         let (span, from) = skip_days(month, self.days(days_of(month), true)?, from);
-        let mut rows = self.page(span, from, limit, is_shown)?;
-        for row in &mut rows {
-            row.parts = self.parts(&row.id)?;
+        self.page(span, from, limit, true, |apart| self.lists(apart))
+    }
+
+    /// The numbers of undated photos and of other files, which [`View::only_dated`] leaves out.
+    pub fn count_apart(&self, of_items: bool) -> Result<(u64, u64), CatalogError> {
+        let count = |reason| {
+            self.days_apart(reason, of_items)
+                .map(|days| days.values().sum())
+        };
+        Ok((count(Apart::Undated)?, count(Apart::OtherFile)?))
+    }
+
+    /// A page of the undated photos, in the order that a month would have by the times of their files.
+    pub fn undated(
+        &self,
+        mut from: usize,
+        limit: usize,
+        of_items: bool,
+    ) -> Result<Vec<TimelineRow>, CatalogError> {
+        let mut rows = Vec::new();
+        for ((month, day), count) in self.days_apart(Apart::Undated, of_items)?.into_iter().rev() {
+            let (count, room) = (count as usize, limit - rows.len());
+            if from < count && room > 0 {
+                let start =
+                    YearMonth::from_index(month).wall_ms_range().start + i64::from(day) * DAY_MS;
+                let is_undated = |apart| apart == Some(Apart::Undated);
+                rows.extend(self.page(start..start + DAY_MS, from, room, of_items, is_undated)?);
+            }
+            from = from.saturating_sub(count);
         }
         Ok(rows)
+    }
+
+    fn days_apart(&self, reason: Apart, of_items: bool) -> Result<DayCounts, CatalogError> {
+        self.unlisted_days(ALL_DAYS, |apart, is_part| {
+            apart == reason && !(is_part && of_items)
+        })
+    }
+
+    fn lists(&self, apart: Option<Apart>) -> bool {
+        apart.is_none_or(|apart| !self.left_out.contains(&apart))
     }
 
     /// The numbers of files, or of items, on those of these days that have any.
@@ -65,8 +99,8 @@ impl View {
             true => self.counts(tables::PART_DAYS, days.clone())?,
             false => DayCounts::new(),
         };
-        let unlisted = self.unlisted_days(days.clone(), |is_hidden, is_part| {
-            (is_hidden || !self.lists_archived) && !(is_part && of_items)
+        let unlisted = self.unlisted_days(days.clone(), |apart, is_part| {
+            self.left_out.contains(&apart) && !(is_part && of_items)
         })?;
         let mut listed = self.counts(tables::DAYS, days)?;
         listed.retain(|day, count| {
@@ -94,8 +128,10 @@ impl View {
         span: Range<i64>,
         mut to_skip: usize,
         limit: usize,
-        is_shown: impl Fn(&PhotoId) -> Result<bool, CatalogError>,
+        of_items: bool,
+        is_shown: impl Fn(Option<Apart>) -> bool,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
+        let heads = self.transaction.open_table(tables::HEADS)?;
         let lowest = PhotoId([0; 32]);
         let by_time = self.transaction.open_table(tables::BY_TIME)?;
         let stored = by_time.range((span.start, &lowest.0)..(span.end, &lowest.0))?;
@@ -108,8 +144,7 @@ impl View {
             }
             let (key, value) = row?;
             let (wall_ms, id) = (key.value().0, PhotoId(*key.value().1));
-            let set = visibility(&unlisted, &id)?;
-            if set.hidden || set.archived && !self.lists_archived || !is_shown(&id)? {
+            if !is_shown(Apart::read(&unlisted, &id)?) || of_items && heads.get(&id.0)?.is_some() {
                 continue;
             }
             if to_skip > 0 {
@@ -119,6 +154,9 @@ impl View {
             let mut row = row::decode::<TimelineValue>(value.value(), "by_time")?.row(wall_ms, id);
             if let Some(pending) = &pending {
                 row.pending = pending.get(&id.0)?.is_some();
+            }
+            if of_items {
+                row.parts = self.parts(&id)?;
             }
             rows.push(row);
         }

@@ -1,7 +1,8 @@
 //! Converts changes of photos and their labels. Strict, because a partly applied change is worse than none.
 
 use super::proto::face_mark::Verdict as WireVerdict;
-use super::{DecodeError, position_to_wire, proto, time_from_wire, time_to_wire};
+use super::{DecodeError, guess, position_to_wire, proto, time_from_wire, time_to_wire};
+use crate::guess::Answer;
 use crate::label::{LabelKind, LabelRename};
 use crate::payload::{Change, ChangeError, LibraryEdit, RATING_MAX};
 use kinfolio_metadata::{
@@ -33,6 +34,12 @@ pub(super) fn to_wire(change: &Change) -> proto::Change {
         remove_people: change.remove_people.clone(),
         fields: fields.collect(),
         sidecar: change.sidecar.clone(),
+        replaced_by: change.replaced_by.map(|id| id.0.to_vec()),
+        guessed_time: change.guessed_time.map(guess::time_to_wire),
+        guessed_position: change.guessed_position.map(guess::place_to_wire),
+        answer: change
+            .answer
+            .map(|Answer { topic, accepted }| proto::Answer { topic, accepted }),
         separate: change.separate,
         adjustments: change.adjustments.map(adjustments_to_wire),
         faces: change.faces.iter().map(mark_to_wire).collect(),
@@ -150,6 +157,19 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
         remove_people: change.remove_people,
         fields: fields.map(|one| (one.name, one.value)).collect(),
         sidecar: change.sidecar,
+        replaced_by: change
+            .replaced_by
+            .as_deref()
+            .map(super::photo_id)
+            .transpose()?,
+        guessed_time: change.guessed_time.map(guess::time_from_wire).transpose()?,
+        guessed_position: change
+            .guessed_position
+            .map(guess::place_from_wire)
+            .transpose()?,
+        answer: change
+            .answer
+            .map(|proto::Answer { topic, accepted }| Answer { topic, accepted }),
         separate: change.separate,
         adjustments: change.adjustments.map(adjustments_from_wire).transpose()?,
         faces: change

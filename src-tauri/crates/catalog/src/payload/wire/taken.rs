@@ -44,6 +44,7 @@ pub(super) fn source_to_wire(source: TakenSource) -> proto::TakenSource {
         TakenSource::Takeout => proto::TakenSource::Takeout,
         TakenSource::FileName => proto::TakenSource::FileName,
         TakenSource::ExifModified => proto::TakenSource::ExifModified,
+        TakenSource::FolderName => proto::TakenSource::FolderName,
         TakenSource::FileTime => proto::TakenSource::FileTime,
     }
 }
@@ -58,6 +59,7 @@ pub(super) fn source_from_wire(source: proto::TakenSource) -> TakenSource {
         proto::TakenSource::Takeout => TakenSource::Takeout,
         proto::TakenSource::FileName => TakenSource::FileName,
         proto::TakenSource::ExifModified => TakenSource::ExifModified,
+        proto::TakenSource::FolderName => TakenSource::FolderName,
         proto::TakenSource::FileTime => TakenSource::FileTime,
     }
 }

@@ -1,0 +1,167 @@
+//! `kinfolio tidy`: lists proposals for sorting the library, and accepts or dismisses them.
+
+use clap::Args;
+use kinfolio_http::dto::tidy::{
+    CardName, ProposalBody, ProposalId, ProposalReason, TidyAnswer, TidyBody, TidyCards,
+};
+
+use crate::api::Api;
+use crate::failure::Result;
+use crate::output::{Output, bytes, counted, grouped, push_line, safe};
+
+#[derive(Debug, Args)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "they are the flags of a command"
+)]
+pub(crate) struct TidyArgs {
+    /// List all proposals of one card: copies, clutter, clocks, dates, places, folders or trips
+    #[arg(value_name = "CARD", value_parser = card_named)]
+    card: Option<CardName>,
+    /// The proposals to accept or dismiss [default: all of the card]
+    #[arg(value_name = "ID", requires = "answer")]
+    proposals: Vec<ProposalId>,
+    /// Carry them out; one undo reverts it
+    #[arg(long, group = "answer", requires = "card")]
+    accept: bool,
+    /// Leave the photos as they are, and do not propose this again on any device
+    #[arg(long, group = "answer", requires = "card")]
+    dismiss: bool,
+    /// Move clutter to the trash instead of the archive
+    #[arg(long, requires = "accept", conflicts_with = "dismiss")]
+    trash: bool,
+    /// Do not ask for confirmation if a link will show more photos
+    #[arg(long, requires = "answer")]
+    yes: bool,
+}
+
+fn card_named(name: &str) -> serde_json::Result<CardName> {
+    serde_json::from_value(name.into())
+}
+
+fn name_of(card: CardName) -> String {
+    format!("{card:?}").to_lowercase()
+}
+
+pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<()> {
+    let Some(card) = args.card.filter(|_| args.accept || args.dismiss) else {
+        let path = match args.card {
+            Some(card) => format!(
+                "/api/v1/tidy?card={}&limit={all}&photos={all}",
+                name_of(card),
+                all = u32::MAX
+            ),
+            None => "/api/v1/tidy?limit=3".to_owned(),
+        };
+        return output.print(&api.get::<TidyCards>(&path).await?, describe);
+    };
+    let (answer, did) = match (args.dismiss, args.trash) {
+        (true, _) => (TidyAnswer::Dismiss, "Dismissed"),
+        (_, true) => (TidyAnswer::Trash, "Accepted"),
+        _ => (TidyAnswer::Accept, "Accepted"),
+    };
+    let body = TidyBody {
+        card,
+        answer,
+        proposals: Some(args.proposals.clone()).filter(|ids| !ids.is_empty()),
+        except: Vec::new(),
+    };
+    let done = crate::sharing::send(
+        api,
+        (hyper::Method::POST, "/api/v1/tidy"),
+        &body,
+        output,
+        args.yes,
+    )
+    .await?;
+    output.print(&done, |done| {
+        let mut text = match done.photos {
+            0 => "Nothing was changed.\n".to_owned(),
+            photos => format!(
+                "{did} for {}. To undo: kinfolio undo\n",
+                counted(photos, "photo", "photos")
+            ),
+        };
+        for name in &done.stayed {
+            push_line!(
+                text,
+                "{} stays, because the better photo is damaged or cannot replace it.",
+                safe(name)
+            );
+        }
+        text
+    })
+}
+
+fn describe(found: &TidyCards) -> String {
+    if found.cards.is_empty() {
+        return "There is nothing to tidy up.\n".to_owned();
+    }
+    let mut text = String::new();
+    for card in &found.cards {
+        let (name, photos) = (name_of(card.card), counted(card.photos, "photo", "photos"));
+        push_line!(
+            text,
+            "{name}: {} for {photos} ({})",
+            counted(card.total, "proposal", "proposals"),
+            bytes(card.bytes)
+        );
+        for proposal in &card.proposals {
+            push_line!(
+                text,
+                "  {}  {:>6}  {}",
+                proposal.id,
+                grouped(proposal.count),
+                safe(&effect(card.card, proposal))
+            );
+        }
+        if card.total > card.proposals.len() as u64 {
+            push_line!(text, "  To list all: kinfolio tidy {name}");
+        }
+    }
+    text + "To answer: kinfolio tidy CARD [ID]... --accept, or --dismiss\n"
+}
+
+fn effect(card: CardName, proposal: &ProposalBody) -> String {
+    let [first, last] = [&proposal.first, &proposal.last].map(|time| {
+        time.iter()
+            .flat_map(|time| time.chars().take(10))
+            .collect::<String>()
+    });
+    let (title, period) = (
+        &proposal.title,
+        if first == last {
+            first
+        } else {
+            format!("{first} to {last}")
+        },
+    );
+    match proposal.reason {
+        ProposalReason::Copy => {
+            format!("in “{title}”: move to the trash, and keep the better photo")
+        }
+        ProposalReason::Screenshot => "screenshots: archive".to_owned(),
+        ProposalReason::Document => "documents: archive".to_owned(),
+        ProposalReason::Tiny => "tiny pictures: archive".to_owned(),
+        ProposalReason::Forwarded => "forwarded pictures: archive".to_owned(),
+        ProposalReason::ClockReset if proposal.acceptable => {
+            format!("{title} was reset: move to {period}")
+        }
+        ProposalReason::ClockReset => {
+            format!("{title} was reset: set the date with `kinfolio edit`")
+        }
+        ProposalReason::ClockOff => format!(
+            "{title}, {period}: move by {:+} minutes",
+            proposal.shift_seconds.unwrap_or(0) / 60
+        ),
+        ProposalReason::FolderName => format!("in “{title}”: {period}, from the name of a folder"),
+        ProposalReason::Neighbours if card == CardName::Dates => {
+            format!("in “{title}”: {period}, from the photos beside them")
+        }
+        ProposalReason::Neighbours => format!("{period}: {title}, from photos of the same minutes"),
+        ProposalReason::Track => format!("{period}: {title}, from a GPX track"),
+        ProposalReason::Undated => format!("in “{title}”: set the date with `kinfolio edit`"),
+        ProposalReason::NewAlbum => format!("make the album “{title}”"),
+        ProposalReason::ExistingAlbum => format!("add to the album “{title}”"),
+    }
+}

@@ -1,0 +1,195 @@
+//! Folders that this device keeps up to date: all originals with sidecars, readable without Kinfolio. Hidden and
+//! trashed photos are not in them. The list is this device's own, because paths mean nothing on others.
+
+mod own_files;
+mod tree;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io};
+
+use kinfolio_core::background::{self, Change, Errors, Next, Worker};
+use kinfolio_core::error::Result;
+use kinfolio_core::files::StateFile;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+
+use crate::{ExportError, Exporter, Template};
+use own_files::OwnFiles;
+use tree::Tree;
+
+/// The default template.
+pub const BY_DATE: &str = "{yyyy}/{yyyy}-{mm}/{name}";
+
+/// The pause before a missing disk is looked for, and before photos that failed are tried again.
+const RETRY: Duration = Duration::from_secs(60);
+
+/// A folder to keep up to date.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Folder {
+    /// Its absolute path.
+    pub path: PathBuf,
+    /// A [`Template`]. With `{album}`, a photo is written for each of its albums.
+    pub template: String,
+}
+
+/// How far a folder is.
+#[derive(Clone, Debug, Default)]
+pub struct Status {
+    /// The photos that still have to be looked at or written.
+    pub waiting: u64,
+    /// Why some could not be written.
+    pub trouble: Option<String>,
+}
+
+#[derive(Default)]
+pub(crate) struct State {
+    /// Locked while a folder or the list is changed.
+    trees: tokio::sync::Mutex<BTreeMap<PathBuf, Tree>>,
+    statuses: Mutex<BTreeMap<PathBuf, Status>>,
+    added: watch::Sender<()>,
+}
+
+fn list_file(exporter: &Exporter) -> StateFile<Vec<Folder>> {
+    StateFile::json(exporter.layout().updated_folders())
+}
+
+/// The folders. They have no status until this process has looked at them.
+///
+/// # Errors
+/// The list cannot be read.
+pub fn list(exporter: &Exporter) -> Result<Vec<(Option<Status>, Folder)>> {
+    let (folders, statuses) = (
+        list_file(exporter).read()?,
+        exporter.state.updated.statuses.lock(),
+    );
+    Ok(folders
+        .into_iter()
+        .flatten()
+        .map(|folder| (statuses.get(&folder.path).cloned(), folder))
+        .collect())
+}
+
+/// Keeps a folder up to date from now on, or changes its template.
+///
+/// # Errors
+/// The template is not valid, or the folder cannot be written or is part of the library.
+pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
+    folder
+        .template
+        .parse::<Template>()
+        .map_err(ExportError::from)?;
+    let (here, path) = (exporter.clone(), folder.path.clone());
+    let prepare = move || {
+        let create = || {
+            let existing = path
+                .ancestors()
+                .find_map(|above| fs::canonicalize(above).ok());
+            match existing
+                .unwrap_or_default()
+                .starts_with(fs::canonicalize(here.layout().root())?)
+            {
+                true => Err(io::Error::other("it is part of the library")),
+                false => fs::create_dir_all(&path),
+            }
+        };
+        create().map_err(|source| ExportError::Folder {
+            path: path.clone(),
+            source,
+        })?;
+        OwnFiles::begin(&path, here.device())
+    };
+    exporter.blocking(prepare).await?;
+    replace(exporter, &folder.path.clone(), Some(folder)).await
+}
+
+/// Stops updating a folder. Its files stay.
+///
+/// # Errors
+/// It is not in the list, or the list cannot be written.
+pub async fn remove(exporter: &Exporter, path: &Path) -> Result<()> {
+    replace(exporter, path, None).await
+}
+
+async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Result<()> {
+    let (state, file) = (&exporter.state.updated, list_file(exporter));
+    let mut trees = state.trees.lock().await;
+    let mut all = file.read()?.unwrap_or_default();
+    let real = fs::canonicalize(path).ok();
+    let is_same = |folder: &mut Folder| {
+        folder.path == path || real.is_some() && fs::canonicalize(&folder.path).ok() == real
+    };
+    let old: Vec<_> = all.extract_if(.., is_same).collect();
+    if old.is_empty() && with.is_none() {
+        return Err(ExportError::LeftAlone(
+            path.to_owned(),
+            "it is not kept up to date: check the path",
+        )
+        .into());
+    }
+    all.extend(with);
+    exporter.blocking(move || file.write(&all)).await?;
+    for folder in old {
+        trees.remove(&folder.path);
+        state.statuses.lock().remove(&folder.path);
+    }
+    state.added.send_replace(());
+    Ok(())
+}
+
+/// Brings all folders up to date. Their statuses say what failed.
+///
+/// # Errors
+/// The list cannot be read.
+pub async fn update(exporter: &Exporter) -> Result<()> {
+    let (exporter, state) = (&exporter.showing_hidden(false), &exporter.state.updated);
+    state.trees.lock().await.values_mut().for_each(Tree::retry);
+    let mut is_more = true;
+    while std::mem::take(&mut is_more) {
+        // The list can be changed between the steps.
+        let mut trees = state.trees.lock().await;
+        for (_, folder) in list(exporter)? {
+            let known = trees.remove(&folder.path);
+            let status = match Tree::step(known, exporter, &folder).await {
+                Ok(tree) => {
+                    is_more |= tree.has_more();
+                    trees.entry(folder.path.clone()).or_insert(tree).status()
+                }
+                Err(error) => Status {
+                    waiting: 0,
+                    trouble: Some(error.to_string()),
+                },
+            };
+            state.statuses.lock().insert(folder.path, status);
+        }
+    }
+    Ok(())
+}
+
+/// Updates the folders after each change, until the library closes.
+pub fn start(exporter: &Exporter) {
+    background::start(exporter, UpdatingFolders);
+}
+
+struct UpdatingFolders;
+
+impl Worker<Exporter> for UpdatingFolders {
+    const ERRORS: Errors<Exporter> = Errors::Log("no folder is kept up to date");
+    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    const COLLECT: Duration = Duration::from_secs(2);
+
+    fn own_changes(exporter: &Exporter) -> Option<watch::Receiver<()>> {
+        Some(exporter.state.updated.added.subscribe())
+    }
+
+    async fn round(&mut self, exporter: &Exporter) -> Result<Next> {
+        if list(exporter)?.is_empty() {
+            return Ok(Next::Change);
+        }
+        exporter.after_first_photos().await;
+        update(exporter).await?;
+        Ok(Next::Within(RETRY))
+    }
+}

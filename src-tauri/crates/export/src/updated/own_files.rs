@@ -1,0 +1,169 @@
+//! The files that this device has written into a folder. The list is in that folder, so it is missing while the disk
+//! is, and each of several disks has its own. A file is listed before it is written, and so survives a crash as ours.
+
+use std::collections::{BTreeMap, HashMap};
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+use std::time::SystemTime;
+
+use kinfolio_catalog::{DeviceId, PhotoId};
+use kinfolio_common::files;
+use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::files::AppendLog;
+use kinfolio_photos::original_check::hash;
+
+use crate::ExportError;
+
+/// The photo, the relative path, and the hash of the content. Without a hash, the file is no longer ours.
+type Record = (PhotoId, PathBuf, Option<PhotoId>);
+
+pub(super) struct OwnFiles {
+    root: PathBuf,
+    list: PathBuf,
+    log: AppendLog,
+    /// The size and time of the list after our last change.
+    seen: Option<(u64, SystemTime)>,
+    by_photo: HashMap<PhotoId, BTreeMap<PathBuf, PhotoId>>,
+    owners: HashMap<PathBuf, PhotoId>,
+}
+
+fn list_in(root: &Path, device: DeviceId) -> PathBuf {
+    root.join(format!(".kinfolio-{device}.files"))
+}
+
+fn size_and_time(path: &Path) -> Option<(u64, SystemTime)> {
+    let found = fs::metadata(path).ok()?;
+    Some((found.len(), found.modified().ok()?))
+}
+
+impl OwnFiles {
+    /// Writes an empty list, unless the folder has one.
+    pub(super) fn begin(root: &Path, device: DeviceId) -> Result<()> {
+        match list_in(root, device) {
+            list if list.exists() => Ok(()),
+            list => AppendLog::open(list, |_| {}, || Ok(()))?.replace([""; 0]),
+        }
+    }
+
+    pub(super) fn open(root: &Path, device: DeviceId) -> Result<Self> {
+        let (list, mut records) = (list_in(root, device), Vec::<Record>::new());
+        let log = AppendLog::open(
+            list.clone(),
+            |record| records.extend(serde_json::from_slice::<Record>(record)),
+            || Ok(()),
+        )?;
+        let mut own = Self {
+            root: root.to_owned(),
+            seen: size_and_time(&list),
+            list,
+            log,
+            by_photo: HashMap::new(),
+            owners: HashMap::new(),
+        };
+        own.expect_disk()?;
+        // Others can write to the folder, so its list must not lead out of it.
+        records.retain(|(_, path, _)| {
+            path.components()
+                .all(|part| matches!(part, Component::Normal(_)))
+        });
+        records.into_iter().for_each(|record| own.apply(record));
+        Ok(own)
+    }
+
+    /// Checks that the list is still the one that was opened.
+    pub(super) fn expect_disk(&self) -> Result<()> {
+        match self.seen.is_some() && size_and_time(&self.list) == self.seen {
+            true => Ok(()),
+            false => Err(ExportError::FolderMissing(self.root.clone()).into()),
+        }
+    }
+
+    pub(super) fn photos(&self) -> impl Iterator<Item = PhotoId> {
+        self.by_photo.keys().copied()
+    }
+
+    /// The files of a photo, with their hashes.
+    pub(super) fn of(&self, photo: &PhotoId) -> BTreeMap<PathBuf, PhotoId> {
+        self.by_photo.get(photo).cloned().unwrap_or_default()
+    }
+
+    /// Whether a photo's original can have this path. An earlier export of it can, and is never touched.
+    pub(super) fn is_free_for(&self, photo: PhotoId, size: u64, path: &Path) -> bool {
+        let whole = self.root.join(path);
+        match self.owners.get(path) {
+            // A file that was cut or edited no longer stands for the original.
+            Some(owner) => {
+                *owner == photo && !fs::metadata(&whole).is_ok_and(|found| found.len() != size)
+            }
+            None if whole.symlink_metadata().is_ok() => {
+                whole.is_file() && hash(&whole).ok() == Some(photo)
+            }
+            None => crate::details::beside(&whole).symlink_metadata().is_err(),
+        }
+    }
+
+    /// Lists a file that is about to be written, and makes its folder. Returns `false` if something is there already.
+    pub(super) fn claim(&mut self, photo: PhotoId, path: &Path, content: PhotoId) -> Result<bool> {
+        let whole = self.root.join(path);
+        if whole.symlink_metadata().is_ok() {
+            return Ok(false);
+        }
+        self.expect_disk()?;
+        self.expect_no_link(&whole)?;
+        if self.of(&photo).get(path) != Some(&content) {
+            self.record((photo, path.to_owned(), Some(content)))?;
+        }
+        fs::create_dir_all(whole.parent().unwrap_or(&self.root)).doing("write", &whole)?;
+        Ok(true)
+    }
+
+    /// Deletes a file with the folders that become empty, unless somebody has changed it.
+    pub(super) fn release(&mut self, photo: PhotoId, path: &Path, content: PhotoId) -> Result<()> {
+        self.expect_disk()?;
+        let whole = self.root.join(path);
+        self.expect_no_link(&whole)?;
+        if whole.is_file() && !whole.is_symlink() && hash(&whole).doing("read", &whole)? == content
+        {
+            files::remove_file(&whole).doing("delete", &whole)?;
+            // This ends at the first folder that has other files.
+            let _ = self.folders_of(&whole).try_for_each(fs::remove_dir);
+        }
+        self.record((photo, path.to_owned(), None))
+    }
+
+    /// The folders between a file and the root, the innermost first.
+    fn folders_of<'p>(&self, file: &'p Path) -> impl Iterator<Item = &'p Path> {
+        file.ancestors()
+            .skip(1)
+            .take_while(|folder| *folder != self.root)
+    }
+
+    fn expect_no_link(&self, file: &Path) -> Result<()> {
+        match self.folders_of(file).find(|folder| folder.is_symlink()) {
+            Some(link) => Err(ExportError::LeftAlone(
+                link.to_owned(),
+                "it is a link: replace it with a folder",
+            )
+            .into()),
+            None => Ok(()),
+        }
+    }
+
+    fn record(&mut self, record: Record) -> Result<()> {
+        let bytes = serde_json::to_vec(&record).map_err(std::io::Error::other);
+        let appended = self.log.append([bytes.doing("write", &self.list)?]);
+        self.seen = size_and_time(&self.list);
+        appended.map(|()| self.apply(record))
+    }
+
+    fn apply(&mut self, (photo, path, content): Record) {
+        let files = self.by_photo.entry(photo).or_default();
+        if let Some(content) = content {
+            self.owners.insert(path.clone(), photo);
+            files.insert(path, content);
+        } else {
+            self.owners.remove(&path);
+            files.remove(&path);
+        }
+    }
+}

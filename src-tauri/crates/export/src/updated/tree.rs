@@ -1,0 +1,254 @@
+//! Brings the files of changed photos in one folder up to date. A file goes only after its successor is there.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use futures_util::TryStreamExt;
+use kinfolio_catalog::{Photo, PhotoId, Role, View};
+use kinfolio_core::changed_photos::Position;
+use kinfolio_core::error::Result;
+use kinfolio_core::photo::is_stored;
+use kinfolio_core::safety::Places;
+use kinfolio_photos::original_check::{Hash, inspect};
+use parking_lot::Mutex;
+
+use super::own_files::OwnFiles;
+use super::{Folder, Status};
+use crate::details::{Details, beside};
+use crate::disk::{set_time, write_error};
+use crate::names::Names;
+use crate::part::Part;
+use crate::{ExportError, ExportId, Exporter, Purpose, Template, copy};
+
+/// Photos in one step.
+const STEP: usize = 32;
+
+pub(super) struct Tree {
+    root: PathBuf,
+    template: Template,
+    own: Arc<Mutex<OwnFiles>>,
+    position: Position,
+    waiting: BTreeSet<PhotoId>,
+    failed: BTreeMap<PhotoId, String>,
+}
+
+impl Tree {
+    /// Updates the next photos. A folder that is not `known` yet, or is on another disk now, is compared as a whole.
+    pub(super) async fn step(
+        known: Option<Self>,
+        exporter: &Exporter,
+        folder: &Folder,
+    ) -> Result<Self> {
+        let (here, folder) = (exporter.clone(), folder.clone());
+        let look = exporter.read(move |view| {
+            let mut tree = match known.filter(|tree| tree.own.lock().expect_disk().is_ok()) {
+                Some(tree) => tree,
+                None => Self {
+                    template: folder.template.parse().map_err(ExportError::from)?,
+                    own: Arc::new(OwnFiles::open(&folder.path, here.device())?.into()),
+                    root: folder.path,
+                    position: Position::default(),
+                    waiting: BTreeSet::new(),
+                    failed: BTreeMap::new(),
+                },
+            };
+            let changed = tree.position.changes(&here, view)?;
+            tree.waiting.extend(changed.files);
+            if changed.is_all {
+                tree.waiting.extend(tree.own.lock().photos());
+            }
+            tree.position = changed.next;
+            Ok(tree)
+        });
+        let mut tree = look.await?;
+        for _ in 0..STEP {
+            if let Some(id) = tree.waiting.pop_first()
+                && let Err(error) = tree.update(exporter, id).await
+            {
+                tree.failed.insert(id, error.to_string());
+            }
+        }
+        Ok(tree)
+    }
+
+    pub(super) fn retry(&mut self) {
+        self.waiting
+            .extend(std::mem::take(&mut self.failed).into_keys());
+    }
+
+    pub(super) fn has_more(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    pub(super) fn status(&self) -> Status {
+        Status {
+            waiting: (self.waiting.len() + self.failed.len()) as u64,
+            trouble: self.failed.values().next().cloned(),
+        }
+    }
+
+    /// Updates all files of a photo together, so that they get the same number.
+    async fn update(&mut self, exporter: &Exporter, id: PhotoId) -> Result<()> {
+        let (own, template) = (self.own.clone(), self.template.clone());
+        let plan = exporter.read(move |view| {
+            let mut files = view.photos(&view.item(&id)?)?;
+            files.retain(|file| !file.trashed && !file.purged);
+            Ok((paths(&files, &template, &own.lock()), files))
+        });
+        let (by_album, files) = plan.await?;
+        if files.iter().all(|file| file.id != id) {
+            self.release(exporter, id, |_, _| true).await?;
+        }
+        for (at, file) in files.into_iter().enumerate() {
+            self.waiting.remove(&file.id);
+            self.write(
+                exporter,
+                file,
+                by_album.iter().map(|paths| paths[at].clone()).collect(),
+            )
+            .await?;
+        }
+        Ok(())
+    }
+
+    async fn write(&self, exporter: &Exporter, photo: Photo, paths: Vec<PathBuf>) -> Result<()> {
+        let (id, is_notes) = (
+            photo.id,
+            Role::of(&photo.name, photo.metadata.kind) == Role::Notes,
+        );
+        let sidecar = Details::read(exporter, &photo).await?.sidecar().text;
+        let copy = copy::make(exporter, photo, Purpose::Originals).await?;
+        for path in &paths {
+            if let Some((mut part, whole)) = self.begin(exporter, id, path, id).await? {
+                let mut pieces = copy.pieces(exporter).await?;
+                while let Some(piece) = pieces.try_next().await? {
+                    part.write(&piece)
+                        .await
+                        .map_err(|error| write_error(&whole, error))?;
+                }
+                part.put_new(&whole)
+                    .await
+                    .map_err(|error| write_error(&whole, error))?;
+                let time = copy.file_time(exporter);
+                exporter
+                    .blocking(move || Ok(set_time(&whole, time)))
+                    .await?;
+            }
+        }
+        let mut hash = Hash::default();
+        hash.update(sidecar.as_bytes());
+        let (content, sidecars) = (
+            hash.id(),
+            Vec::from_iter(paths.iter().filter(|_| !is_notes).map(|path| beside(path))),
+        );
+        let is_current = move |path: &Path, old| {
+            paths
+                .iter()
+                .any(|wanted| wanted == path || beside(wanted) == path && old == content)
+        };
+        self.release(exporter, id, move |path, old| !is_current(path, old))
+            .await?;
+        for path in sidecars {
+            if let Some((mut part, whole)) = self.begin(exporter, id, &path, content).await? {
+                part.write(sidecar.as_bytes())
+                    .await
+                    .map_err(|error| write_error(&whole, error))?;
+                part.put_new(&whole)
+                    .await
+                    .map_err(|error| write_error(&whole, error))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// A file to write, with its whole path. `None` if something is there already.
+    async fn begin(
+        &self,
+        exporter: &Exporter,
+        photo: PhotoId,
+        path: &Path,
+        content: PhotoId,
+    ) -> Result<Option<(Part, PathBuf)>> {
+        let (own, whole, path) = (self.own.clone(), self.root.join(path), path.to_owned());
+        if !exporter
+            .blocking(move || own.lock().claim(photo, &path, content))
+            .await?
+        {
+            return Ok(None);
+        }
+        // The name is always the same, so that a crash leaves at most one file behind, and only until the next one.
+        let name = ExportId(std::array::from_fn(|at| exporter.device().0[at]));
+        let part = Part::replace(&self.root, name).await;
+        Ok(Some((
+            part.map_err(|error| write_error(&whole, error))?,
+            whole,
+        )))
+    }
+
+    /// Deletes the outdated files of a photo. Its original stays if it may be the last good copy.
+    async fn release(
+        &self,
+        exporter: &Exporter,
+        photo: PhotoId,
+        is_outdated: impl Fn(&Path, PhotoId) -> bool + Send + 'static,
+    ) -> Result<()> {
+        let (own, all) = (self.own.clone(), exporter.showing_hidden(true));
+        let release = move || {
+            let (mut own, view) = (own.lock(), all.view());
+            for (path, content) in own
+                .of(&photo)
+                .into_iter()
+                .filter(|(path, content)| is_outdated(path, *content))
+            {
+                if content != photo || can_do_without(&all, &view, photo, &path)? {
+                    own.release(photo, &path, content)?;
+                }
+            }
+            Ok(())
+        };
+        exporter.blocking(release).await
+    }
+}
+
+/// Whether the library has a good copy of an original, or has purged it. Damage is an error, so that this is asked
+/// again after the repair.
+fn can_do_without(exporter: &Exporter, view: &View, id: PhotoId, copy: &Path) -> Result<bool> {
+    let Some(photo) = view.photo(&id)? else {
+        return Ok(false);
+    };
+    if !photo.purged
+        && is_stored(exporter, id)
+        && inspect(exporter.originals(), id, photo.size).is_some()
+    {
+        exporter.suspect_copies().here(id);
+        return Err(ExportError::LeftAlone(
+            copy.to_owned(),
+            "the library's copy is damaged: import this one",
+        )
+        .into());
+    }
+    Ok(!Places::of(exporter).is_lost(view, &id)?)
+}
+
+/// For each album of a photo, the paths of its files.
+fn paths(files: &[Photo], template: &Template, own: &OwnFiles) -> Vec<Vec<PathBuf>> {
+    let mut albums: BTreeSet<_> = files
+        .iter()
+        .flat_map(|file| &file.albums)
+        .map(String::as_str)
+        .collect();
+    if albums.is_empty() || !template.has_album() {
+        albums = BTreeSet::from([""]);
+    }
+    let mut names = Names::default();
+    let in_album = |album| {
+        let free = names.assign(
+            files,
+            |file, number| template.path(file, album, number),
+            |file, path| own.is_free_for(file.id, file.size, path).then_some(()),
+        );
+        free.into_iter().map(|(path, ())| path).collect()
+    };
+    albums.into_iter().map(in_album).collect()
+}

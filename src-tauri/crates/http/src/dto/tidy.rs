@@ -1,0 +1,231 @@
+//! The imported folders, and the proposals for sorting a library.
+
+use kinfolio_library::catalog::{GuessSource, PhotoId};
+use kinfolio_library::tidy::{self, Card, Folder, Proposal, Reason, Step, Verdict};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// Defines an enum of the API with the same values as one of the library.
+macro_rules! same_values {
+    ($(#[$doc:meta])* $name:ident = $inner:ident: $($value:ident),+) => {
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        #[serde(rename_all = "snake_case")]
+        #[expect(missing_docs, reason = "the library's type describes the values")]
+        pub enum $name { $($value),+ }
+
+        impl From<$inner> for $name {
+            fn from(value: $inner) -> Self {
+                match value { $($inner::$value => Self::$value),+ }
+            }
+        }
+
+        impl From<$name> for $inner {
+            fn from(value: $name) -> Self {
+                match value { $($name::$value => Self::$value),+ }
+            }
+        }
+    };
+}
+
+same_values! {
+    /// A kind of proposal.
+    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips
+}
+
+same_values! {
+    /// Why something is proposed.
+    ProposalReason = Reason: Copy, Screenshot, Document, Tiny, Forwarded, ClockReset, ClockOff, FolderName, Neighbours,
+        Track, Undated, NewAlbum, ExistingAlbum
+}
+
+same_values! {
+    /// Where a guessed value came from.
+    GuessedFrom = GuessSource: Neighbours, Folder, Clock, Track
+}
+
+same_values! {
+    /// What people answer. `trash` is like `accept`, but moves clutter to the trash instead of the archive.
+    TidyAnswer = Verdict: Accept, Trash, Dismiss
+}
+
+kinfolio_common::hex_id!(
+    /// The id of a proposal, or the version of a card.
+    ProposalId, 8, "a proposal's id"
+);
+
+/// What is left to sort.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct TidyCards {
+    /// The cards that have proposals, in the best order for working through them.
+    pub cards: Vec<TidyCard>,
+}
+
+/// The proposals of one kind.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct TidyCard {
+    /// The kind.
+    pub card: CardName,
+    /// Stands for all its proposals in an answer. It changes with any of them.
+    #[schema(value_type = String)]
+    pub version: ProposalId,
+    /// The number of its proposals.
+    pub total: u64,
+    /// How many of them can be accepted.
+    pub acceptable: u64,
+    /// The sum of their counts.
+    pub photos: u64,
+    /// The size of these photos.
+    pub bytes: u64,
+    /// The requested ones.
+    pub proposals: Vec<ProposalBody>,
+}
+
+/// Something that can be accepted or dismissed. It has the same id on every device.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalBody {
+    /// A hash of all that it would do.
+    #[schema(value_type = String)]
+    pub id: ProposalId,
+    /// Why it is made.
+    pub reason: ProposalReason,
+    /// The album, folder, camera or place that it is about, or empty.
+    pub title: String,
+    /// `false` if only a person can tell the date. Set it with an edit, or dismiss the proposal.
+    pub acceptable: bool,
+    /// The number of its photos.
+    pub count: u64,
+    /// The earliest capture time afterwards, as exactly as it is known.
+    pub first: Option<String>,
+    /// The latest one.
+    pub last: Option<String>,
+    /// By how much a clock is corrected.
+    pub shift_seconds: Option<i64>,
+    /// Its first photos.
+    pub photos: Vec<ProposedPhoto>,
+}
+
+/// What would happen to one photo.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct ProposedPhoto {
+    /// The photo.
+    pub id: String,
+    /// The photo that stays in place of this copy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub keep: Option<String>,
+    /// Its new capture time, as exactly as it is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taken_at: Option<String>,
+    /// Its new `[lat, lon]`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub position: Option<[f64; 2]>,
+}
+
+/// An answer to proposals of one card.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TidyBody {
+    /// The card.
+    pub card: CardName,
+    /// The answer.
+    pub answer: TidyAnswer,
+    /// The ids of proposals, or the card's `version`. Without it, whatever the card has now.
+    #[serde(default)]
+    #[schema(value_type = Option<Vec<String>>)]
+    pub proposals: Option<Vec<ProposalId>>,
+    /// Photos that stay as they are, and are not proposed again.
+    #[serde(default)]
+    #[schema(value_type = Vec<String>)]
+    pub except: Vec<PhotoId>,
+}
+
+impl TidyCard {
+    /// The sums of `all` its proposals, with the requested ones.
+    pub(crate) fn new(card: Card, all: &[Proposal], proposals: Vec<ProposalBody>) -> Self {
+        Self {
+            card: card.into(),
+            version: ProposalId(tidy::version(all).to_be_bytes()),
+            total: all.len() as u64,
+            acceptable: all.iter().filter(|one| one.can_be_accepted()).count() as u64,
+            photos: all.iter().map(|one| one.steps.len() as u64).sum(),
+            bytes: all.iter().map(|one| one.bytes).fold(0, u64::saturating_add),
+            proposals,
+        }
+    }
+}
+
+impl ProposalBody {
+    pub(crate) fn new(proposal: &Proposal, photos_max: usize) -> Self {
+        let photos = proposal.steps.iter().take(photos_max).map(|(id, step)| {
+            let mut photo = ProposedPhoto {
+                id: id.to_string(),
+                ..ProposedPhoto::default()
+            };
+            match step {
+                Step::MergeInto(kept) => photo.keep = Some(kept.to_string()),
+                Step::Date(guess) => photo.taken_at = Some(guess.value.known_part()),
+                Step::Place(guess) => photo.position = Some([guess.value.lat, guess.value.lon]),
+                Step::PutAway | Step::Album | Step::Ask => {}
+            }
+            photo
+        });
+        Self {
+            id: ProposalId(proposal.id.to_be_bytes()),
+            reason: proposal.reason.into(),
+            title: proposal.title.clone(),
+            acceptable: proposal.can_be_accepted(),
+            count: proposal.steps.len() as u64,
+            first: proposal.period.map(|(first, _)| first.known_part()),
+            last: proposal.period.map(|(_, last)| last.known_part()),
+            shift_seconds: proposal.shift_ms.map(|ms| ms / 1000),
+            photos: photos.collect(),
+        }
+    }
+}
+
+impl From<TidyBody> for tidy::Decision {
+    fn from(body: TidyBody) -> Self {
+        Self {
+            card: body.card.into(),
+            seen: body
+                .proposals
+                .map(|ids| ids.iter().map(|id| u64::from_be_bytes(id.0)).collect()),
+            except: body.except.into_iter().collect(),
+            verdict: body.answer.into(),
+        }
+    }
+}
+
+/// The folders directly in one.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct SourceFolders {
+    /// By name.
+    pub folders: Vec<SourceFolder>,
+}
+
+/// A folder in which photos were found.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct SourceFolder {
+    /// Its path from the imported folder on. `path:` in a query finds its photos.
+    pub path: String,
+    /// The photos in it and in its folders, without hidden ones.
+    pub count: u64,
+    /// Whether it has folders with photos.
+    pub has_folders: bool,
+}
+
+impl From<Folder> for SourceFolder {
+    fn from(
+        Folder {
+            path,
+            count,
+            has_folders,
+        }: Folder,
+    ) -> Self {
+        Self {
+            path,
+            count,
+            has_folders,
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Folders that this device keeps up to date. Like exports, they are only for its own window and command line.
+
+use axum::extract::State;
+use axum::{Extension, Json};
+use kinfolio_library::Library;
+use kinfolio_library::export::updated::{self, BY_DATE, Folder};
+
+use super::exports::local_only;
+use super::imports::absolute;
+use super::watched::FolderParams;
+use crate::access::Caller;
+use crate::dto::bodies;
+use crate::dto::updated::{NewUpdatedFolder, UpdatedFolders};
+use crate::extract::{self, Query};
+use crate::problem::Problem;
+
+/// Lists the folders that this device keeps up to date
+#[utoipa::path(get, path = "/api/v1/exports/folders", tag = "export", responses((status = 200, body = UpdatedFolders)))]
+pub(crate) async fn updated_folders(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<UpdatedFolders>, Problem> {
+    local_only(&caller)?;
+    Ok(Json(UpdatedFolders {
+        folders: bodies(updated::list(library.exporter())?),
+    }))
+}
+
+/// Keeps a folder up to date
+///
+/// It gets the originals of all photos that are neither hidden nor in the trash, with sidecars. Only files that this
+/// device wrote, and that nobody has changed since, are ever replaced or deleted.
+#[utoipa::path(post, path = "/api/v1/exports/folders", tag = "export", responses((status = 200, body = UpdatedFolders)))]
+pub(crate) async fn keep_updated(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(body): extract::Json<NewUpdatedFolder>,
+) -> Result<Json<UpdatedFolders>, Problem> {
+    local_only(&caller)?;
+    let folder = Folder {
+        path: absolute(&body.path)?,
+        template: body.template.unwrap_or_else(|| BY_DATE.to_owned()),
+    };
+    updated::add(library.exporter(), folder).await?;
+    if body.wait {
+        Box::pin(updated::update(library.exporter())).await?;
+    }
+    updated_folders(State(library), Extension(caller)).await
+}
+
+/// Stops keeping a folder up to date; its files stay
+#[utoipa::path(delete, path = "/api/v1/exports/folders", tag = "export", params(FolderParams), responses((status = 200, body = UpdatedFolders), (status = 422, response = Problem)))]
+pub(crate) async fn stop_updating(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    Query(params): Query<FolderParams>,
+) -> Result<Json<UpdatedFolders>, Problem> {
+    local_only(&caller)?;
+    updated::remove(library.exporter(), &absolute(&params.path)?).await?;
+    updated_folders(State(library), Extension(caller)).await
+}

@@ -1,0 +1,46 @@
+//! Records the further folders in which the file of a photo was found.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bytes::Bytes;
+use kinfolio_catalog::{LibraryEdit, Photo, PhotoId, View};
+use kinfolio_core::error::Result;
+use kinfolio_core::submit::PHOTOS_PER_PAYLOAD;
+
+/// The duplicates of one import, by folder.
+#[derive(Default)]
+pub(crate) struct Folders(BTreeMap<String, BTreeSet<PhotoId>>);
+
+impl Folders {
+    pub(crate) fn note(&mut self, id: PhotoId, folder: String) {
+        if !folder.is_empty() {
+            self.0.entry(folder).or_default().insert(id);
+        }
+    }
+
+    /// The edits for the folders that the photos do not have yet.
+    pub(crate) fn edits(self, view: &View) -> Result<Vec<Bytes>> {
+        let mut edits = Vec::new();
+        for (folder, ids) in self.0 {
+            // Whoever imports `Wedding` after `Photos/Wedding` most likely means the same folder.
+            let is_same = |known: &String| {
+                known
+                    .strip_suffix(&folder)
+                    .is_some_and(|above| above.is_empty() || above.ends_with('/'))
+            };
+            let lacks = |photo: &Photo| {
+                photo.other_folders.len() < Photo::OTHER_FOLDERS_MAX
+                    && !photo.folders().any(is_same)
+            };
+            let mut new = Vec::new();
+            for id in ids {
+                new.extend(view.photo(&id)?.filter(lacks).map(|_| id));
+            }
+            edits.extend(new.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
+                let (photos, folder) = (photos.to_vec(), folder.clone());
+                LibraryEdit::FoundIn { photos, folder }.encode()
+            }));
+        }
+        Ok(edits)
+    }
+}

@@ -1,0 +1,183 @@
+//! Accepts and dismisses proposals. However many they are, that is one action with one undo.
+
+use std::collections::{BTreeMap, HashSet};
+
+use kinfolio_catalog::{Answer, Change, FeatureLevel, LibraryEdit, PhotoId, View};
+use kinfolio_core::error::{Code, FeatureError, Result};
+use kinfolio_core::features;
+use kinfolio_core::safety::Places;
+use kinfolio_core::submit::{Done, PHOTOS_PER_PAYLOAD, undoable_context};
+
+pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
+
+use crate::edit::parts;
+use crate::{Library, alike};
+
+/// What people answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// The proposals are carried out. Clutter goes to the archive.
+    Accept,
+    /// The same, but clutter goes to the trash.
+    Trash,
+    /// The photos stay as they are, and no device proposes this again.
+    Dismiss,
+}
+
+/// An answer to proposals of one card.
+#[derive(Clone, Debug)]
+pub struct Decision {
+    /// The card.
+    pub card: Card,
+    /// The ids of the proposals, or the [`version`] of the card. `None` for whatever it has now.
+    pub seen: Option<HashSet<u64>>,
+    /// Photos for which they are dismissed in any case.
+    pub except: HashSet<PhotoId>,
+    /// The answer.
+    pub verdict: Verdict,
+}
+
+/// Why proposals were not answered.
+#[derive(Debug, thiserror::Error)]
+pub enum TidyError {
+    /// They would not do what people have seen.
+    #[error(
+        "nothing was changed, because the proposals are no longer the same: look at them again"
+    )]
+    Changed,
+}
+
+impl FeatureError for TidyError {
+    fn code(&self) -> Code {
+        Code::Conflict("proposals_changed")
+    }
+}
+
+/// The edits of a decision, before they are written.
+#[derive(Debug, Default)]
+pub struct Plan {
+    /// The edits.
+    pub edits: Vec<LibraryEdit>,
+    /// The names of the copies that stay, because the better photo's original is lost or damaged.
+    pub stayed: Vec<String>,
+    photos: HashSet<PhotoId>,
+}
+
+/// Works out what a decision changes.
+///
+/// # Errors
+/// [`TidyError::Changed`], a device needs an update, or the catalogue cannot be read.
+pub async fn plan(library: &Library, decision: Decision) -> Result<Plan> {
+    features::need(library, FeatureLevel::PROPOSALS).await?;
+    let (all, here) = (library.tidy().proposals().await?, library.clone());
+    let planned = library.tidy().read(move |view| {
+        let mut chosen: Vec<_> = all.iter().filter(|one| one.card == decision.card).collect();
+        if let Some(seen) = decision
+            .seen
+            .as_ref()
+            .filter(|seen| !seen.contains(&version(chosen.iter().copied())))
+        {
+            chosen.retain(|one| seen.contains(&one.id));
+            if chosen.len() < seen.len() {
+                return Err(TidyError::Changed.into());
+            }
+        }
+        let mut plan = Plan::default();
+        for proposal in chosen {
+            plan.add(&here, view, proposal, &decision)?;
+        }
+        Ok(plan)
+    });
+    planned.await
+}
+
+/// Writes a plan.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn carry_out(library: &Library, plan: &Plan) -> Result<Done> {
+    let (context, photos) = (undoable_context(), plan.photos.len() as u64);
+    let payloads = plan.edits.iter().map(|edit| edit.encode_on(context));
+    parts::write_to_the_end(library, parts::split(payloads.collect()), photos, photos).await
+}
+
+impl Plan {
+    fn add(
+        &mut self,
+        library: &Library,
+        view: &View,
+        proposal: &Proposal,
+        decision: &Decision,
+    ) -> Result<()> {
+        let answered = |accepted| Change {
+            answer: Some(Answer {
+                topic: proposal.topic,
+                accepted,
+            }),
+            ..Change::default()
+        };
+        let mut copies = BTreeMap::<PhotoId, Vec<PhotoId>>::new();
+        for &(id, step) in &proposal.steps {
+            let mut change = answered(true);
+            match step {
+                _ if decision.verdict == Verdict::Dismiss => change = answered(false),
+                _ if decision.except.contains(&id) => {
+                    self.push(view.item(&id)?, answered(false));
+                    continue;
+                }
+                Step::Ask => continue,
+                Step::MergeInto(kept) => {
+                    copies.entry(kept).or_default().push(id);
+                    continue;
+                }
+                Step::PutAway if decision.verdict == Verdict::Trash => change.trash = Some(true),
+                Step::PutAway => change.archived = Some(true),
+                Step::Date(guess) => change.guessed_time = Some(guess),
+                Step::Place(guess) => change.guessed_position = Some(guess),
+                Step::Album => change.add_albums.push(proposal.title.clone()),
+            }
+            self.photos.insert(id);
+            self.push(view.item(&id)?, change);
+        }
+        for (kept, copies) in copies {
+            let merged = alike::merge(
+                view,
+                &Places::of(library),
+                library.originals(),
+                kept,
+                copies,
+                true,
+            )?;
+            self.stayed.extend(merged.stayed);
+            if !merged.replaced.is_empty() {
+                self.photos.extend(&merged.replaced);
+                self.edits.extend(merged.gains);
+                // An answer in an edit of its own would count as work, and keep a copy that another device has trashed.
+                self.push(
+                    merged.replaced,
+                    Change {
+                        trash: Some(true),
+                        replaced_by: Some(kept),
+                        ..answered(true)
+                    },
+                );
+            }
+        }
+        Ok(())
+    }
+
+    /// Files that follow each other with the same change share an edit.
+    fn push(&mut self, files: Vec<PhotoId>, new: Change) {
+        match self.edits.last_mut() {
+            Some(LibraryEdit::Change { photos, change })
+                if *change == new && photos.len() < PHOTOS_PER_PAYLOAD =>
+            {
+                photos.extend(files);
+            }
+            _ => self.edits.push(LibraryEdit::Change {
+                photos: files,
+                change: new,
+            }),
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Files that few people want between their photos. Whatever somebody has worked on is no clutter.
+
+use kinfolio_catalog::Kind;
+
+use crate::proposal::{Card, Proposal, Reason, Step};
+use crate::shot::{Shot, grouped};
+
+/// The first digital cameras took 320 by 240 pixels.
+const TINY_BELOW_PX: u32 = 320;
+
+const SCREENSHOTS: [&str; 6] = [
+    "screenshot",
+    "screen shot",
+    "bildschirmfoto",
+    "screen recording",
+    "screen_recording",
+    "rpreplay",
+];
+const MESSENGERS: [&str; 6] = [
+    "whatsapp image",
+    "whatsapp bild",
+    "whatsapp video",
+    "fb_img_",
+    "received_",
+    "signal-",
+];
+const PAPERS: [&str; 6] = [
+    "receipt",
+    "invoice",
+    "rechnung",
+    "quittung",
+    "camscanner",
+    "office lens",
+];
+const DOCUMENTS: [&str; 12] = [
+    "pdf", "doc", "docx", "odt", "rtf", "txt", "xls", "xlsx", "ods", "ppt", "pptx", "html",
+];
+
+pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
+    let topic = Card::Clutter.topic("");
+    let open = shots
+        .iter()
+        .filter(|shot| !shot.is_valued && !shot.has_parts && shot.answer(topic).is_none());
+    let groups = grouped(open.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
+    groups
+        .into_iter()
+        .map(|(reason, steps)| Proposal::new(Card::Clutter, reason, "", steps))
+        .collect()
+}
+
+fn reason(shot: &Shot) -> Option<Reason> {
+    let (stem, ending) = shot.split_name();
+    let begins = |words: &[&str]| words.iter().any(|word| stem.starts_with(word));
+    // An iPhone numbers its screenshots like its photos, and saves nothing else as PNG.
+    let is_of_iphone =
+        ending == "png" && stem.len() == "img_0001".len() && shot.series().0 == "img_";
+    let is_numbered = |word: &&str| {
+        stem.strip_prefix(word).is_some_and(|rest| {
+            rest.trim_start()
+                .bytes()
+                .take_while(u8::is_ascii_digit)
+                .count()
+                >= 4
+        })
+    };
+    let is_of_whatsapp = ["img-", "vid-"].iter().any(is_numbered)
+        && stem.split(['(', ' ']).next().is_some_and(|name| {
+            name.trim_end_matches(|c: char| c.is_ascii_digit())
+                .ends_with("-wa")
+        });
+    match shot.kind {
+        Kind::File => DOCUMENTS.contains(&ending).then_some(Reason::Document),
+        _ if begins(&PAPERS) => Some(Reason::Document),
+        _ if shot.is_marked_as_screenshot || begins(&SCREENSHOTS) => Some(Reason::Screenshot),
+        _ if !shot.camera.is_empty() => None,
+        _ if is_of_iphone && shot.position.is_none() => Some(Reason::Screenshot),
+        _ if is_of_whatsapp || MESSENGERS.iter().any(is_numbered) => Some(Reason::Forwarded),
+        Kind::Photo if (1..TINY_BELOW_PX).contains(&shot.size.0.max(shot.size.1)) => {
+            Some(Reason::Tiny)
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,217 @@
+//! What the proposals need to know about a photo.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use kinfolio_catalog::own_place::distance_m;
+use kinfolio_catalog::{
+    Answer, GuessSource, Kind, Photo, PhotoId, Position, Precision, TakenSource, WallTime,
+};
+
+pub(crate) const MINUTE_MS: i64 = 60_000;
+pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
+pub(crate) const DAY_MS: i64 = 24 * HOUR_MS;
+
+/// Where the time of a photo comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Dating {
+    /// Only from its file's time.
+    Unknown,
+    /// From a folder, its neighbours or a later change of the file. Nothing is concluded from it.
+    Estimated,
+    /// From its camera's clock, which may be wrong.
+    Camera,
+    /// From a person, a sidecar, GPS or its name, or from a clock that was corrected.
+    Given,
+}
+
+/// A photo, video or other file as people see it, with the files that belong to it.
+#[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
+pub(crate) struct Shot {
+    pub(crate) id: PhotoId,
+    /// In lower case.
+    pub(crate) name: String,
+    pub(crate) folders: Vec<String>,
+    pub(crate) kind: Kind,
+    pub(crate) bytes: u64,
+    pub(crate) size: (u32, u32),
+    /// Empty if unknown.
+    pub(crate) camera: String,
+    pub(crate) taken: WallTime,
+    /// The local capture time, if its file has one, whatever was corrected since.
+    pub(crate) recorded_ms: Option<i64>,
+    pub(crate) dating: Dating,
+    /// `None` also if it is only guessed from other photos.
+    pub(crate) position: Option<Position>,
+    /// Whether it has no position, and nobody has removed one.
+    pub(crate) lacks_position: bool,
+    pub(crate) likeness: Option<u64>,
+    pub(crate) thumbhash: Vec<u8>,
+    pub(crate) albums: Vec<String>,
+    pub(crate) people: Vec<String>,
+    pub(crate) answers: Vec<Answer>,
+    /// Whether people have rated, described, edited or filed it.
+    pub(crate) is_valued: bool,
+    /// Whether it is more than one still picture, such as a Live Photo.
+    pub(crate) has_parts: bool,
+    pub(crate) is_damaged: bool,
+    /// Whether it has more pixels than its camera has recorded.
+    pub(crate) is_enlarged: bool,
+    pub(crate) is_marked_as_screenshot: bool,
+    pub(crate) is_archived: bool,
+    pub(crate) is_from_guest: bool,
+}
+
+impl Shot {
+    pub(crate) fn new(photo: Photo, has_parts: bool) -> Self {
+        let metadata = &photo.metadata;
+        // An iPhone writes this comment into EXIF and XMP.
+        let is_mark = |text: &str| text.trim_matches('"').eq_ignore_ascii_case("screenshot");
+        let has_labels = [&photo.tags, &photo.albums, &photo.people]
+            .iter()
+            .any(|labels| !labels.is_empty());
+        let edges = metadata
+            .exif
+            .iter()
+            .filter(|(name, _)| name == "PixelXDimension" || name == "PixelYDimension");
+        let edges = edges.filter_map(|(_, value)| value.split(' ').next()?.parse().ok());
+        let has_caption = !photo.caption.is_empty() && !is_mark(&photo.caption);
+        Self {
+            id: photo.id,
+            name: photo.name.to_lowercase(),
+            folders: photo.folders().cloned().collect(),
+            kind: metadata.kind,
+            bytes: photo.size,
+            size: (metadata.width, metadata.height),
+            camera: metadata.camera_name(),
+            taken: photo.taken_at,
+            recorded_ms: (!is_estimate(metadata.taken.source)
+                && metadata.taken.source != TakenSource::FileName)
+                .then_some(metadata.taken.at.wall_ms),
+            is_enlarged: edges
+                .max()
+                .is_some_and(|edge: u32| edge < metadata.width.max(metadata.height)),
+            dating: dating(&photo),
+            position: photo
+                .position
+                .filter(|_| photo.position_guess != Some(GuessSource::Neighbours)),
+            lacks_position: photo.position.is_none() && !photo.position_by_hand,
+            likeness: metadata.likeness,
+            is_valued: photo.favorite
+                || photo.rating > 0
+                || has_labels
+                || has_caption
+                || !photo.adjustments.is_none(),
+            has_parts: has_parts || metadata.motion.is_some(),
+            is_damaged: metadata
+                .warnings
+                .iter()
+                .any(kinfolio_photos::messages::is_damage),
+            is_marked_as_screenshot: is_mark(&photo.caption)
+                || metadata.exif.iter().any(|(_, value)| is_mark(value)),
+            is_archived: photo.archived,
+            is_from_guest: photo.folder == kinfolio_core::photo::GUEST_FOLDER,
+            thumbhash: photo.metadata.thumbhash,
+            albums: photo.albums,
+            people: photo.people,
+            answers: photo.answers,
+        }
+    }
+
+    pub(crate) fn is_media(&self) -> bool {
+        self.kind != Kind::File
+    }
+
+    /// Whether a camera took it. Many videos do not name theirs.
+    pub(crate) fn is_from_camera(&self) -> bool {
+        !self.camera.is_empty() || self.kind == Kind::Video && self.dating == Dating::Camera
+    }
+
+    /// Whether its date is known at least this exactly, and is no estimate.
+    pub(crate) fn is_known_to(&self, precision: Precision) -> bool {
+        matches!(self.dating, Dating::Camera | Dating::Given) && self.taken.precision <= precision
+    }
+
+    pub(crate) fn ms(&self) -> i64 {
+        self.taken.wall_ms
+    }
+
+    /// Days since 1970.
+    pub(crate) fn day(&self) -> i64 {
+        self.ms().div_euclid(DAY_MS)
+    }
+
+    pub(crate) fn folder(&self) -> &str {
+        self.folders.first().map_or("", String::as_str)
+    }
+
+    /// Its name without the ending, and the ending.
+    pub(crate) fn split_name(&self) -> (&str, &str) {
+        self.name.rsplit_once('.').unwrap_or((&self.name, ""))
+    }
+
+    /// `("img_", 12)` for `IMG_0012.JPG`. Files are in this order as they were made.
+    pub(crate) fn series(&self) -> (&str, u64) {
+        let stem = self.split_name().0;
+        let prefix = stem.trim_end_matches(|c: char| c.is_ascii_digit());
+        (prefix, stem[prefix.len()..].parse().unwrap_or(0))
+    }
+
+    /// Whether a proposal with this topic was accepted. `None` if nobody has answered one.
+    pub(crate) fn answer(&self, topic: u64) -> Option<bool> {
+        self.answers
+            .iter()
+            .find(|answer| answer.topic == topic)
+            .map(|answer| answer.accepted)
+    }
+}
+
+fn dating(photo: &Photo) -> Dating {
+    match photo.metadata.taken.source {
+        _ if photo.taken_by_hand || photo.taken_guess == Some(GuessSource::Clock) => Dating::Given,
+        _ if !photo.has_date => Dating::Unknown,
+        source if is_estimate(source) => Dating::Estimated,
+        TakenSource::ExifOriginal | TakenSource::ExifDigitized | TakenSource::Video => {
+            Dating::Camera
+        }
+        _ => Dating::Given,
+    }
+}
+
+fn is_estimate(source: TakenSource) -> bool {
+    matches!(
+        source,
+        TakenSource::FileTime | TakenSource::FolderName | TakenSource::ExifModified
+    )
+}
+
+/// The part of a list in the order of time that lies in a span of local milliseconds.
+pub(crate) fn during<'l, 's>(shots: &'l [&'s Shot], span: Range<i64>) -> &'l [&'s Shot] {
+    let rest = &shots[shots.partition_point(|shot| shot.ms() < span.start)..];
+    &rest[..rest.partition_point(|shot| shot.ms() < span.end)]
+}
+
+/// Groups values by their keys, and keeps their order.
+pub(crate) fn grouped<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> BTreeMap<K, Vec<V>> {
+    let mut groups = BTreeMap::<K, Vec<V>>::new();
+    for (key, value) in pairs {
+        groups.entry(key).or_default().push(value);
+    }
+    groups
+}
+
+/// The different values with how often each occurs, the most frequent first.
+pub(crate) fn by_frequency<K: Ord>(values: impl IntoIterator<Item = K>) -> Vec<(K, usize)> {
+    let groups = grouped(values.into_iter().map(|value| (value, ())));
+    let mut counts: Vec<_> = groups
+        .into_iter()
+        .map(|(value, all)| (value, all.len()))
+        .collect();
+    counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    counts
+}
+
+pub(crate) fn km(one: Position, other: Position) -> f64 {
+    distance_m((one.lat, one.lon), (other.lat, other.lon)) / 1000.0
+}

@@ -1,0 +1,74 @@
+//! Reads the points of a GPX track.
+
+use kinfolio_catalog::{Kind, Photo, Position};
+use quick_xml::Reader;
+use quick_xml::events::{BytesStart, Event};
+
+/// A larger file is not read. A day with one point in each second has about 10 MB.
+const BYTES_MAX: u64 = 64 << 20;
+
+/// Points that follow sooner are left out.
+const INTERVAL_MS: u64 = 20_000;
+
+/// Where somebody was, and when by the clocks there.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Point {
+    pub(crate) wall_ms: i64,
+    pub(crate) position: Position,
+}
+
+pub(crate) fn is_track(photo: &Photo) -> bool {
+    let ending = photo.name.rsplit('.').next();
+    photo.metadata.kind == Kind::File
+        && photo.folder != kinfolio_core::photo::GUEST_FOLDER
+        && photo.size <= BYTES_MAX
+        && ending.is_some_and(|ending| ending.eq_ignore_ascii_case("gpx"))
+}
+
+/// A file that is cut or damaged gives the points before that.
+pub(crate) fn read(text: &str) -> Vec<Point> {
+    let (mut reader, mut points) = (Reader::from_str(text), Vec::new());
+    let (mut position, mut is_time, mut last_ms) = (None, false, i64::MIN);
+    loop {
+        match reader.read_event() {
+            Ok(Event::Start(start)) if start.local_name().into_inner() == "trkpt" => {
+                position = position_of(&start);
+            }
+            Ok(Event::Start(start)) => is_time = start.local_name().into_inner() == "time",
+            Ok(Event::End(end)) if end.local_name().into_inner() == "trkpt" => position = None,
+            Ok(Event::Text(text)) if std::mem::take(&mut is_time) => {
+                if let Some(position) = position
+                    && let Ok(ms) = text
+                        .xml10_content()
+                        .trim()
+                        .parse()
+                        .map(jiff::Timestamp::as_millisecond)
+                    && ms.abs_diff(last_ms) >= INTERVAL_MS
+                    && let Some(minutes) =
+                        kinfolio_places::offset_at(position.lat, position.lon, ms)
+                {
+                    points.push(Point {
+                        wall_ms: ms + i64::from(minutes) * 60_000,
+                        position,
+                    });
+                    last_ms = ms;
+                }
+            }
+            Ok(Event::Eof) | Err(_) => return points,
+            Ok(_) => {}
+        }
+    }
+}
+
+fn position_of(point: &BytesStart<'_>) -> Option<Position> {
+    let degrees = |name: &str| {
+        point
+            .try_get_attribute(name)
+            .ok()??
+            .value
+            .trim()
+            .parse()
+            .ok()
+    };
+    Position::new(degrees("lat")?, degrees("lon")?)
+}

@@ -1,0 +1,128 @@
+//! A folder that is kept up to date.
+
+use std::fs;
+use std::path::Path;
+
+use harness::library::{Household, eventually};
+use harness::pictures::{put, small};
+use harness::prng::Prng;
+use serde_json::json;
+
+use crate::tidy_up::record;
+
+fn library() -> Household {
+    let home = Household::found();
+    for (number, name) in (1..).zip(["a", "b", "c"]) {
+        put(
+            &home.folder(&format!("1985/{name}.png")),
+            &small(&mut Prng::new(number)),
+        );
+    }
+    home.json([Path::new("import"), &home.folder("1985")]);
+    home
+}
+
+#[test]
+fn it_follows_changes_and_touches_only_its_own_unchanged_files() {
+    let home = library();
+    let (node, out) = (home.serve(), home.folder("out"));
+    put(&out.join("Zoo/a.png"), b"somebody else's");
+    home.json([
+        "export",
+        "--keep-updated",
+        "--template={album}/{name}",
+        "--to",
+        &out.to_string_lossy(),
+    ]);
+    put(&out.join("b.png"), b"retouched");
+    for (name, change) in [
+        (
+            "a.png",
+            json!({ "add_albums": ["Zoo", "Best"], "caption": "Lions" }),
+        ),
+        ("b.png", json!({ "trash": true })),
+        ("c.png", json!({ "hidden": true })),
+    ] {
+        let edit = json!({ "ids": [record(&home, name)["id"]], "change": change });
+        let _ = node.client().send("POST", "/api/v1/edits", &edit).is(200);
+    }
+    eventually("the folder follows", || {
+        let has_caption = fs::read_to_string(out.join("Zoo/a (2).png.xmp"))
+            .ok()?
+            .contains("Lions");
+        let gone = ["a.png", "a.png.xmp", "b.png.xmp", "c.png", "c.png.xmp"];
+        (has_caption && gone.iter().all(|name| !out.join(name).exists())).then_some(())
+    });
+    assert_eq!(
+        fs::read(out.join("Best/a.png")).unwrap(),
+        small(&mut Prng::new(1))
+    );
+    assert_eq!(fs::read(out.join("Zoo/a.png")).unwrap(), b"somebody else's");
+    assert_eq!(fs::read(out.join("b.png")).unwrap(), b"retouched");
+}
+
+#[test]
+fn a_damaged_file_on_either_side_never_costs_the_good_one() {
+    let home = library();
+    let out = home.folder("out");
+    let keep = || {
+        home.run([
+            "export",
+            "--keep-updated",
+            "--template={name}",
+            "--to",
+            &out.to_string_lossy(),
+        ])
+    };
+    keep().succeeded();
+    put(&out.join("b.png"), b"");
+    harness::library::flip(&home.blob(record(&home, "a.png")["id"].as_str().unwrap()));
+    home.json(["edit", "a.png", "--trash", "on"]);
+    let _ = keep().exited(3);
+    assert_eq!(
+        fs::read(out.join("a.png")).unwrap(),
+        small(&mut Prng::new(1))
+    );
+    assert_eq!(
+        fs::read(out.join("b (2).png")).unwrap(),
+        small(&mut Prng::new(2))
+    );
+    let _ = home
+        .run([
+            "export",
+            "--stop-updating",
+            "--to",
+            &out.join("other").to_string_lossy(),
+        ])
+        .exited(1);
+}
+
+#[test]
+fn it_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
+    let home = library();
+    let (out, away) = (home.folder("out"), home.folder("away"));
+    let keep = || home.json(["export", "--keep-updated", "--to", &out.to_string_lossy()]);
+    keep();
+    let id = record(&home, "a.png")["id"].as_str().unwrap().to_owned();
+    fs::remove_file(home.blob(&id)).unwrap();
+    home.json(["edit", "a.png", "b.png", "--trash", "on"]);
+    fs::rename(&out, &away).unwrap();
+    fs::create_dir(&out).unwrap();
+    let _node = home.serve();
+    eventually("the disk is missed", || {
+        home.ask_node("/api/v1/exports/folders")["folders"][0]["trouble"]
+            .as_str()
+            .map(drop)
+    });
+    fs::remove_dir(&out).expect("nothing was written in its place");
+    fs::rename(&away, &out).unwrap();
+    keep();
+    assert_eq!(
+        ["a", "b", "c"].map(|name| out.join(format!("1985/1985-01/{name}.png")).exists()),
+        [true, false, true]
+    );
+    assert_eq!(
+        home.json(["export", "--stop-updating", "--to", &out.to_string_lossy()])["folders"],
+        json!([])
+    );
+}

@@ -1,0 +1,114 @@
+//! A device imports an unsorted folder, and accepts what is proposed for it.
+
+use std::collections::HashMap;
+
+use harness::pictures::put;
+use serde_json::{Value, json};
+
+use crate::promises::Photo;
+use crate::step::PlannedStep;
+use crate::ways::{accepted, import};
+use crate::world::{World, sha256, text};
+
+impl World {
+    /// `None` if the device refuses it, as it does while another one has a released version.
+    pub fn tidy_up(&mut self, step: &PlannedStep, at: usize) -> Option<String> {
+        let (device, folder) = (
+            &self.devices[at],
+            self.dir.path().join(format!("Outing {}", step.number)),
+        );
+        let sample = self.dir.path().join(format!("sample {}", step.number));
+        device.home.json([
+            "sample",
+            "--mess",
+            "--count=40",
+            "--pixels=9000",
+            "--seed",
+            &step.roll.to_string(),
+            "--to",
+            &sample.to_string_lossy(),
+        ]);
+        let truth: Vec<Value> =
+            serde_json::from_slice(&std::fs::read(sample.join("truth.json")).unwrap()).unwrap();
+        let pick = |has_gps: bool, has_clock: bool| {
+            let file = truth.iter().find(|file| {
+                file["has_gps"] == has_gps && file["clock_ms"].is_number() == has_clock
+            })?;
+            std::fs::read(sample.join(text(&file["path"]))).ok()
+        };
+        let (located, unlocated, scan) =
+            (pick(true, true)?, pick(false, true)?, pick(false, false)?);
+        let files = [
+            ("a.jpg", [&located[..], b"notes"].concat()),
+            ("a - Copy.jpg", located),
+            ("b.jpg", unlocated),
+            ("c.jpg", scan.clone()),
+        ];
+        for (name, bytes) in &files {
+            put(&folder.join(name), bytes);
+        }
+        import(device, &folder)?;
+        put(&folder.join("1985/c.jpg"), &scan);
+        import(device, &folder);
+        let (first, device) = (self.photos.len(), device.id.clone());
+        for (nth, (_, bytes)) in files.into_iter().enumerate() {
+            self.photos.push(Photo {
+                safe: true,
+                imported_on: [device.clone()].into(),
+                is_unwanted: nth == 1,
+                ..Photo::new(step.number * 10 + nth, sha256(&bytes), bytes)
+            });
+        }
+        for photo in [first, first + 2] {
+            self.edit(
+                at,
+                photo,
+                &json!({ "taken_at": format!("{}-08-05T12:00:00+02:00", 1500 + step.number) }),
+            );
+        }
+        self.devices[at].owes = true;
+        let numbers: HashMap<_, _> = (first..self.photos.len())
+            .map(|photo| (self.photos[photo].id.clone(), photo))
+            .collect();
+        for (card, changed, photo, field, value) in [
+            ("copies", "trash", 1, "trashed", json!(true)),
+            ("dates", "taken_at", 3, "taken_guess", json!("folder")),
+            (
+                "places",
+                "position",
+                2,
+                "position_guess",
+                json!("neighbours"),
+            ),
+        ] {
+            let device = &self.devices[at];
+            let cards = accepted(
+                device
+                    .client()
+                    .get(&format!("/api/v1/tidy?card={card}&limit=1000")),
+            )?
+            .json();
+            let own = cards["cards"][0]["proposals"]
+                .as_array()?
+                .iter()
+                .find(|one| {
+                    numbers.contains_key(&text(&one["photos"][0]["id"]))
+                        && one["acceptable"] == true
+                })?;
+            accepted(device.ask(
+                "POST",
+                "/api/v1/tidy?share=yes",
+                &json!({ "card": card, "answer": "accept", "proposals": [own["id"]] }),
+            ))?;
+            assert_eq!(self.record(at, first + photo)[field], value);
+            let author = device.id.clone();
+            self.acknowledged(
+                first + photo,
+                &author,
+                "changed",
+                json!({ "accepted": true, changed: true }),
+            );
+        }
+        Some(format!("{} tidies up a folder", self.devices[at].name))
+    }
+}
