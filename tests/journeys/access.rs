@@ -41,7 +41,6 @@ fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
     click(page, "new-token")?;
     enter(page, "token-name", "Photo frame")?;
     click(page, "new-token-go")?;
-    session.give_token_again()?;
     let token = secret(&session, "token-created")?;
     page.wait(&named("revoke-token"))?;
     session.picture("access")?;

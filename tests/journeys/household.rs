@@ -52,7 +52,6 @@ fn two_devices_pair_tag_and_converge(kind: Kind) -> Result<(), Failure> {
     assert_eq!(devices.as_array().map(Vec::len), Some(1));
     newcomer.is_seen_with(&words)?;
     page.click(&page.wait("[data-testid=invite-same]:enabled")?)?;
-    session.give_token_again()?;
     let other = newcomer.let_in_with(&words)?;
     let there = &other.page;
     page.wait(&named("invitation-joined"))?;

@@ -26,6 +26,7 @@ mod sharing;
 mod steps;
 mod stolen;
 mod streets;
+mod tidy_up;
 mod trouble;
 mod uploading;
 mod videos;

@@ -112,7 +112,7 @@ describe('the library', () => {
     await screen.findAllByTestId('photo-tile');
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getAllByTestId('photo-tile')[2] as HTMLElement);
-    await screen.findByTestId('info-block');
+    await screen.findByTestId('info-position');
     expect(await faults()).toEqual([]);
   });
 

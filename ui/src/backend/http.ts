@@ -9,7 +9,7 @@ import { access } from './access';
 import { albums, links } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
 import { withConsent } from './consent.svelte';
-import { rowOf } from './row';
+import { rowOf, UNDATED } from './row';
 import { arrivals } from './arrivals';
 import { backup } from './backup';
 import { addKey, withKey } from './hidden';
@@ -36,6 +36,7 @@ import type {
   SearchPage,
   SearchResults,
   ThumbnailSize,
+  TidyBody,
 } from './types';
 
 export const api = createClient<paths>({ baseUrl: new URL('/', document.baseURI).href, fetch: answered });
@@ -47,17 +48,26 @@ const PREVIEW_REVISION = 2;
 /** Files that belong together are one photo in the UI: a Live Photo and its video, a RAW file and its JPEG. */
 const group = true;
 
+/** Undated photos and other files are in no month. */
+const dated = true;
+
 /** The calls that components use. `token` is the API token, for those that throw `token_needed_again` without it. */
 export class HttpClient {
-  timeline = () => data(api.GET('/api/v1/timeline', { params: { query: { group } } }));
+  timeline = () => data(api.GET('/api/v1/timeline', { params: { query: { group, dated } } }));
 
   /** Up to `limit` rows of a month, newest first, after skipping `from`. */
   month = (month: string, from: number, limit: number) =>
-    data(api.GET('/api/v1/timeline/{month}', { params: { path: { month }, query: { from, limit, group } } }));
+    month === UNDATED
+      ? data(api.GET('/api/v1/timeline/undated', { params: { query: { from, limit, group } } }))
+      : data(
+          api.GET('/api/v1/timeline/{month}', {
+            params: { path: { month }, query: { from, limit, group, dated } },
+          }),
+        );
 
   /** The days of the same rows that have one typical place. */
   days = async (month: string, from: number, limit: number) => {
-    const params = { path: { month }, query: { from, limit, group } };
+    const params = { path: { month }, query: { from, limit, group, dated } };
     return (await data(api.GET('/api/v1/timeline/{month}/days', { params }))).days;
   };
 
@@ -179,6 +189,18 @@ export class HttpClient {
     withConsent((share) =>
       data(api.POST('/api/v1/alike/keep', { params: { query: { share } }, body: { keep, others, group } })),
     );
+
+  /** The cards of Tidy up that have proposals. */
+  proposals = async (query: paths['/api/v1/tidy']['get']['parameters']['query']) =>
+    (await data(api.GET('/api/v1/tidy', { params: { query } }))).cards;
+
+  /** One undo reverts it. Throws `proposals_changed` if they are no longer those that were shown. */
+  answerProposals = (body: TidyBody) =>
+    withConsent((share) => data(api.POST('/api/v1/tidy', { params: { query: { share } }, body })));
+
+  /** The folders directly in one. Those that were imported are in the empty path. */
+  folders = async (path: string) =>
+    (await data(api.GET('/api/v1/folders', { params: { query: { path } } }))).folders;
 
   /** Names, merges, splits, rejects or hides faces. One undo reverts it. */
   decideFaces = (body: FaceDecision) => data(api.POST('/api/v1/face-decisions', { body }));
@@ -302,6 +324,13 @@ export class HttpClient {
   cancelImport = (id: string) => data(api.DELETE('/api/v1/imports/{id}', at({ id })));
   exportJob = (id: string) => data(api.GET('/api/v1/exports/{id}', at({ id })));
   cancelExport = (id: string) => data(api.DELETE('/api/v1/exports/{id}', at({ id })));
+
+  /** Desktop only, like the next two. All three return the folders that this device keeps up to date. */
+  updatedFolders = async () => (await data(api.GET('/api/v1/exports/folders'))).folders;
+  keepUpdated = async (path: string, template?: string) =>
+    (await data(api.POST('/api/v1/exports/folders', { body: { path, template } }))).folders;
+  stopUpdating = async (path: string) =>
+    (await data(api.DELETE('/api/v1/exports/folders', { params: { query: { path } } }))).folders;
 
   /** A table of the photos for spreadsheets. `decimal_comma` writes `1,5;2` instead of `1.5,2`. */
   photoList = (which: PhotoSelection, decimal_comma: boolean) =>

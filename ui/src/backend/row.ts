@@ -1,5 +1,8 @@
 import type { Card, Photo, Row } from './types';
 
+/** Stands for a month or day where photos have only the time of their file. */
+export const UNDATED = 'undated';
+
 /** Converts a photo for the grid. A photo of unknown size becomes a square. */
 export function rowOf(photo: Card | Photo): Row {
   const ratio = photo.width > 0 && photo.height > 0 ? photo.width / photo.height : 1;
@@ -18,5 +21,7 @@ export function rowOf(photo: Card | Photo): Row {
     badges,
     motion,
     adjusted,
+    undated: photo.undated,
+    duration_ms: 'duration_ms' in photo ? photo.duration_ms : undefined,
   };
 }

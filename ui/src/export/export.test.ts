@@ -11,7 +11,7 @@ let app: App | undefined;
 
 async function asked(options: BackendOptions = {}): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12, ...options });
-  backend.results['-is:archived'] = backend.photos;
+  backend.results['-is:archived -is:file'] = backend.photos;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -34,7 +34,7 @@ describe('exporting on the desktop', () => {
     const backend = await asked();
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await expectSent(backend.native.startExport, { query: '-is:archived' }, '/home/anna/Pictures');
+    await expectSent(backend.native.startExport, { query: '-is:archived -is:file' }, '/home/anna/Pictures');
     const failed = [{ id: photoId(0), name: 'a.jpg', reason: 'No device has it. Turn on one that does.' }];
     const job = {
       ...RUNNING_EXPORT,
@@ -67,7 +67,12 @@ describe('exporting on the desktop', () => {
     expect(screen.queryByTestId('export-adobe-names')).toBeNull();
     await fireEvent.click(screen.getByTestId('export-list'));
     await screen.findByText(/The list is saved/);
-    await expectSent(backend.native.savePhotoList, { query: '-is:archived' }, false, '/home/anna/photos.csv');
+    await expectSent(
+      backend.native.savePhotoList,
+      { query: '-is:archived -is:file' },
+      false,
+      '/home/anna/photos.csv',
+    );
     await fireEvent.click(screen.getByTestId('export-sidecars'));
     await fireEvent.click(screen.getByTestId('export-adobe-names'));
     await fireEvent.click(screen.getByTestId('export-embed'));
@@ -99,7 +104,7 @@ describe('exporting in a browser', () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false, photos: 201 });
     await fireEvent.click(screen.getByTestId('ask-go'));
-    await expectSent(backend.prepareZip, { query: '-is:archived' }, { format: 'shown' }, 'Photos');
+    await expectSent(backend.prepareZip, { query: '-is:archived -is:file' }, { format: 'shown' }, 'Photos');
     await waitFor(() => expect(screen.queryByTestId('ask-export')).toBeNull());
     expect(clicked.mock.contexts).toMatchObject([{ pathname: '/photos.zip' }]);
   });

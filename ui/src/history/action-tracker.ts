@@ -12,6 +12,7 @@ const ACTING: ReadonlySet<keyof Backend> = new Set([
   'rotate',
   'redo',
   'keepBest',
+  'answerProposals',
   'decideFaces',
   'makeLabel',
   'renameLabel',

@@ -19,6 +19,7 @@ type Field = (typeof FIELDS)[number];
 /** Such as "added tags: beach · rating: 4 stars". */
 export function changeLine(change: Change): string {
   const parts: string[] = [];
+  if ('accepted' in change) parts.push(t(change.accepted ? 'tidy.change.accepted' : 'tidy.change.dismissed'));
   const lists: [string[] | undefined, (names: string) => string][] = [
     [change.add_tags, (tags) => t('change.tags.add', { tags })],
     [change.remove_tags, (tags) => t('change.tags.remove', { tags })],
@@ -112,9 +113,13 @@ export function deviceName(by: Pick<Written, 'device' | 'device_name'>): string 
   return by.device_name ?? by.device.slice(0, 8);
 }
 
+/** Files that belong together are one photo. */
+const photosIn = ({ undone, parts }: Undone): number => undone - (parts ?? 0) || undone;
+
 /** The text of the notice after an undo. */
 export function undoneLine(done: Undone): string {
-  const { undone, skipped, change, label } = done;
+  const { skipped, change, label } = done;
+  const undone = photosIn(done);
   const lines: string[] = [];
   if (label) lines.push(aboutLabel('undo.label', label));
   else if (undone === 0) lines.push(t('undo.none'));
@@ -127,8 +132,11 @@ export function undoneLine(done: Undone): string {
 }
 
 /** The text of the notice after a redo. */
-export function redoneLine({ undone: count, skipped, change, label }: Undone): string {
+export function redoneLine(done: Undone): string {
+  const { skipped, change, label } = done;
+  const count = photosIn(done);
   if (label) return t('redo.label', { what: labelLine(label) });
+  if (change && 'accepted' in change) return t('tidy.redone');
   const line = change
     ? t('redo.done', { count, what: texts.list(changedParts(change), 'conjunction') })
     : t('actions.restored', { count });
@@ -136,6 +144,7 @@ export function redoneLine({ undone: count, skipped, change, label }: Undone): s
 }
 
 function changedBack(change: Change, count: number): string {
+  if ('accepted' in change) return t('tidy.undone');
   const onlyTrash = Object.keys(change).every((field) => field === 'trash');
   if (onlyTrash) return t(change.trash ? 'undo.trash' : 'undo.trash.not', { count });
   return t('undo.done', { count, what: texts.list(changedParts(change), 'conjunction') });

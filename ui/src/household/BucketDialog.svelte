@@ -22,7 +22,7 @@
 
   const app = getApp();
   const { settings } = app.household;
-  const token = app.household.token.once();
+  const token = app.household.token;
   /** How often to check whether the bucket responds. */
   const LOOK_MS = 1000;
 

@@ -15,7 +15,7 @@
   const { address, onclose }: Props = $props();
 
   const { backend, household } = getApp();
-  const token = household.token.once();
+  const token = household.token;
   let form = $state(new LocationForm(untrack(() => address)));
 
   async function save() {

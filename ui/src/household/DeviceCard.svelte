@@ -263,7 +263,7 @@
         {#if stands.is === 'unheard' || (stands.is === 'current' && !member.reachable && ledger.pending > 0)}
           {t('device.unheard')}
         {:else}
-          <span class={stands.is} title={t('device.block', { block: member.height ?? 0 })}>
+          <span class={stands.is}>
             {t(`device.${stands.is}`)}
           </span>
         {/if}

@@ -116,7 +116,7 @@
   {/snippet}
   {#if ledger && line}
     <section class="state {line.tone}" data-testid="household-state" data-tone={line.tone}>
-      <span class="sign" title={t('household.hash', { block: ledger.height, tip: line.tip })}>
+      <span class="sign">
         <Icon name={TONE_ICONS[line.tone]} size={24} />
       </span>
       <div role="status">

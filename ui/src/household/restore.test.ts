@@ -54,7 +54,7 @@ describe('restoring a household', () => {
     );
     backend.native.restoring.mockResolvedValue({ running: true, blocks: 204 });
     const progress = await screen.findByTestId('restore-progress');
-    await waitFor(() => expect(progress.textContent).toContain('204 blocks'));
+    await waitFor(() => expect(progress.textContent).toContain('204 steps'));
     expect(await faults()).toEqual([]);
     backend.hasLibrary = true;
     finish();

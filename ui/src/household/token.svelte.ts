@@ -1,6 +1,6 @@
 /**
  * Asks for the API token again before actions that could expose the whole library. A session is not enough for them.
- * The token is sent with that one request, or with those of one dialog, and never stored.
+ * The token stays in this page's memory for a few minutes, and is never stored.
  */
 import { BackendError, codeOf } from '../backend/backend';
 import { t } from '../i18n/i18n';
@@ -17,7 +17,11 @@ const WRONG: readonly string[] = ['unauthorized', 'token_needed_again', 'insuffi
 /** The characters that are allowed in a header. Every token consists of them. */
 const SENDABLE = /^[\x21-\x7e]+$/;
 
+/** Long enough to set up the backup, or to add a device and a phone. */
+const REMEMBERED_MS = 5 * 60_000;
+
 export class TokenAgain {
+  private known: { token: string; at: number } | null = null;
   /** The action that needs the token. Null while the dialog is closed. */
   question = $state.raw<TokenQuestion | null>(null);
 
@@ -28,24 +32,19 @@ export class TokenAgain {
     } catch (error) {
       if (codeOf(error) !== 'token_needed_again') throw error;
     }
-    return this.ask(act);
-  }
-
-  /** For a dialog with several requests: asks once, and keeps the token as long as the dialog keeps the result. */
-  once(): TokenSource {
-    let known: string | undefined;
-    return {
-      with: (act) =>
-        this.with(async (token = known) => {
-          known = token;
-          try {
-            return await act(token);
-          } catch (error) {
-            if (WRONG.includes(codeOf(error))) known = undefined;
-            throw error;
-          }
-        }),
-    };
+    const { known } = this;
+    if (known && Math.abs(Date.now() - known.at) < REMEMBERED_MS) {
+      try {
+        return await act(known.token);
+      } catch (error) {
+        if (!WRONG.includes(codeOf(error))) throw error;
+      }
+    }
+    this.known = null;
+    return this.ask((token) => {
+      this.known = { token, at: Date.now() };
+      return act(token);
+    });
   }
 
   private ask<T>(act: (token: string) => Promise<T>): Promise<T> {
@@ -62,6 +61,7 @@ export class TokenAgain {
           } catch (error) {
             trying = false;
             const wrong = WRONG.includes(codeOf(error));
+            if (wrong) this.known = null;
             // The open dialog lets the user try again.
             if (wrong && this.question === question) throw error;
             failed(wrong ? missing() : error);

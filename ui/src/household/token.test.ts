@@ -53,7 +53,7 @@ afterEach(() => {
 });
 
 describe('a browser that is signed in', () => {
-  it('gives the token again to invite a device and to let it in', async () => {
+  it('gives the token once to invite a device and to let it in', async () => {
     const backend = await openHousehold();
     await fireEvent.click(screen.getByTestId('add-device'));
     await fireEvent.click(await screen.findByTestId('invite'));
@@ -68,7 +68,6 @@ describe('a browser that is signed in', () => {
 
     backend.invitations.mockResolvedValue([aNewcomer('asking')]);
     await fireEvent.click(await screen.findByTestId('invite-same'));
-    await give(TOKEN);
     await expectSent(backend.letIn, anInvitation().id, CHECK_WORDS, TOKEN);
     backend.invitations.mockResolvedValue([aNewcomer('joined')]);
     await screen.findByTestId('invitation-joined');

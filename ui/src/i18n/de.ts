@@ -26,6 +26,7 @@ import { shell } from './de/shell';
 import { start } from './de/start';
 import { timeline } from './de/timeline';
 import { theft } from './de/theft';
+import { tidy } from './de/tidy';
 import { trash } from './de/trash';
 import { viewer } from './de/viewer';
 import type { Catalogue } from './i18n';
@@ -63,4 +64,5 @@ export const de: Catalogue = {
   ...edit,
   ...people,
   ...places,
+  ...tidy,
 };

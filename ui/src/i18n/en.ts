@@ -26,6 +26,7 @@ import { shell } from './en/shell';
 import { start } from './en/start';
 import { timeline } from './en/timeline';
 import { theft } from './en/theft';
+import { tidy } from './en/tidy';
 import { trash } from './en/trash';
 import { viewer } from './en/viewer';
 
@@ -61,4 +62,5 @@ export const en = {
   ...edit,
   ...people,
   ...places,
+  ...tidy,
 } as const;

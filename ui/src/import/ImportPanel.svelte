@@ -3,6 +3,7 @@
   import type { ImportJob } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import { addressOf } from '../navigation/pages';
   import CheckDialog from './CheckDialog.svelte';
   import Outcome from './Outcome.svelte';
   import { isOver, isWaiting, roughly, share } from './progress';
@@ -13,7 +14,7 @@
   const { imports } = app;
   const { desktop } = app.backend;
 
-  /** Next to the viewer's information panel, so that neither covers the other. */
+  /** It would cover the viewer's controls, so it waits until that is closed. */
   const aside = $derived(app.viewer.row !== null);
 
   const job = $derived(imports.job);
@@ -22,6 +23,7 @@
   /** After a restart, a waiting import has not scanned its files yet. */
   const begun = $derived(job !== null && job.found > 0);
   const part = $derived(job ? share(job) : 0);
+  const photos = $derived((job?.added ?? 0) - (job?.parts ?? 0) - (job?.other_files ?? 0));
   const rejected = $derived(job?.rejected_count ?? 0);
 
   const title = $derived.by(() => {
@@ -109,8 +111,18 @@
         data-rejected={rejected}
         data-found={job.found}
       >
-        {t('import.receipt.added', { count: job.added })}
+        {t('import.receipt.added', { count: photos })}
       </p>
+      {#if job.other_files}
+        <p class="soft">
+          <a
+            data-testid="import-others"
+            href={addressOf({ name: 'files' })}
+            onclick={(event) => app.follow(event, { name: 'files' })}
+            >{t('import.receipt.others', { count: job.other_files })}</a
+          >
+        </p>
+      {/if}
       {#if job.added + job.duplicate > 0}
         {#key `${job.id} ${job.processed}`}<ReceiptSafety {job} />{/key}
       {/if}
@@ -165,6 +177,14 @@
       {#key job.id}<Outcome {job} added={imports.added} />{/key}
     {/if}
     {#if over}<footer>
+        {#if photos > 0}<button
+            class="button primary"
+            data-testid="import-tidy"
+            onclick={() => {
+              imports.minimised = true;
+              app.show({ name: 'tidy' });
+            }}>{t('import.tidy')}</button
+          >{/if}
         {#if desktop && job.paths.length > 0}<button
             class="button"
             data-testid="import-check"
@@ -206,9 +226,12 @@
     z-index: 50;
   }
 
+  a {
+    color: inherit;
+  }
+
   .aside {
-    right: auto;
-    left: var(--space-4);
+    visibility: hidden;
   }
 
   .panel {

@@ -113,7 +113,6 @@
     border-radius: 7px;
     color: var(--ink-soft);
     font-size: var(--text-small);
-    white-space: nowrap;
   }
 
   .tabs button[aria-selected='true'] {

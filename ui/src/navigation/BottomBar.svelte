@@ -3,13 +3,13 @@
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { addressOf, linkOf, PAGES } from './pages';
+  import { addressOf, linkOf, LINKED } from './pages';
 
   const app = getApp();
   const { search, saved, selection, conflicts } = app;
 
-  const shown = PAGES.filter(({ inBar }) => inBar);
-  const others = PAGES.filter(({ inBar }) => !inBar);
+  const shown = LINKED.filter(({ inBar }) => inBar);
+  const others = LINKED.filter(({ inBar }) => !inBar);
   const here = $derived(search.active ? null : linkOf(app.navigation.page));
 
   const more = $derived<MenuItem[]>([

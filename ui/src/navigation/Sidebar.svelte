@@ -4,14 +4,14 @@
   import { dropTarget } from '../selection/drag.svelte';
   import { t, texts } from '../i18n/i18n';
   import SavedList from '../search/SavedList.svelte';
-  import { addressOf, linkOf, PAGES } from './pages';
+  import { addressOf, linkOf, LINKED } from './pages';
 
   const app = getApp();
 
   const here = $derived(linkOf(app.navigation.page));
 </script>
 
-{#snippet entry({ name, icon, drop }: (typeof PAGES)[number])}
+{#snippet entry({ name, icon, drop }: (typeof LINKED)[number])}
   <li>
     <a
       href={addressOf({ name })}
@@ -38,11 +38,11 @@
 
 <nav aria-label={t('page.navigation')} data-keys-of-grid>
   <ul>
-    {#each PAGES.filter(({ below }) => !below) as page (page.name)}{@render entry(page)}{/each}
+    {#each LINKED.filter(({ below }) => !below) as page (page.name)}{@render entry(page)}{/each}
   </ul>
   <SavedList />
   <ul class="below">
-    {#each PAGES.filter(({ below }) => below) as page (page.name)}{@render entry(page)}{/each}
+    {#each LINKED.filter(({ below }) => below) as page (page.name)}{@render entry(page)}{/each}
   </ul>
 </nav>
 

@@ -15,6 +15,8 @@ interface Entry<Name extends string> {
   needsPhotos?: true;
   /** Whether the link is at the bottom of the sidebar. */
   below?: true;
+  /** The page that links to this one, instead of the sidebar. */
+  within?: NoInfer<Name>;
   /** Whether a phone has the link in its bottom bar. The others are in a menu. */
   inBar?: true;
   /** The action on photos that are dropped on the link. */
@@ -74,6 +76,28 @@ export const PAGES = table([
     inBar: true,
     load: () => import('../organise/OrganisePage.svelte'),
   },
+  {
+    name: 'years',
+    icon: 'calendar',
+    keys: 'g y',
+    load: () => import('../timeline/Years.svelte'),
+    needsPhotos: true,
+  },
+  { name: 'folders', icon: 'folder', keys: 'g d', load: () => import('../folders/Folders.svelte') },
+  {
+    name: 'files',
+    icon: 'files',
+    keys: 'g x',
+    load: () => import('../folders/OtherFiles.svelte'),
+    within: 'folders',
+  },
+  {
+    name: 'tidy',
+    icon: 'improve',
+    keys: 'g u',
+    load: () => import('../tidy/Tidy.svelte'),
+    needsPhotos: true,
+  },
   { name: 'alike', icon: 'alike', keys: 'g l', load: () => import('../alike/Alike.svelte') },
   {
     name: 'archive',
@@ -112,15 +136,18 @@ export const PAGES = table([
   },
 ]);
 
+/** The pages that have a link in the sidebar. */
+export const LINKED = PAGES.filter(({ within }) => !within);
+
 /** Pages of a single album or tag. */
 const LABELLED = ['album', 'tag'] as const;
 
 export type PlainName = (typeof PAGES)[number]['name'];
 export type LabelledName = (typeof LABELLED)[number];
-export type Page = { name: PlainName } | { name: LabelledName; label: string } | PersonPage | PlacePage;
+export type Page = { name: PlainName } | { name: LabelledName; label: string } | PersonPage | PathPage;
 
-/** A country, region or town on the page Places. Its URL is `#/places/PATH`. */
-export type PlacePage = { name: 'places'; path: string };
+/** A country, region or town on the page Places, or a folder. Its path begins with `/`, and follows the page's URL. */
+export type PathPage = { name: 'places' | 'folders'; path: string };
 
 /** The page of a person, or of a group of faces without a name. Its URL is `#/people/GROUP`. */
 export type PersonPage = { name: 'person'; group: string };
@@ -136,7 +163,7 @@ export function pageOf(hash: string): Page {
   const labelled = LABELLED.find((known) => known === name);
   const label = decoded(rest.join('/'));
   if (name === 'people' && label) return { name: 'person', group: label };
-  if (name === 'places' && label) return { name, path: `/${label}` };
+  if ((name === 'places' || name === 'folders') && label) return { name, path: `/${label}` };
   return labelled && label ? { name: labelled, label } : FIRST;
 }
 
@@ -160,7 +187,7 @@ export function addressOf(page: Page, searched = '', photo = ''): string {
 }
 
 function placeOf(page: Page): string {
-  if ('path' in page) return `#/places${page.path.split('/').map(encodeURIComponent).join('/')}`;
+  if ('path' in page) return `#/${page.name}${page.path.split('/').map(encodeURIComponent).join('/')}`;
   if ('group' in page) return `#/people/${encodeURIComponent(page.group)}`;
   return 'label' in page ? `#/${page.name}/${encodeURIComponent(page.label)}` : `#/${page.name}`;
 }
@@ -173,7 +200,7 @@ export function pageOfPerson(name: string): PersonPage {
 /** The link that is marked while a page is open. */
 export function linkOf(page: Page): PlainName {
   if ('group' in page) return 'people';
-  return 'label' in page ? 'albums' : page.name;
+  return 'label' in page ? 'albums' : (PAGES.find(({ name }) => name === page.name)?.within ?? page.name);
 }
 
 export function samePage(a: Page, b: Page): boolean {

@@ -7,6 +7,8 @@
 
   interface Props {
     page: Page;
+    /** A search to show on the current page instead. */
+    search?: string;
     name: string;
     /** The line below the name. */
     note: string;
@@ -19,7 +21,7 @@
     testid: string;
   }
 
-  const { page, name, note, label, cover, icon, testid }: Props = $props();
+  const { page, search, name, note, label, cover, icon, testid }: Props = $props();
   const app = getApp();
 
   let failed = $state(false);
@@ -33,13 +35,17 @@
   });
 </script>
 
-<!-- A link to an album or a place, with one of its photos. -->
+<!-- A link to an album, a place or a year, with one of its photos. -->
 <a
-  href={addressOf(page)}
+  href={addressOf(page, search)}
   draggable="false"
   aria-label={label}
   title={name}
-  onclick={(event) => app.follow(event, page)}
+  onclick={(event) => {
+    if (search === undefined) return app.follow(event, page);
+    event.preventDefault();
+    app.search.type(search);
+  }}
 >
   <span class="cover" style:background-image={blurred ? `url("${blurred}")` : undefined}>
     {#if shown && shown.kind !== 'file'}

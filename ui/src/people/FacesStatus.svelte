@@ -5,7 +5,7 @@
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
   import JobState from './JobState.svelte';
-  import { Live } from './live.svelte';
+  import { Live } from '../backend/live.svelte';
 
   const app = getApp();
   const { people } = app.backend;

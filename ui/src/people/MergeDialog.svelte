@@ -7,7 +7,7 @@
   import { decide, unchanged } from './actions';
   import Face from './Face.svelte';
   import { titleOf } from './faces';
-  import { Live } from './live.svelte';
+  import { Live } from '../backend/live.svelte';
 
   interface Props {
     group: FaceGroup;

@@ -13,7 +13,7 @@
   import { together } from './faces';
   import FacesStatus from './FacesStatus.svelte';
   import GroupCard from './GroupCard.svelte';
-  import { Live } from './live.svelte';
+  import { Live } from '../backend/live.svelte';
   import SelectionBar from './SelectionBar.svelte';
   import './people.css';
 

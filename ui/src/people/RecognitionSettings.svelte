@@ -8,7 +8,7 @@
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
   import JobState from './JobState.svelte';
-  import { Live } from './live.svelte';
+  import { Live } from '../backend/live.svelte';
 
   const app = getApp();
   const { people } = app.backend;

@@ -7,7 +7,7 @@ import type { FaceBody, FaceDecision, GroupFaces, Row } from '../backend/types';
 import { GridState } from '../timeline/grid-state.svelte';
 import { tryToDecide } from './actions';
 import { keyOf } from './faces';
-import { Live } from './live.svelte';
+import { Live } from '../backend/live.svelte';
 
 const PAGE = 120;
 

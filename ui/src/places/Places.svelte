@@ -8,7 +8,7 @@
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
-  import { addressOf, quoted, type PlacePage } from '../navigation/pages';
+  import { addressOf, quoted, type PathPage } from '../navigation/pages';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import PlaceCard from './PlaceCard.svelte';
@@ -26,7 +26,7 @@
   const here = $derived(places.all?.find((one) => one.path === path));
   const query = $derived(here?.query);
   const below = $derived(places.within(path));
-  const above = $derived<PlacePage>({ name: 'places', path: parentOf(path) });
+  const above = $derived<PathPage>({ name: 'places', path: parentOf(path) });
   const title = $derived(here ? nameOf(here) : t('page.places'));
   const note = $derived(here && t('app.photos', { count: here.count }));
 

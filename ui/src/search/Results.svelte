@@ -129,6 +129,7 @@
     </div>
   {:else}
     <div class="grid">
+      <h2 class="visually-hidden">{t('search.results')}</h2>
       <Grid
         grid={found.grid}
         testid="results"

@@ -39,6 +39,7 @@ const ICONS: Record<Field, IconName> = {
   width: 'photo',
   height: 'photo',
   folder: 'folder',
+  path: 'folder',
   device: 'device',
 };
 
@@ -48,6 +49,7 @@ const FLAGS: Record<string, { icon: IconName; text: Key }> = {
   'has:people': { icon: 'person', text: 'value.has.people' },
   'has:tags': { icon: 'tag', text: 'value.has.tags' },
   'has:albums': { icon: 'album', text: 'value.has.albums' },
+  'has:date': { icon: 'calendar', text: 'value.has.date' },
   'has:caption': { icon: 'edit', text: 'value.has.caption' },
   'has:conflict': { icon: 'warning', text: 'value.has.conflict' },
   'is:favorite': { icon: 'heart', text: 'value.is.favorite' },

@@ -20,6 +20,8 @@ export class Found {
   /** The error instead of results. */
   fault = $state.raw<{ error: unknown } | null>(null);
   sort = $state<Sort>('newest');
+  /** Whether results in the order of time get a heading for each month. */
+  hasHeadings = false;
   readonly grid: GridState;
 
   private readonly backend: Pick<Backend, 'search'>;
@@ -150,6 +152,7 @@ export class Found {
   private show(): void {
     const key = 'results';
     const count = this.next === null ? this.rows.length : this.total;
-    this.grid.setSections(this.rows.length === 0 ? [] : [{ key, count, rows: this.rows }]);
+    const byMonth = this.hasHeadings && this.order !== 'relevance';
+    this.grid.setSections(this.rows.length === 0 ? [] : [{ key, count, rows: this.rows, byMonth }]);
   }
 }

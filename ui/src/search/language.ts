@@ -25,6 +25,7 @@ export const FIELDS = [
   'width',
   'height',
   'folder',
+  'path',
   'device',
   'like',
   'match',
@@ -34,7 +35,7 @@ export type Field = (typeof FIELDS)[number];
 
 /** All or the most common values of some fields. */
 export const VALUES: Partial<Record<Field, readonly string[]>> = {
-  has: ['gps', 'people', 'tags', 'albums', 'caption', 'conflict'],
+  has: ['gps', 'people', 'tags', 'albums', 'caption', 'conflict', 'date'],
   is: [
     'favorite',
     'video',

@@ -71,6 +71,7 @@ export class SearchState {
     this.found = new Found({ search }, (error) => {
       if (!isBadQuery(error)) trouble(error);
     });
+    this.found.hasHeadings = true;
   }
 
   get text(): string {

@@ -9,15 +9,19 @@
     subject: Subject;
     /** The new time of a photo. Null if it stays as it is. */
     result: (before: CaptureTime) => CaptureTime | null;
+    /** Called with the photo in the first row. */
+    onfirst: (photo: Photo | undefined) => void;
   }
 
-  const { subject, result }: Props = $props();
+  const { subject, result, onfirst }: Props = $props();
   const { backend } = getApp();
 
   const SHOWN = 3;
   const STYLE = { dateStyle: 'medium', timeStyle: 'short' } as const;
 
   let photos = $state.raw<readonly Photo[]>([]);
+
+  $effect(() => onfirst(photos[0]));
 
   // The dialog also works without the preview.
   $effect(() => {

@@ -24,7 +24,7 @@
   const MODES = ['exact', 'period', 'shift'] as const;
   const MONTHS = Array.from({ length: 12 }, (_, n) => String(n + 1).padStart(2, '0'));
   const UNITS = [
-    { name: 'days', seconds: 86_400, max: 20_000 },
+    { name: 'days', seconds: 86_400, max: 24_000 },
     { name: 'hours', seconds: 3600, max: 999 },
     { name: 'minutes', seconds: 60, max: 999 },
   ] as const;
@@ -44,6 +44,19 @@
   const seconds = $derived(fit ? sign * parts.reduce((sum, part) => sum + part.amount * part.seconds, 0) : 0);
   let isBadDay = $state(false);
   const ready = $derived(mode === 'shift' ? seconds !== 0 : taken !== null);
+
+  let first = $state.raw<CaptureTime>();
+
+  /** Fills in the shift after which the first photo has this local time. */
+  function shiftTo(time: string) {
+    let rest = (Date.parse(`${time}Z`) - Date.parse(`${first?.taken_at.slice(0, 16)}Z`)) / 1000;
+    if (Number.isNaN(rest)) return;
+    [sign, rest] = [rest < 0 ? -1 : 1, Math.abs(rest)];
+    for (const unit of UNITS) {
+      amounts[unit.name] = Math.floor(rest / unit.seconds);
+      rest %= unit.seconds;
+    }
+  }
 
   function result(before: CaptureTime): CaptureTime | null {
     if (!ready) return null;
@@ -94,6 +107,16 @@
           <option value={1}>{t('ask.shift.later')}</option>
           <option value={-1}>{t('ask.shift.earlier')}</option>
         </select>
+      </label>
+      <label class="field wide">
+        <span>{t('ask.shift.really')}</span>
+        <input
+          class="input"
+          data-testid="ask-really"
+          type="datetime-local"
+          disabled={!first}
+          oninput={({ currentTarget }) => shiftTo(currentTarget.value)}
+        />
       </label>
     </div>
   {:else if mode === 'period'}
@@ -149,7 +172,7 @@
       {t(mode === 'shift' ? 'ask.shift.wrong' : 'ask.date.wrong')}
     </p>
   {/if}
-  <DatePreview {subject} {result} />
+  <DatePreview {subject} {result} onfirst={(photo) => (first = photo)} />
 </FormDialog>
 
 <style>

@@ -154,7 +154,7 @@ let app: App | undefined;
 
 async function open(): Promise<ScriptedBackend> {
   const backend = scriptedBackend();
-  backend.results['-is:archived'] = backend.photos;
+  backend.results['-is:archived -is:file'] = backend.photos;
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -221,7 +221,7 @@ describe('the selection bar', () => {
     await fireEvent.keyDown(input, { key: 'Enter' });
     await waitFor(() => expect(screen.queryByTestId('ask-tags')).toBeNull());
     expect(backend.editMany).toHaveBeenCalledExactlyOnceWith(
-      { query: '-is:archived' },
+      { query: '-is:archived -is:file' },
       { add_tags: ['family', 'zoo'] },
     );
     await fireEvent.click(await screen.findByTestId('notice-action'));
@@ -267,7 +267,7 @@ describe('the selection bar', () => {
     await fireEvent.focus(input);
     await fireEvent.input(input, { target: { value: 'zo' } });
     await fireEvent.keyDown(input, { key: 'Enter' });
-    await expectSent(backend.editMany, { query: '-is:archived' }, { remove_tags: ['zoo'] });
+    await expectSent(backend.editMany, { query: '-is:archived -is:file' }, { remove_tags: ['zoo'] });
   });
 
   it('toggles favourites with a key', async () => {
@@ -278,15 +278,15 @@ describe('the selection bar', () => {
     };
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await press();
-    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: true });
+    await expectSent(backend.editMany, { query: '-is:archived -is:file' }, { favorite: true });
     // Whether or not the page has already reloaded it.
     await press();
-    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: false });
+    await expectSent(backend.editMany, { query: '-is:archived -is:file' }, { favorite: false });
     await press();
-    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: true });
+    await expectSent(backend.editMany, { query: '-is:archived -is:file' }, { favorite: true });
     await reloadFavorites(backend, idsOf(backend.photos));
     await press();
-    await expectSent(backend.editMany, { query: '-is:archived' }, { favorite: false });
+    await expectSent(backend.editMany, { query: '-is:archived -is:file' }, { favorite: false });
   });
 
   it('makes favourites of all where some are, one by one', async () => {
@@ -316,7 +316,7 @@ describe('the selection bar', () => {
     const backend = await open();
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await fireEvent.keyDown(document.body, { key: 'Delete' });
-    await expectSent(backend.editMany, { query: '-is:archived' }, { trash: true });
+    await expectSent(backend.editMany, { query: '-is:archived -is:file' }, { trash: true });
     backend.setPhotos(idsOf(backend.photos), { trashed: true });
     expect(await screen.findByTestId('empty-library')).toBeTruthy();
   });

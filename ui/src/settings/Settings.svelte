@@ -5,6 +5,7 @@
   import MovingIn from '../arrivals/MovingIn.svelte';
   import PhoneSettings from '../arrivals/PhoneSettings.svelte';
   import WatchedSettings from '../arrivals/WatchedSettings.svelte';
+  import UpdatedSettings from '../export/UpdatedSettings.svelte';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
@@ -34,6 +35,7 @@
   <PhoneSettings />
   {#if app.backend.desktop}
     <WatchedSettings />
+    <UpdatedSettings />
     <MovingIn />
   {/if}
   <RecognitionSettings />

@@ -3,23 +3,27 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import type { GridState } from './grid-state.svelte';
-  import type { DayBox } from './layout';
+  import { DAY_HEADING, type DayBox } from './layout';
+  import { isDay, periodName } from './period';
 
   interface Props {
     day: DayBox;
     /** The typical place of the day. */
     place: string | null;
-    height: number;
     grid: GridState;
     /** The key of the section with this day. */
     section: string;
   }
 
-  const { day, place, height, grid, section }: Props = $props();
+  const { day, place, grid, section }: Props = $props();
   const { selection } = getApp();
 
-  const date = $derived(texts.date(day.day, { weekday: 'short', day: 'numeric', month: 'short' }));
-  const full = $derived(texts.date(day.day, { dateStyle: 'full' }));
+  const date = $derived(
+    isDay(day.day)
+      ? texts.date(day.day, { weekday: 'short', day: 'numeric', month: 'short' })
+      : periodName(day.day, 'short'),
+  );
+  const full = $derived(isDay(day.day) ? texts.date(day.day, { dateStyle: 'full' }) : periodName(day.day));
   /** Shortened to the town. The tooltip has the full name. */
   const town = $derived(place?.split(', ')[0]);
   const taken = $derived.by(() => {
@@ -33,7 +37,7 @@
   style:left="{day.left}px"
   style:top="{day.top}px"
   style:width="{day.width}px"
-  style:height="{height}px"
+  style:height="{DAY_HEADING}px"
   title={place ? t('timeline.day.at', { day: full, place }) : full}
 >
   <span class="date">{date}</span>

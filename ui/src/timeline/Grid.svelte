@@ -5,11 +5,12 @@
   import { onMenuCommand } from '../commands/menu-commands';
   import { commandOf, isTyping, keyName, type CommandId } from '../commands/keymap';
   import { isUnfocused, restoreFocus } from '../design/focus';
-  import { t, texts } from '../i18n/i18n';
+  import { t } from '../i18n/i18n';
   import { headingOf } from './render-budget';
   import DayHeading from './DayHeading.svelte';
   import type { GridState } from './grid-state.svelte';
   import type { Box } from './layout';
+  import { periodName } from './period';
   import { colour } from './placeholder';
   import { Press } from './press.svelte';
   import Tile from './Tile.svelte';
@@ -61,10 +62,6 @@
   });
 
   $effect(() => grid.zoomTo(zoom.scale));
-
-  function monthName(month: string): string {
-    return texts.date(month, { month: 'long', year: 'numeric' });
-  }
 
   /** A single style attribute, because fast scrolling creates hundreds of them per second. */
   function sketch({ thumbhash }: Row, { left, top, width, height }: Box): string {
@@ -241,20 +238,14 @@
     {#each grid.drawn as section (section.key)}
       <section style:top="{section.top}px" style:height="{section.height}px">
         {#if section.heading}
-          <h2 data-testid="month-heading">{monthName(section.heading)}</h2>
+          <h2 data-testid="month-heading">{periodName(section.heading)}</h2>
         {/if}
         {#if !section.loaded}
           <div class="unloaded" style:--row="{grid.measures.rowHeight}px" aria-busy="true"></div>
         {/if}
         {#each section.days as day (day.day + day.first)}
           {#if grid.whole.has(headingOf(section.key, day))}
-            <DayHeading
-              {day}
-              place={placeOf?.(day.day) ?? null}
-              height={grid.measures.dayHeading}
-              {grid}
-              section={section.key}
-            />
+            <DayHeading {day} place={placeOf?.(day.day) ?? null} {grid} section={section.key} />
           {/if}
         {/each}
         {#each section.tiles as { row, stack, box } (row.id)}
@@ -291,7 +282,7 @@
   </div>
   {#if grid.drawn.length === 0}<span class="visually-hidden">{t('viewer.loading')}</span>{/if}
 </div>
-{#if grid.passing}<p class="passing" aria-hidden="true">{monthName(grid.passing)}</p>{/if}
+{#if grid.passing}<p class="passing" aria-hidden="true">{periodName(grid.passing)}</p>{/if}
 
 <style>
   .scroller {

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { texts, t } from '../i18n/i18n';
+  import { t } from '../i18n/i18n';
+  import { periodName } from './period';
   import { Track } from './scrubber';
   import type { TimelineState } from './timeline-state.svelte';
 
@@ -28,7 +29,7 @@
 
   function monthName(index: number): string {
     const month = timeline.parts[index]?.month;
-    return month ? texts.date(month, { month: 'short', year: 'numeric' }) : '';
+    return month ? periodName(month, 'short') : '';
   }
 
   function at(event: PointerEvent): number {

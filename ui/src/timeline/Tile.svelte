@@ -50,7 +50,9 @@
   const plain = $derived(row.kind === 'file' || failed);
   const blurred = $derived(placeholder(row.thumbhash));
   const wantsSharp = $derived(Math.max(box.width, box.height) * devicePixelRatio > SMALL);
-  const date = $derived(texts.taken(row, { dateStyle: 'long', timeStyle: 'short' }));
+  const date = $derived(
+    row.undated ? t('date.none') : texts.taken(row, { dateStyle: 'long', timeStyle: 'short' }),
+  );
   const closed = $derived(stack !== null && !stack.open);
   const photo = $derived.by(() => {
     const kind = row.kind === 'file' ? t('tile.file.unnamed', { date }) : t(`tile.${row.kind}`, { date });
@@ -62,7 +64,7 @@
       : t('tile.plain', { ...read, photo: kind });
   });
   const badges = $derived([
-    ...(row.kind === 'video' ? [t('kind.video')] : []),
+    ...(row.kind === 'video' ? [row.duration_ms ? length(row.duration_ms) : t('kind.video')] : []),
     ...(row.kind === 'raw' ? [t('badge.raw')] : []),
     ...(row.badges ?? []).map((badge) => t(`badge.${badge}`)),
   ]);
@@ -80,6 +82,16 @@
     if (!stack) return named;
     return t(stack.open ? 'burst.opened' : 'burst.closed', { photo: named, count: stack.photos.length });
   });
+
+  /** Such as 0:07 or 1:02:03. */
+  function length(ms: number): string {
+    const seconds = Math.max(1, Math.round(ms / 1000));
+    const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+    return parts
+      .slice(seconds < 3600 ? 1 : 0)
+      .map((part, at) => String(part).padStart(at ? 2 : 1, '0'))
+      .join(':');
+  }
 
   $effect(() => {
     if (fast) return;
@@ -384,12 +396,16 @@
     opacity: 1;
   }
 
-  /* A finger cannot hover, so it always sees the ticks. */
+  /* A long press begins a selection there. Until then, a tap anywhere on the tile opens the photo. */
   @media (pointer: coarse) {
     .tick {
       width: 44px;
       height: 44px;
-      opacity: 1;
+      visibility: hidden;
+    }
+
+    :global(.selecting) .tick {
+      visibility: visible;
     }
   }
 

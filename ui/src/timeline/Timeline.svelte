@@ -20,7 +20,7 @@
         grid={timeline.grid}
         testid="timeline"
         label={t('timeline.label')}
-        query="-is:archived"
+        query="-is:archived -is:file"
         total={timeline.total}
         dated
         placeOf={(day) => timeline.placeOf(day)}

@@ -311,8 +311,11 @@ export function measuresFor(width: number, dated: boolean, scale: number): Measu
     rowHeight: Math.round((width < 700 ? 150 : 235) * scale),
     gap: 4,
     dayGap: 20,
-    dayHeading: dated ? 36 : 0,
+    dayHeading: dated ? DAY_HEADING : 0,
     sectionHeading: dated ? 48 : 8,
     sectionGap: dated ? 20 : 32,
   };
 }
+
+/** The height of the heading of a day, in CSS pixels. */
+export const DAY_HEADING = 36;

@@ -68,7 +68,8 @@ export class Track {
     let year = '';
     this.months.forEach((month, index) => {
       const own = month.month.slice(0, 4);
-      if (own === year) return;
+      // Undated photos have no year.
+      if (own === year || !/^\d+$/.test(own)) return;
       year = own;
       const at = this.fraction({ section: index, within: 0 });
       if ((at - last) * height < labelHeight) return;

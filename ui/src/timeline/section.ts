@@ -1,8 +1,10 @@
 /** A section of a grid: its photos, their tiles and the layout. Pure, without the DOM. */
+import { UNDATED } from '../backend/row';
 import type { Row } from '../backend/types';
 import {
   bandsWithin,
   boxOf,
+  DAY_HEADING,
   estimateHeight,
   layoutSection,
   type Box,
@@ -21,6 +23,8 @@ export interface Section {
   rows: readonly Row[] | null;
   /** The section's month, and whether this is its first and last part. Absent for search results. */
   of?: { month: string; first: boolean; last: boolean };
+  /** Whether search results have a heading for each month. */
+  byMonth?: boolean;
 }
 
 export interface Placed extends Section {
@@ -87,24 +91,33 @@ export function laid(section: Placed, all: Measures): Placed {
   const m = measuresOf(section, all);
   const { stacked } = section;
   if (!stacked) return { ...section, layout: null, height: estimateHeight(section.count, m) };
-  const dated = m.dayHeading > 0;
+  let day = '';
   const cells = stacked.shown.map((row): Cell => {
     const own = stackOf(stacked, row);
     // A closed burst over midnight belongs to the day of its newest photo, whatever its cover is. Otherwise days could
     // alternate.
     const filed = own && !own.open ? own.newest : row;
     const photos = own && !own.open ? own.photos.length : 1;
-    return { ratio: row.ratio, day: dated ? filed.taken_at.slice(0, 10) : '', photos };
+    if (m.dayHeading > 0) day = periodOf(filed, day, section);
+    return { ratio: row.ratio, day, photos };
   });
   const layout = layoutSection(cells, m);
   return { ...section, layout, height: layout.height };
 }
 
+/** The heading of a photo, as exact as its date. Each run of undated search results has one of its own. */
+function periodOf(row: Row, previous: string, { byMonth }: Section): string {
+  if (row.undated) return previous.startsWith(UNDATED) ? previous : UNDATED + row.id;
+  if (row.taken_precision === 'year') return row.taken_at.slice(0, 4);
+  return row.taken_at.slice(0, byMonth || row.taken_precision === 'month' ? 7 : 10);
+}
+
 /** A section has space for a heading only at the start of a month, and a gap only at its end. */
-function measuresOf({ of }: Section, m: Measures): Measures {
-  if (!of) return m;
+function measuresOf({ of, byMonth }: Section, m: Measures): Measures {
+  if (!of) return byMonth ? { ...m, dayHeading: DAY_HEADING } : m;
   return {
     ...m,
+    dayHeading: of.month === UNDATED ? 0 : m.dayHeading,
     sectionHeading: of.first ? m.sectionHeading : 0,
     sectionGap: of.last ? m.sectionGap : m.gap,
   };

@@ -5,6 +5,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { isAbort, messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, MonthCount, Row, Timeline } from '../backend/types';
+import { UNDATED } from '../backend/row';
 import { GridState } from './grid-state.svelte';
 import { COUNTED, markOnce, photosFirst, ROWS } from './marks';
 import { PART_PHOTOS, partsOf, type Part } from './parts';
@@ -83,16 +84,17 @@ export class TimelineState {
   private take(timeline: Timeline): void {
     markOnce(COUNTED);
     this.fault = null;
-    this.accept(timeline.months);
-    this.total = timeline.total;
+    const count = timeline.undated ?? 0;
+    this.accept(count > 0 ? [...timeline.months, { month: UNDATED, count }] : timeline.months);
+    this.total = timeline.total + count;
     this.ready = true;
   }
 
   /** Loads the month of a photo up to that photo. */
-  async bring({ id, taken_at }: Row): Promise<void> {
+  async bring({ id, taken_at, undated }: Row): Promise<void> {
     for (const { key, month } of this.parts) {
       if (this.grid.has(id)) return;
-      if (taken_at.startsWith(month)) await this.loadPart(key);
+      if (undated ? month === UNDATED : taken_at.startsWith(month)) await this.loadPart(key);
     }
   }
 
@@ -121,7 +123,7 @@ export class TimelineState {
     const counts = new Map(months.map(({ month, count }) => [month, count]));
     this.known = new Set(this.parts.map(({ key }) => key));
     for (const key of [...this.rows.keys(), ...this.loading.keys()]) {
-      const month = key.slice(0, 'yyyy-mm'.length);
+      const [month = ''] = key.split('+');
       if (!this.known.has(key)) this.rows.delete(key);
       else if (before.get(month) !== counts.get(month)) this.stale.add(key);
     }
@@ -186,7 +188,7 @@ export class TimelineState {
       this.rows.set(key, rows);
       this.grid.setRows(key, rows);
       this.evict();
-      void this.fetchPlaces(part, rows);
+      if (part.month !== UNDATED) void this.fetchPlaces(part, rows);
     } catch (error) {
       this.failed.add(key);
       setTimeout(() => {

@@ -70,7 +70,7 @@ describe('the trash', () => {
     await fireEvent.click(screen.getByTestId('purge-cancel'));
     app?.selection.clear();
     await fireEvent.click(screen.getAllByTestId('photo-tile')[1] as HTMLElement);
-    await screen.findByTestId('info-block');
+    await screen.findByTestId('info-position');
     await app?.actions.trash();
     expect(await screen.findByTestId('ask-purge')).toBeTruthy();
     expect(backend.purge).not.toHaveBeenCalled();

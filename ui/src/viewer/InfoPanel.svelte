@@ -100,6 +100,8 @@
             <span class="soft">{t('info.position.none')}</span>
           {/if}
           {@render change('place', photo.position ? 'edit' : 'pin', t('command.photo.place'))}
+          {#if photo.position_guess}<span class="soft line">{t(`info.guess.${photo.position_guess}`)}</span
+            >{/if}
         </dd>
       </div>
       {#if photo.camera_name || settings}
@@ -119,7 +121,9 @@
           {#if photo.width > 0}
             <span class="soft line">{pixels(photo)}</span>
           {/if}
-          {#if photo.folder}<span class="soft line">{t('info.folder', { folder: photo.folder })}</span>{/if}
+          {#each [photo.folder, ...(photo.other_folders ?? [])].filter(Boolean) as folder (folder)}<span
+              class="soft line">{t('info.folder', { folder })}</span
+            >{/each}
         </dd>
       </div>
     </dl>
@@ -131,16 +135,7 @@
     <Findings {photo} />
     <Labels {record} list="albums" />
     <StoredOn {photo} />
-    <!-- Technical details come last. -->
-    <dl>
-      <div>
-        <dt>{t('info.ledger')}</dt>
-        <dd data-testid="info-block">
-          {typeof photo.block === 'number' ? t('info.block', { block: photo.block }) : ''}
-          {#if photo.state === 'pending'}<span class="soft line">{t('info.pending')}</span>{/if}
-        </dd>
-      </div>
-    </dl>
+    {#if photo.state === 'pending'}<p class="soft">{t('info.pending')}</p>{/if}
     {#if tags.length > 0}
       <details data-testid="exif">
         <summary><Icon name="forward" size={14} />{t('info.exif', { count: tags.length })}</summary>

@@ -53,12 +53,14 @@ const SOURCES: Record<string, Key> = {
   takeout: 'info.date.takeout',
   file_name: 'info.date.file_name',
   exif_modified: 'info.date.exif_modified',
+  folder_name: 'info.guess.folder',
   file_time: 'info.date.file_time',
 };
 
 /** The source of the date. Empty for a source that this version does not know. */
 export function takenSource(photo: Photo): string {
   if (photo.taken_by_hand) return t('info.date.by_hand');
+  if (photo.taken_guess) return t(`info.guess.${photo.taken_guess}`);
   const key = SOURCES[photo.taken_source];
   return key ? t(key) : '';
 }

@@ -30,7 +30,7 @@ afterEach(() => {
 async function open(motion: string | undefined, files: OtherFile[] = []) {
   backend.photo.mockResolvedValue({ ...photo, files, motion });
   app.viewer.open({ ...row, motion }, app.timeline.grid);
-  await screen.findByTestId('info-block');
+  await screen.findByTestId('info-position');
 }
 
 const source = () => screen.queryByTestId('motion')?.getAttribute('src');

@@ -43,7 +43,7 @@ const expectTrash = (id: string, trash: boolean) => expectSent(backend.editMany,
 const key = (name: string, target: Element = document.body) => fireEvent.keyDown(target, { key: name });
 const pressed = (testid: string) => screen.getByTestId(testid).getAttribute('aria-pressed');
 const source = () => screen.queryByTestId('viewer-video')?.getAttribute('src');
-const shown = () => screen.findByTestId('info-block');
+const shown = () => screen.findByTestId('info-position');
 
 describe('keys in the viewer', () => {
   it('make it a favourite and rate it at once, wherever the focus is', async () => {
@@ -351,7 +351,7 @@ describe('error handling in the viewer', () => {
     await fireEvent.error(screen.getByTestId('viewer-image'));
     expect(await screen.findByTestId('viewer-unshown')).toBeTruthy();
     backend.unreachable = false;
-    await waitFor(() => expect(screen.queryByTestId('info-block')).toBeTruthy());
+    await waitFor(() => expect(screen.queryByTestId('info-position')).toBeTruthy());
     expect(await screen.findByTestId('viewer-image')).toBeTruthy();
     expect(screen.queryByTestId('offline-banner')).toBeNull();
   });

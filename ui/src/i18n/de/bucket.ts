@@ -12,8 +12,7 @@ export const bucket: In<typeof english> = {
   'bucket.stands.trouble': 'Es gibt ein Problem',
   'bucket.attention.show': 'Backup anzeigen',
   'bucket.attention': 'Beim Backup gibt es ein Problem.',
-  'bucket.own':
-    'Dieses Gerät sichert an eine eigene Adresse (KINFOLIO_BUCKET_URL), nicht an die des Haushalts.',
+  'bucket.own': 'Dieses Gerät sichert an eine eigene Adresse, nicht an die des Haushalts.',
   'bucket.check.disk': 'Prüfen Sie, ob die Backup-Festplatte angeschlossen ist und noch Platz hat.',
   'bucket.details': 'Genaue Meldung',
   'bucket.same.disk':
@@ -52,8 +51,7 @@ export const bucket: In<typeof english> = {
   'bucket.saved.trouble': 'Gespeichert, aber das Backup funktioniert nicht:',
   'bucket.saved.trouble.after':
     'Kinfolio versucht es weiter, und alles andere funktioniert wie gewohnt. Beheben Sie das Problem, oder geben Sie eine andere Adresse ein.',
-  'bucket.saved.own':
-    'Für den Haushalt gespeichert. Dieses Gerät sichert weiterhin an seine eigene Adresse (KINFOLIO_BUCKET_URL).',
+  'bucket.saved.own': 'Für den Haushalt gespeichert. Dieses Gerät sichert weiterhin an seine eigene Adresse.',
   'bucket.saved': 'Das Backup liegt jetzt in {bucket}.',
   'bucket.saved.after': 'Originale und Änderungen werden im Hintergrund dorthin kopiert.',
   'bucket.saved.here':
@@ -193,8 +191,8 @@ export const bucket: In<typeof english> = {
   'restore.going': 'Wird wiederhergestellt',
   'restore.opening': 'Backup wird geöffnet …',
   'restore.blocks': {
-    one: 'Änderungsverlauf wird gelesen: {count} Block',
-    other: 'Änderungsverlauf wird gelesen: {count} Blöcke',
+    one: 'Änderungsverlauf wird gelesen: {count} Schritt',
+    other: 'Änderungsverlauf wird gelesen: {count} Schritte',
   },
   'restore.stop': 'Abbrechen',
   'restore.stopping': 'Wird abgebrochen …',

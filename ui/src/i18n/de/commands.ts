@@ -4,6 +4,11 @@ import type { In } from '../i18n';
 
 export const commands: In<typeof english> = {
   'page.photos': 'Fotos',
+  'page.years': 'Jahre',
+  'page.folders': 'Ordner',
+  'page.files': 'Andere Dateien',
+  'page.tidy': 'Aufräumen',
+  'date.none': 'Ohne Datum',
   'page.places': 'Orte',
   'page.map': 'Karte',
   'page.people': 'Personen',

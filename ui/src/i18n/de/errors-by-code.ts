@@ -169,6 +169,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   token_needed_again: 'Geben Sie dafür den Zugangscode noch einmal ein.',
   token_too_short: 'Der Zugangscode ist zu kurz. Verwenden Sie mindestens 16 Zeichen.',
   no_late_changes: 'In der Sicherung warten keine Änderungen dieses Geräts mehr.',
+  proposals_changed:
+    'Es wurde nichts geändert, weil die Vorschläge nicht mehr dieselben sind. Sehen Sie sie noch einmal an.',
   partly_changed:
     'Nur ein Teil der Fotos wurde geändert. Wiederholen Sie die Änderung, oder machen Sie sie rückgängig.',
   too_many: 'Diese Liste ist voll. Entfernen Sie zuerst einen Eintrag.',

@@ -64,4 +64,13 @@ export const exporting: In<typeof english> = {
     one: '{count} bearbeitetes Foto wurde als JPEG gespeichert.',
     other: '{count} bearbeitete Fotos wurden als JPEG gespeichert.',
   },
+  'updated.title': 'Ihre Fotos ohne Kinfolio',
+  'updated.add': 'Einen Ordner aktuell halten',
+  'updated.lead':
+    'Kinfolio kopiert alle Fotos samt Angaben in gewöhnliche Ordner und folgt Ihren Änderungen. Verborgene Fotos und der Papierkorb fehlen, daher ist das keine Sicherung.',
+  'updated.by.date': 'Nach Datum …',
+  'updated.by.album': 'Nach Album …',
+  'updated.waiting': { one: 'Noch {count} Datei', other: 'Noch {count} Dateien' },
+  'updated.done': 'Aktuell',
+  'updated.stop': 'Nicht mehr aktualisieren',
 };

@@ -13,7 +13,6 @@ export const household: In<typeof english> = {
   'household.majority.both':
     'Eine Änderung ist endgültig, sobald beide Geräte, die Änderungen bestätigen, sie haben.',
   'household.unheard': 'Das ist der letzte bekannte Stand. Kinfolio antwortet gerade nicht.',
-  'household.hash': 'Letzter Block: {block} · {tip}',
   'household.conflicts': {
     one: '{count} Foto wurde auf zwei Geräten gleichzeitig geändert. Wählen Sie, was richtig ist.',
     other: '{count} Fotos wurden auf zwei Geräten gleichzeitig geändert. Wählen Sie, was richtig ist.',
@@ -96,7 +95,6 @@ export const household: In<typeof english> = {
   'device.pending.some': 'Einige',
   'device.pending.none': 'Keine',
   'device.free': 'Freier Speicher',
-  'device.block': 'Block {block}',
   'device.current': 'aktuell',
   'device.behind': 'nicht aktuell',
   'device.unheard': 'Unbekannt',

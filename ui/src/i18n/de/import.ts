@@ -77,6 +77,8 @@ export const importing: In<typeof english> = {
   'import.show.of': 'Datei {name} anzeigen',
   'import.show.failed': 'Der Ordner von {name} konnte nicht geöffnet werden: {reason}',
   'import.rejected.none': 'Alle Dateien wurden importiert.',
+  'import.receipt.others': { one: 'und {count} andere Datei', other: 'und {count} andere Dateien' },
+  'import.tidy': 'Weiter: Aufräumen',
   'import.receipt.added': { one: '{count} Foto hinzugefügt', other: '{count} Fotos hinzugefügt' },
   'import.receipt.duplicate': { one: '{count} Duplikat', other: '{count} Duplikate' },
   'import.receipt.rejected': { one: '{count} nicht importiert', other: '{count} nicht importiert' },

@@ -41,8 +41,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'zwischen `field.` und `:` fehlt der Name des Feldes',
   '`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019':
     '`{given}` ist weder Zahl noch Tag; schreiben Sie >12, 3..5, <2019-07 oder 2018..2019',
-  'after `has:` stands gps, caption, conflict, tags, albums or people':
-    'nach `has:` ist möglich: gps, caption, conflict, tags, albums oder people',
+  'after `has:` stands date, gps, caption, conflict, tags, albums or people':
+    'nach `has:` ist möglich: date, gps, caption, conflict, tags, albums oder people',
   'after `is:` stands favorite, trashed, pending, video or duplicate':
     'nach `is:` ist möglich: favorite, trashed, hidden, archived, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',
   '`{given}` is not between 0 and {max}': '`{given}` liegt nicht zwischen 0 und {max}',
@@ -141,6 +141,8 @@ export const libraryMessages: Record<MessageText, string> = {
   'this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not':
     'dies ist eine Mediathek von Apple Fotos: importieren Sie sie von Hand, damit ihre Alben mitkommen und ihr Papierkorb nicht',
   'its photo is in the trash': 'ihr Foto liegt im Papierkorb',
+  'it was tidied up as a copy, and the better photo is safe':
+    'sie wurde als Kopie aufgeräumt, und das bessere Foto ist sicher',
   'it belongs to another account: import it with the key of that account':
     'sie gehört zu einem anderen Konto: importieren Sie sie mit dessen Schlüssel',
   'some details are missing, because the key lacks the permission {permission}: add it, and import again':

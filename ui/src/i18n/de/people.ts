@@ -111,7 +111,7 @@ export const people: In<typeof english> = {
   'recognition.scenes': 'Nach Beschreibung suchen',
   'recognition.scenes.lead': 'Findet „ein Hund am Strand“ mit about: im Suchfeld.',
   'recognition.scenes.how':
-    'Dafür ist ein Modell nötig, das Sie selbst hinzufügen. Legen Sie es in {folder} ab, wie in docs/models.md beschrieben.',
+    'Dafür ist ein Modell nötig, das Sie selbst hinzufügen. Legen Sie es in {folder} ab.',
   'recognition.off': 'Die Gesichtserkennung ist ausgeschaltet',
   'recognition.off.lead':
     'Ist sie eingeschaltet, fassen Ihre eigenen Geräte die Fotos jeder Person zusammen. Nichts verlässt das Haus.',
@@ -134,7 +134,7 @@ export const people: In<typeof english> = {
   'recognition.no_model':
     'Das Modell dafür fehlt auf diesem Gerät. Installieren Sie ein Kinfolio-Paket, das es enthält, oder legen Sie es in {folder} ab.',
   'recognition.no_runtime':
-    'ONNX Runtime, das die Modelle ausführt, fehlt auf diesem Gerät. Installieren Sie ein Kinfolio-Paket, das es enthält, oder folgen Sie docs/models.md.',
+    'ONNX Runtime, das die Modelle ausführt, fehlt auf diesem Gerät. Installieren Sie ein Kinfolio-Paket, das es enthält.',
   'recognition.unusable':
     'Das Modell auf diesem Gerät ist beschädigt oder ungeeignet. Ersetzen oder entfernen Sie es in {folder}, oder installieren Sie Kinfolio neu.',
   'recognition.problem': 'Dieses Gerät kann nicht nach Gesichtern suchen',

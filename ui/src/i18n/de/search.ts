@@ -58,6 +58,8 @@ export const search: In<typeof english> = {
   'field.name.width': 'Breite',
   'field.name.height': 'Höhe',
   'field.name.folder': 'Ordner',
+  'field.name.path': 'Pfad',
+  'field.hint.path': 'der ganze Pfad eines importierten Ordners',
   'field.name.device': 'Gerät',
   'field.name.own': 'Eigenes Feld',
 
@@ -112,6 +114,7 @@ export const search: In<typeof english> = {
   'value.has.people': 'mit Personen',
   'value.has.tags': 'mit Tags',
   'value.has.albums': 'in einem Album',
+  'value.has.date': 'mit Datum',
   'value.has.caption': 'mit Beschreibung',
   'value.has.conflict': 'mit widersprüchlichen Änderungen',
   'value.is.favorite': 'Favoriten',

@@ -70,6 +70,7 @@ export const selection: In<typeof english> = {
   'ask.date.mode.exact': 'Datum',
   'ask.date.mode.period': 'Jahr oder Monat',
   'ask.date.mode.shift': 'Verschieben',
+  'ask.shift.really': 'Das erste Foto unten entstand in Wirklichkeit am',
   'ask.shift.lead': 'Für eine Kamera, deren Uhr falsch ging. Alle Fotos werden gleich weit verschoben.',
   'ask.shift.days': 'Tage',
   'ask.shift.hours': 'Stunden',

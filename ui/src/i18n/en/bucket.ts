@@ -9,7 +9,7 @@ export const bucket = {
   'bucket.stands.trouble': 'Needs attention',
   'bucket.attention.show': 'Show the backup',
   'bucket.attention': 'The backup needs attention.',
-  'bucket.own': 'This device backs up to its own address (KINFOLIO_BUCKET_URL), not to the household’s.',
+  'bucket.own': 'This device backs up to its own address, not to the household’s.',
   'bucket.check.disk': 'Check that the backup disk is connected and has free space.',
   'bucket.details': 'What went wrong',
   'bucket.same.disk':
@@ -48,8 +48,7 @@ export const bucket = {
   'bucket.saved.trouble': 'Saved, but the backup cannot be used:',
   'bucket.saved.trouble.after':
     'Kinfolio keeps trying, and everything else still works. Fix the problem or enter another address.',
-  'bucket.saved.own':
-    'Saved for the household. This device still backs up to its own address (KINFOLIO_BUCKET_URL).',
+  'bucket.saved.own': 'Saved for the household. This device still backs up to its own address.',
   'bucket.saved': 'Backing up to {bucket}.',
   'bucket.saved.after': 'Originals and changes are copied there in the background.',
   'bucket.saved.here':
@@ -180,8 +179,8 @@ export const bucket = {
   'restore.going': 'Restoring',
   'restore.opening': 'Opening the backup…',
   'restore.blocks': {
-    one: 'Reading the edit history: {count} block',
-    other: 'Reading the edit history: {count} blocks',
+    one: 'Reading the edit history: {count} step',
+    other: 'Reading the edit history: {count} steps',
   },
   'restore.stop': 'Stop',
   'restore.stopping': 'Stopping…',

@@ -1,6 +1,11 @@
 /** Texts of commands, pages and the keyboard map, in English. */
 export const commands = {
   'page.photos': 'Photos',
+  'page.years': 'Years',
+  'page.folders': 'Folders',
+  'page.files': 'Other files',
+  'page.tidy': 'Tidy up',
+  'date.none': 'No date',
   'page.places': 'Places',
   'page.map': 'Map',
   'page.people': 'People',

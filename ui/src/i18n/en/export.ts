@@ -56,4 +56,13 @@ export const exporting = {
     one: '{count} edited photo was saved as JPEG.',
     other: '{count} edited photos were saved as JPEG.',
   },
+  'updated.title': 'Your photos without Kinfolio',
+  'updated.add': 'Keep a folder up to date',
+  'updated.lead':
+    'Kinfolio copies all photos and their details into ordinary folders, and follows your changes. Hidden photos and the trash are left out, so this is no backup.',
+  'updated.by.date': 'By date…',
+  'updated.by.album': 'By album…',
+  'updated.waiting': { one: '{count} file to go', other: '{count} files to go' },
+  'updated.done': 'Up to date',
+  'updated.stop': 'Stop updating',
 } as const;

@@ -9,7 +9,6 @@ export const household = {
     'A change is final once {needed} of the {voters} devices that confirm changes have it.',
   'household.majority.both': 'A change is final once both devices that confirm changes have it.',
   'household.unheard': 'This is the last known state. Kinfolio is not responding at the moment.',
-  'household.hash': 'Latest block: {block} · {tip}',
   'household.conflicts': {
     one: '{count} photo was changed on two devices at once. Choose which version is right.',
     other: '{count} photos were changed on two devices at once. Choose which version is right.',
@@ -91,7 +90,6 @@ export const household = {
   'device.pending.some': 'Some',
   'device.pending.none': 'None',
   'device.free': 'Free space',
-  'device.block': 'Block {block}',
   'device.current': 'up to date',
   'device.behind': 'not up to date',
   'device.unheard': 'Unknown',

@@ -68,6 +68,8 @@ export const importing = {
   'import.show.of': 'Show file {name}',
   'import.show.failed': 'The folder of {name} could not be opened: {reason}',
   'import.rejected.none': 'All files were imported.',
+  'import.receipt.others': { one: 'and {count} other file', other: 'and {count} other files' },
+  'import.tidy': 'Next: Tidy up',
   'import.receipt.added': { one: '{count} photo added', other: '{count} photos added' },
   'import.receipt.duplicate': { one: '{count} duplicate', other: '{count} duplicates' },
   'import.receipt.rejected': { one: '{count} not imported', other: '{count} not imported' },

@@ -101,8 +101,7 @@ export const people = {
   'recognition.text.lead': 'Search and copy what receipts, signs and screenshots say.',
   'recognition.scenes': 'Search by description',
   'recognition.scenes.lead': 'Finds “a dog on a beach” with about: in the search box.',
-  'recognition.scenes.how':
-    'This needs a model that you add yourself. Put it into {folder}, as docs/models.md describes.',
+  'recognition.scenes.how': 'This needs a model that you add yourself. Put it into {folder}.',
   'recognition.off': 'Face recognition is off',
   'recognition.off.lead':
     'When it is on, your own devices group the photos of each person. Nothing leaves the house.',
@@ -124,7 +123,7 @@ export const people = {
   'recognition.no_model':
     'The model for this is missing on this device. Install a Kinfolio package, which includes it, or put it into {folder}.',
   'recognition.no_runtime':
-    'ONNX Runtime, which runs the models, is missing on this device. Install a Kinfolio package, which includes it, or follow docs/models.md.',
+    'ONNX Runtime, which runs the models, is missing on this device. Install a Kinfolio package, which includes it.',
   'recognition.unusable':
     'The model on this device is damaged or of the wrong kind. Replace or remove it in {folder}, or install Kinfolio again.',
   'recognition.problem': 'This device cannot look for faces',

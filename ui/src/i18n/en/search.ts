@@ -54,6 +54,8 @@ export const search = {
   'field.name.width': 'Width',
   'field.name.height': 'Height',
   'field.name.folder': 'Folder',
+  'field.name.path': 'Path',
+  'field.hint.path': 'the whole path of an imported folder',
   'field.name.device': 'Device',
   'field.name.own': 'Custom field',
 
@@ -108,6 +110,7 @@ export const search = {
   'value.has.people': 'with people',
   'value.has.tags': 'with tags',
   'value.has.albums': 'in an album',
+  'value.has.date': 'with a date',
   'value.has.caption': 'with a caption',
   'value.has.conflict': 'with conflicting changes',
   'value.is.favorite': 'favourites',

@@ -61,6 +61,7 @@ export const selection = {
   'ask.date.mode.exact': 'Set date',
   'ask.date.mode.period': 'Year or month',
   'ask.date.mode.shift': 'Shift',
+  'ask.shift.really': 'The first photo below was really taken at',
   'ask.shift.lead': 'For a camera whose clock was wrong. All photos move by the same amount.',
   'ask.shift.days': 'Days',
   'ask.shift.hours': 'Hours',

@@ -1,6 +1,6 @@
 /** An answer of the library that is requested again whenever photos or findings change. */
 import type { App } from '../app.svelte';
-import { messageOf } from '../backend/backend';
+import { messageOf } from './backend';
 
 /** Minimum time between updates. */
 const REFRESH_MS = 300;

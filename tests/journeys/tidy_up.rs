@@ -1,0 +1,145 @@
+//! A family drops ten years of photos on the window, and sorts them.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use harness::desktop::Failure;
+use harness::library::Household;
+use harness::poll;
+use harness::session::{Kind, Preferences, UiSession};
+
+use crate::looks::look_at_all_sizes;
+use crate::steps::{click, named, open_page, until_drawn, until_gone, until_said};
+
+fn mess(home: &Household, count: &str) -> PathBuf {
+    let folder = home.folder("mess");
+    home.json([
+        "sample",
+        "--mess",
+        "--pixels",
+        harness::size("9000", "170000"),
+        "--count",
+        count,
+        "--to",
+        &folder.to_string_lossy(),
+    ]);
+    folder.join("Photos")
+}
+
+/// Takes a picture once the visible photos are drawn, without the notices. The guide has some of these.
+fn picture(session: &UiSession, name: &str) -> Result<(), Failure> {
+    let script = "document.querySelector('[data-testid=notices] .close')?.click();
+        const isVisible = (one) => one.getBoundingClientRect().top < innerHeight;
+        const awaited = '.sketch, [data-testid=photo-tile]:not(:has(img.loaded)), [data-testid=notices] .close';
+        return ![...document.querySelectorAll(awaited)].some(isVisible)
+            && [...document.images].filter(isVisible).every((image) => image.complete)";
+    if std::env::var_os("KINFOLIO_SHOTS").is_some() {
+        session.page.until("the photos are drawn", || {
+            Ok((session.page.eval(script)? == true).then_some(()))
+        })?;
+    }
+    session.picture(name)
+}
+
+#[test]
+fn a_mess_is_sorted_and_safe_within_thirty_clicks() -> Result<(), Failure> {
+    let (home, disk, patience) = (
+        Household::found(),
+        harness::disk::other_disk(),
+        Duration::from_secs(600),
+    );
+    home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
+    let source = mess(&home, harness::size("150", "2000"));
+    let session = UiSession::at(Kind::Window, home, Preferences::default())?;
+    let page = &session.page;
+    page.wait(&named("import-button"))?;
+    page.eval("window.clicks = 0; addEventListener('click', (event) => (window.clicks += event.isTrusted), true)")?;
+    session.drop_files(std::slice::from_ref(&source))?;
+    poll(patience, || page.all(&named("import-tidy")).ok()?.pop()).expect("the import ends");
+    until_drawn(page)?;
+    picture(&session, "tidy-receipt")?;
+    click(page, "import-tidy")?;
+    loop {
+        let top = page.wait(
+            "[data-testid=tidy-card]:has(header .button:enabled), [data-testid=tidy-empty]",
+        )?;
+        if page.attribute(&top, "data-testid")? == "tidy-empty" {
+            break;
+        }
+        picture(
+            &session,
+            &format!("tidy-{}", page.attribute(&top, "data-card")?),
+        )?;
+        // That is "Accept all", or "Dismiss all" where only a person can tell the date.
+        let card = format!("[data-version='{}']", page.attribute(&top, "data-version")?);
+        page.click(&page.wait(&format!("{card} header .button:last-child"))?)?;
+        page.wait(&format!("[data-testid=tidy]:not(:has({card}))"))?;
+    }
+    picture(&session, "tidy-empty")?;
+    let clicks = page.eval("return window.clicks")?.as_u64().unwrap();
+    println!("{clicks} clicks");
+    assert!((5..=30).contains(&clicks));
+    let is_safe = || {
+        session
+            .household
+            .command(["check"])
+            .arg(&source)
+            .output()
+            .unwrap()
+            .status
+            .success()
+    };
+    let is_backed_up =
+        || (session.household.json(["search", "is:only-copy"])["total"] == 0).then_some(());
+    poll(patience, is_backed_up).expect("the backup has all photos");
+    assert!(is_safe());
+    click(page, "import-disc")?;
+    click(page, "import-close")?;
+    for name in ["albums", "years", "photos"] {
+        open_page(page, name)?;
+        page.wait("main img")?;
+        picture(&session, &format!("tidy-{name}"))?;
+    }
+    session.household.json([
+        Path::new("export"),
+        Path::new("--keep-updated"),
+        Path::new("--to"),
+        &session.household.folder("Sorted"),
+    ]);
+    open_page(page, "settings")?;
+    until_said(page, "settings-updated", "Up to date")?;
+    page.eval("document.querySelector('[data-testid=settings-updated]').scrollIntoView({ block: 'center' })")?;
+    picture(&session, "tidy-updated")
+}
+
+#[test]
+fn proposals_and_folders_fit_every_screen() -> Result<(), Failure> {
+    let home = Household::found();
+    home.json([
+        Path::new("import"),
+        &mess(&home, harness::size("40", "400")),
+    ]);
+    let session = UiSession::at(
+        Kind::Browser,
+        home,
+        Preferences {
+            dark: true,
+            german: true,
+        },
+    )?;
+    let page = &session.page;
+    open_page(page, "tidy")?;
+    page.wait(&named("proposal"))?;
+    look_at_all_sizes(page, "tidy")?;
+    page.click(&page.wait("[data-card=folders] [data-testid=proposal-look]")?)?;
+    page.click(&page.wait("[data-testid=proposed] input")?)?;
+    look_at_all_sizes(page, "tidy-photos")?;
+    click(page, "proposed-go")?;
+    until_gone(page, "proposed")?;
+    open_page(page, "folders")?;
+    for path in ["Photos", "Photos/Scans"] {
+        page.click(&page.wait(&format!("[data-path='{path}']"))?)?;
+    }
+    until_said(page, "folders-note", "12")?;
+    look_at_all_sizes(page, "folders")
+}

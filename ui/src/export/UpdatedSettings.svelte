@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { reason } from '../access/reason';
+  import { getApp } from '../app.svelte';
+  import type { UpdatedFolder } from '../backend/types';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import Row from '../settings/Row.svelte';
+  import Section from '../settings/Section.svelte';
+
+  const { backend } = getApp();
+
+  const REFRESH_MS = 2000;
+  const acting = new AsyncAction();
+
+  let folders = $state.raw<readonly UpdatedFolder[]>([]);
+
+  onMount(() => {
+    // The page reports it if the library does not answer.
+    const load = async () => (folders = await backend.updatedFolders().catch(() => folders));
+    const timer = setInterval(() => void load(), REFRESH_MS);
+    void load();
+    return () => clearInterval(timer);
+  });
+
+  function act(change: () => Promise<UpdatedFolder[]>) {
+    void acting.run(async () => void (folders = await change()), reason);
+  }
+
+  async function add(template?: string) {
+    const path = await backend.desktop?.chooseFolder(t('updated.add'));
+    if (path) act(() => backend.keepUpdated(path, template));
+  }
+
+  function details({ waiting, trouble }: UpdatedFolder): string {
+    if (waiting) return t('updated.waiting', { count: waiting });
+    return waiting === 0 && !trouble ? t('updated.done') : '';
+  }
+</script>
+
+<Section testid="settings-updated" title={t('updated.title')}>
+  <Row title={t('updated.add')} lead={t('updated.lead')} fault={acting.fault}>
+    <div>
+      <button class="button" data-testid="updated-by-date" onclick={() => void add()}
+        >{t('updated.by.date')}</button
+      >
+      <button class="button" data-testid="updated-by-album" onclick={() => void add('{yyyy}/{album}/{name}')}
+        >{t('updated.by.album')}</button
+      >
+    </div>
+  </Row>
+  {#each folders as folder (folder.path)}
+    <Row title={texts.isolated(folder.path)} lead={details(folder)} fault={folder.trouble ?? null}>
+      <button
+        class="button"
+        data-testid="updated-stop"
+        onclick={() => act(() => backend.stopUpdating(folder.path))}>{t('updated.stop')}</button
+      >
+    </Row>
+  {/each}
+</Section>
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,92 @@
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { messageOf } from '../backend/backend';
+  import type { ProposedPhoto } from '../backend/types';
+  import FormDialog from '../design/FormDialog.svelte';
+  import { t } from '../i18n/i18n';
+  import { periodName } from '../timeline/period';
+  import Thumbnail from './Thumbnail.svelte';
+
+  interface Props {
+    title: string;
+    photos: readonly ProposedPhoto[];
+    /** The text of the button that calls `act`. */
+    go: string;
+    /** Gets the ticked photos, and the others. */
+    act: (chosen: string[], except: string[]) => Promise<void>;
+    onclose: () => void;
+  }
+
+  const { title, photos, go, act, onclose }: Props = $props();
+
+  /** Photos that are shown at first, and with each request for more. */
+  const STEP = 120;
+
+  const except = new SvelteSet<string>();
+  let limit = $state(STEP);
+
+  const chosen = $derived(photos.map(({ id }) => id).filter((id) => !except.has(id)));
+  const kept = $derived(photos[0]?.keep);
+</script>
+
+<FormDialog
+  name="proposed"
+  testid="proposed"
+  {title}
+  wide
+  {go}
+  disabled={chosen.length === 0}
+  act={() => act(chosen, [...except])}
+  why={messageOf}
+  {onclose}
+>
+  <p>{t('tidy.look.hint')}</p>
+  <ul>
+    {#if kept}<li><Thumbnail id={kept} />{t('tidy.kept')}</li>{/if}
+    {#each photos.slice(0, limit) as { id, taken_at }, index (id)}
+      <li>
+        <label>
+          <Thumbnail {id} />
+          <input
+            type="checkbox"
+            aria-label={t('tidy.photo', { number: index + 1 })}
+            checked={!except.has(id)}
+            onchange={() => except.delete(id) || except.add(id)}
+          />
+          {periodName(taken_at ?? '', 'short')}
+        </label>
+      </li>
+    {/each}
+  </ul>
+  {#if photos.length > limit}
+    <button type="button" class="button" onclick={() => (limit += STEP)}
+      >{t('tidy.more', { count: Math.min(STEP, photos.length - limit) })}</button
+    >
+  {/if}
+</FormDialog>
+
+<style>
+  ul {
+    --fit: contain;
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(120px, 1fr));
+    gap: var(--space-2);
+    max-height: 55vh;
+    overflow-y: auto;
+    font-size: var(--text-small);
+  }
+
+  label {
+    position: relative;
+    display: block;
+  }
+
+  input {
+    position: absolute;
+    top: var(--space-1);
+    left: var(--space-1);
+    width: 24px;
+    height: 24px;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import Icon from '../design/Icon.svelte';
+
+  const { id }: { id: string } = $props();
+  const { backend } = getApp();
+
+  let failed = $state(false);
+</script>
+
+<span>
+  {#if failed}<Icon name="files" />{:else}<img
+      src={backend.thumbnailUrl(id, 256)}
+      alt=""
+      loading="lazy"
+      onerror={() => (failed = true)}
+    />{/if}
+</span>
+
+<style>
+  span {
+    position: relative;
+    display: grid;
+    place-items: center;
+    aspect-ratio: 1;
+    overflow: hidden;
+    border-radius: var(--radius-tile);
+    background: var(--paper-sunken);
+    color: var(--ink-soft);
+  }
+
+  img {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    object-fit: var(--fit, cover);
+  }
+</style>

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { getApp } from '../app.svelte';
+  import Empty from '../design/Empty.svelte';
+  import Page from '../design/Page.svelte';
+  import { t } from '../i18n/i18n';
+  import Card from './Card.svelte';
+  import { TidyState } from './tidy-state.svelte';
+
+  const app = getApp();
+  const tidy = new TidyState(app);
+  const { cards } = tidy;
+
+  onMount(() => cards.follow());
+</script>
+
+<Page testid="tidy" title={t('page.tidy')} column={cards.value?.length ? 920 : undefined}>
+  {#if cards.fault}
+    <Empty testid="tidy-fault" icon="warning" title={cards.fault}>
+      <button class="button" onclick={() => void cards.load()}>{t('app.retry')}</button>
+    </Empty>
+  {:else if !cards.value}
+    <Empty testid="tidy-loading" icon="improve" title={t('tidy.loading')} />
+  {:else if cards.value.length === 0}
+    <Empty testid="tidy-empty" icon="check" title={t('tidy.empty')}>
+      <p>{t('tidy.empty.hint')}</p>
+      <button class="button" onclick={() => app.show({ name: 'alike' })}>{t('tidy.alike')}</button>
+    </Empty>
+  {:else}
+    <p>{t('tidy.lead')}</p>
+    {#each cards.value as card (card.card)}<Card {card} {tidy} />{/each}
+  {/if}
+</Page>
+
+<style>
+  p {
+    color: var(--ink-soft);
+  }
+</style>

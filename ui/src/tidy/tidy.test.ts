@@ -1,0 +1,69 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { afterEach, it } from 'vitest';
+import { App } from '../app.svelte';
+import { BackendError } from '../backend/backend';
+import Root from '../Root.svelte';
+import { scriptedBackend } from '../testing/backend';
+import { expectSent } from '../testing/requests';
+
+let app: App;
+
+async function openTidyUp(acceptable = true) {
+  const backend = scriptedBackend();
+  const ids = backend.photos.slice(0, 2).map(({ id }) => id);
+  const proposal = { id: 'one', reason: 'clock_reset', title: 'Canon', acceptable, count: 2 } as const;
+  backend.proposals.mockResolvedValue([
+    {
+      card: 'clocks',
+      version: 'all',
+      total: 1,
+      acceptable: Number(acceptable),
+      photos: 2,
+      bytes: 9,
+      proposals: [{ ...proposal, photos: ids.map((id) => ({ id })) }],
+    },
+  ]);
+  app = new App(backend);
+  render(Root, { app });
+  await app.check();
+  app.show({ name: 'tidy' });
+  await screen.findByTestId('proposal');
+  return { backend, ids };
+}
+
+afterEach(() => {
+  app.stop();
+  cleanup();
+});
+
+it('accepts only the proposals that it has shown, and says so if they have changed', async () => {
+  const { backend } = await openTidyUp();
+  backend.answerProposals.mockRejectedValue(new BackendError('proposals_changed', 'Look again.'));
+  await fireEvent.click(screen.getByTestId('tidy-accept-all'));
+  await expectSent(backend.answerProposals, { card: 'clocks', answer: 'accept', proposals: ['all'] });
+  await screen.findByText('Look again.');
+});
+
+it('leaves out the photos that were unticked', async () => {
+  const { backend, ids } = await openTidyUp();
+  await fireEvent.click(screen.getByTestId('proposal-look'));
+  await fireEvent.click(await screen.findByLabelText('Photo 2'));
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await expectSent(backend.answerProposals, {
+    card: 'clocks',
+    answer: 'accept',
+    proposals: ['one'],
+    except: ids.slice(1),
+  });
+});
+
+it('shifts all photos of a reset clock by the true time of one', async () => {
+  const { backend, ids } = await openTidyUp(false);
+  for (const photo of backend.photos) photo.taken_at = '2000-01-01T00:10:00-00:00';
+  await fireEvent.click(screen.getByTestId('proposal-accept'));
+  await fireEvent.click(await screen.findByTestId('ask-mode-shift'));
+  await screen.findAllByText(/2000/);
+  await fireEvent.input(screen.getByTestId('ask-really'), { target: { value: '2000-01-03T01:15' } });
+  await fireEvent.click(screen.getByTestId('ask-go'));
+  await expectSent(backend.shift, { ids }, (49 * 60 + 5) * 60);
+});
