@@ -10,6 +10,7 @@ use crate::in_window_and_browser;
 use crate::looks::{faults, look_at_all_sizes};
 use crate::steps::{click, named, open_page, until_attribute, until_found, until_gone, until_said};
 
+const SHOW_FACES: &str = "label:has([data-testid=person-show-faces])";
 const ANNA: &str = "[data-group='person:Anna']";
 const BEN: &str = "[data-group='person:Ben']";
 
@@ -85,6 +86,9 @@ fn suggestions_are_confirmed_at_every_size() -> Result<(), Failure> {
         click(page, "viewer-close")?;
 
         // The page behind the photo has followed its faces to the name.
+        page.wait("[data-testid=person-whole] img")?;
+        look_at_all_sizes(page, &format!("person-photos-{light}"))?;
+        page.click(&page.wait(SHOW_FACES)?)?;
         page.wait(&named("person-suggested"))?;
         until_faces_drawn(page)?;
         look_at_all_sizes(page, &format!("person-{light}"))?;
@@ -94,6 +98,7 @@ fn suggestions_are_confirmed_at_every_size() -> Result<(), Failure> {
         look_at_all_sizes(page, &format!("people-{light}"))?;
 
         click_in(page, ANNA, "a")?;
+        page.click(&page.wait(SHOW_FACES)?)?;
         click(page, "person-confirm-all")?;
         until_gone(page, "person-suggested")?;
         until_said(page, "person-note", "8 ")?;

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import type { FaceBody } from '../backend/types';
   import { restoreFocus } from '../design/focus';
+  import Thumbnail from '../design/Thumbnail.svelte';
   import { t } from '../i18n/i18n';
   import Face from './Face.svelte';
   import { keyOf } from './faces';
@@ -16,9 +17,11 @@
     after?: number;
     /** The name of the person if the faces are suggestions. */
     suggested?: string;
+    /** Whether the whole photos are shown instead of the faces in them. */
+    whole?: boolean;
   }
 
-  const { group, faces, after = 0, suggested }: Props = $props();
+  const { group, faces, after = 0, suggested, whole = false }: Props = $props();
 
   let list = $state<HTMLElement>();
 
@@ -50,7 +53,7 @@
           aria-label={t(selecting ? 'person.face' : 'person.face.open', { number })}
           onclick={({ shiftKey }) => (selecting ? group.toggle(face, shiftKey) : void group.open(face))}
         >
-          <Face {face} square />
+          {#if whole}<div class="face"><Thumbnail id={face.photo} /></div>{:else}<Face {face} square />{/if}
         </button>
       </Selectable>
       {#if suggested}

@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { getApp } from '../app.svelte';
   import type { FaceBody, FaceDecision } from '../backend/types';
+  import Choices from '../design/Choices.svelte';
   import Empty from '../design/Empty.svelte';
   import { restoreFocus } from '../design/focus';
   import Icon from '../design/Icon.svelte';
@@ -35,6 +36,7 @@
   const shown = new GroupState(app, id);
   const { live } = shown;
   let asking = $state<'rename' | 'merge' | 'remove' | 'birthday' | 'move' | null>(null);
+  let view = $state<'photos' | 'faces'>('photos');
   let scroll = $state<HTMLElement>();
 
   const group = $derived(live.value?.group);
@@ -42,6 +44,15 @@
   const isSuggested = (face: FaceBody) => name !== undefined && !face.person;
   const suggested = $derived(shown.faces.filter(isSuggested));
   const others = $derived(shown.faces.filter((face) => !isSuggested(face)));
+  /** A group without a name is shown by its faces, because it is about who that is. */
+  const showsPhotos = $derived(view === 'photos' && name !== undefined && shown.faces.length > 0);
+  const views = $derived.by(() => {
+    const toCheck = group?.suggestions ? ` · ${t('people.to.check', { count: group.suggestions })}` : '';
+    return [
+      { value: 'photos', text: t('person.photos') },
+      { value: 'faces', text: t('person.faces') + toCheck },
+    ] as const;
+  });
   const selected = $derived(shown.selected);
   const opened = $derived(app.viewer.row?.id);
   const isLoaded = $derived(group !== undefined);
@@ -154,7 +165,22 @@
           {/if}
         </div>
       </div>
-      {#if name && suggested.length > 0}
+      {#if name && total > 0}
+        <div class="views">
+          <Choices
+            testid="person-show"
+            label={t('person.show')}
+            options={views}
+            chosen={view}
+            onchoose={(value) => (view = value)}
+          />
+        </div>
+      {/if}
+      {#if showsPhotos}
+        <section data-testid="person-whole" aria-label={t('person.photos')}>
+          <FaceGrid group={shown} faces={[...others, ...suggested]} whole />
+        </section>
+      {:else if name && suggested.length > 0}
         <section data-testid="person-suggested">
           <header>
             <h3>{t('person.suggested', { name: texts.isolated(name) })}</h3>
@@ -169,7 +195,7 @@
           <FaceGrid group={shown} faces={suggested} suggested={name} />
         </section>
       {/if}
-      {#if others.length > 0 || total === 0}
+      {#if !showsPhotos && (others.length > 0 || total === 0)}
         <section data-testid="person-faces">
           <h3>{t('person.faces')}</h3>
           {#if total === 0}
@@ -235,6 +261,11 @@
 
   .about > div {
     column-gap: var(--space-2);
+  }
+
+  .views {
+    align-self: start;
+    max-width: 100%;
   }
 
   .name {

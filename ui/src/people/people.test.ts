@@ -204,6 +204,9 @@ describe('the page of a person', () => {
   it('confirms and rejects suggestions', async () => {
     await open(pageOfPerson('Anna'), () => setGroups({ [ANNA]: range(0, 10) }, { suggested: [0, 1, 2, 3] }));
     for (const suggested of [[1, 2, 3], [2, 3], []]) afterDecision({ [ANNA]: range(1, 10) }, { suggested });
+    await screen.findByTestId('person-whole');
+    expect(screen.getAllByTestId('face')).toHaveLength(10);
+    await click('person-show-faces');
     await click('face-no');
     await expectDecision({ action: 'reject', faces: [faceRef(0)] });
     await untilCount('face-yes', 3);

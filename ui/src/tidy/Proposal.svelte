@@ -5,7 +5,7 @@
   import { t, texts } from '../i18n/i18n';
   import { periodName } from '../timeline/period';
   import ProposalPhotos from './ProposalPhotos.svelte';
-  import Thumbnail from './Thumbnail.svelte';
+  import Thumbnail from '../design/Thumbnail.svelte';
   import type { TidyState } from './tidy-state.svelte';
 
   interface Props {

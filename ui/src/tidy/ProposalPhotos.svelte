@@ -5,7 +5,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
   import { periodName } from '../timeline/period';
-  import Thumbnail from './Thumbnail.svelte';
+  import Thumbnail from '../design/Thumbnail.svelte';
 
   interface Props {
     title: string;

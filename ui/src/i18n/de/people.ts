@@ -57,6 +57,8 @@ export const people: In<typeof english> = {
   'person.no.faces':
     'Noch kein Gesicht hat diesen Namen. Solange die Gesichtserkennung an ist, können Sie eines in den Details eines Fotos benennen.',
   'person.is.hidden': 'Diese Gruppe ist auf der Seite „Personen“ ausgeblendet.',
+  'person.show': 'Anzeigen',
+  'person.photos': 'Fotos',
   'person.faces': 'Gesichter',
   'person.face': 'Gesicht {number}',
   'person.face.open': 'Foto zu Gesicht {number} öffnen',

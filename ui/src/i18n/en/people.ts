@@ -50,6 +50,8 @@ export const people = {
   'person.no.faces':
     'No face has this name yet. While face recognition is on, you can name one in the details of a photo.',
   'person.is.hidden': 'This group is hidden on the People page.',
+  'person.show': 'Show',
+  'person.photos': 'Photos',
   'person.faces': 'Faces',
   'person.face': 'Face {number}',
   'person.face.open': 'Open the photo of face {number}',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
-  import Icon from '../design/Icon.svelte';
+  import Icon from './Icon.svelte';
 
   const { id }: { id: string } = $props();
   const { backend } = getApp();
