@@ -118,7 +118,7 @@ describe('the status line', () => {
       'Recent changes are waiting for Laptop',
     ],
     ['edits on their way', ledger([on, on], { pending: 2 }), 'waiting', 'Saving changes…'],
-    ['this one behind', ledger([behind, on]), 'waiting', 'Catching up: 1,200 of 1,204'],
+    ['this one behind', ledger([behind, on]), 'waiting', 'Catching up: 99 %'],
     ['another one behind', ledger([on, behind]), 'waiting', 'Laptop is catching up'],
     ['two behind', ledger([on, behind, behind]), 'waiting', '2 devices are catching up'],
     ['one behind, but away', ledger([on, on, { ...behind, ...off }]), 'good', 'All photos are safe'],

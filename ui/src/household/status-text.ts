@@ -120,7 +120,7 @@ function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | nu
   if (behind) return behind;
   if (ledger.proving) {
     const { height, of } = ledger.proving;
-    return ['waiting', words.t('status.proving', { block: height, top: of })];
+    return ['waiting', words.t('status.proving', percent(height, of))];
   }
   // The index catches up with each part of a large change, so its progress would begin again and again.
   const indexing = !ledger.changing && sayIndexing(ledger, words);
@@ -166,7 +166,7 @@ function sayBackup(ledger: Ledger, words: Texts): Status | null {
 /** How far the search index is, while it is far behind. */
 export function sayIndexing({ indexing }: Ledger, words: Pick<Texts, 't'>): string | null {
   if (!indexing) return null;
-  return words.t('status.indexing', { percent: Math.floor((100 * indexing.done) / indexing.of) });
+  return words.t('status.indexing', percent(indexing.done, indexing.of));
 }
 
 function sayStanding(standing: string, words: Texts): Status {
@@ -177,9 +177,13 @@ function sayStanding(standing: string, words: Texts): Status {
   return [known === 'healing' ? 'waiting' : 'trouble', words.t(sentence), words.t(advice)];
 }
 
+function percent(done: number, of: number): { percent: number } {
+  return { percent: Math.floor((100 * done) / Math.max(of, 1)) };
+}
+
 function sayBehind(ledger: Ledger, words: Texts, settled: number): Status | null {
   const own = ownHeight(ledger);
-  if (own < settled) return ['waiting', words.t('status.catching.up', { block: own, top: longest(ledger) })];
+  if (own < settled) return ['waiting', words.t('status.catching.up', percent(own, longest(ledger)))];
   const late = ledger.members.filter((member) => member.reachable && (member.height ?? settled) < settled);
   const [first] = late;
   if (!first) return null;

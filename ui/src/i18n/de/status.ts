@@ -11,8 +11,8 @@ export const status: In<typeof english> = {
   'status.more': { one: '{count} weiteres Gerät', other: '{count} weitere Geräte' },
   'status.advice.quorum':
     'Ihre Änderungen sind gespeichert und werden mit eingeschalteten Geräten geteilt. Schalten Sie auch {devices} ein, oder übertragen Sie sie mit einem Backup auf einer anderen Festplatte.',
-  'status.catching.up': 'Holt auf: {block} von {top}',
-  'status.proving': 'Bibliothek wird geprüft: {block} von {top}',
+  'status.catching.up': 'Holt auf: {percent} %',
+  'status.proving': 'Bibliothek wird geprüft: {percent} %',
   'status.coming': { one: '{count} Original wird geladen', other: '{count} Originale werden geladen' },
   'status.lost': {
     one: '{count} Original fehlt auf allen Geräten',

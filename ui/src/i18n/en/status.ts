@@ -8,8 +8,8 @@ export const status = {
   'status.more': { one: '{count} more device', other: '{count} more devices' },
   'status.advice.quorum':
     'Your changes are saved, and shared with the devices that are on. Turn on {devices} too, or use a backup on another disk to carry them over.',
-  'status.catching.up': 'Catching up: {block} of {top}',
-  'status.proving': 'Verifying the library: {block} of {top}',
+  'status.catching.up': 'Catching up: {percent} %',
+  'status.proving': 'Verifying the library: {percent} %',
   'status.coming': { one: 'Downloading {count} original', other: 'Downloading {count} originals' },
   'status.lost': {
     one: '{count} original is missing on all devices',
