@@ -1,8 +1,9 @@
 // How long all proposals take for a generated family: at first, and after a further import. A list of all records is
-// timed beside them, because that is the least that the first computation has to read.
+// timed beside them, because that is the least that the first computation has to read. Also how much room photos need
+// that are left in place, beside copies of them.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -36,6 +37,22 @@ function add(count, seed) {
   run("import", join(work, seed, "Photos"));
 }
 
+/** The bytes that a folder takes on its disk. */
+function bytes(folder) {
+  return readdirSync(folder, { recursive: true }).reduce((sum, name) => sum + statSync(join(folder, name)).blocks * 512, 0);
+}
+
+/** By how much an import makes a new library grow, as a share of the photos' size. */
+function room(name, ...options) {
+  const data = ["--data", join(work, name)];
+  run("init", "--name", "Bench", ...data);
+  const before = bytes(data[1]);
+  run("import", join(work, "large"), ...options, ...data);
+  return (bytes(data[1]) - before) / bytes(join(work, "large"));
+}
+
+run("sample", "--count", "100", "--pixels", "12000000", "--to", join(work, "large"));
+const rooms = { copied: room("copied"), inPlace: room("in-place", "--in-place") };
 run("init", "--name", "Bench");
 add(told.photos, "1");
 const addresses = ["--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"];
@@ -43,7 +60,7 @@ server = spawn(told.kinfolio, ["serve", ...addresses], { env, stdio: ["ignore", 
 await once(server.stdout, "data");
 const first = run("tidy");
 add("100", "2");
-const result = { photos: Number(told.photos), first, again: run("tidy"), list: run("search", "--csv", "") };
+const result = { rooms, photos: Number(told.photos), first, again: run("tidy"), list: run("search", "--csv", "") };
 const row = (name, seconds) => `| ${name} | ${seconds.toFixed(2)} | ${(seconds / result.list).toFixed(2)} |`;
 const markdown = `# Proposals for ${result.photos} photos
 
@@ -51,6 +68,8 @@ const markdown = `# Proposals for ${result.photos} photos
 |---|---|---|
 ${row("after the start", result.first)}
 ${row("after a further import of 100", result.again)}
+
+An import of 100 photos of 12 MP takes ${rooms.inPlace.toFixed(3)} times their size in place, and ${rooms.copied.toFixed(3)} times as copies.
 `;
 mkdirSync(told.report, { recursive: true });
 writeFileSync(join(told.report, "tidy.json"), `${JSON.stringify(result, null, 2)}\n`);

@@ -3,24 +3,27 @@
 //! Code that needs the library waits here for it. Creating and closing the library also happens here. This module
 //! does not depend on windows.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::pin::Pin;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use axum::Router;
 use kinfolio_common::files;
 use kinfolio_common::platform::socket;
 use kinfolio_http::log::{self, Logging};
+use kinfolio_http::welcome::{self, Welcome};
 use kinfolio_http::{Access, serve};
-use kinfolio_library::backup::credentials::Credentials;
-use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
-use kinfolio_library::node::{Invitation, Joined, RecoveryKey};
 use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
-use kinfolio_library::restore::{self, Restored};
-use kinfolio_library::{Founding, Library, LibraryError, household, import};
-use tokio::sync::{Mutex, Notify, watch};
+use kinfolio_library::{Library, LibraryError, Token, household, import, location};
+use tokio::sync::{Mutex, watch};
 use tokio::task::spawn_blocking;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep, timeout_at};
+
+/// How long the last users of a closed library may take to let go of it.
+const RELEASE_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// How long the window may stay empty while the library opens.
 const OPENING_UNSHOWN_MAX: Duration = Duration::from_secs(2);
@@ -33,13 +36,11 @@ pub struct LibraryHost {
     /// Locked while the state changes, so that two requests never overlap. Holds the guard of the library's log
     /// between changes.
     moving: Mutex<Option<Logging>>,
-    /// Number of ledger blocks restored so far; `None` if no restore is running.
-    restoring: watch::Sender<Option<u64>>,
+    welcome: Arc<Welcome>,
     rebuilding: Reporter,
-    /// The check words that the user has to compare before the current join continues.
-    to_compare: watch::Sender<Option<String>>,
-    /// Cancels the current restore or join.
-    stop: Notify,
+    /// How many bytes of the library are copied, while it moves to another disk.
+    copied: watch::Sender<Option<Progress>>,
+    is_ending: Arc<AtomicBool>,
 }
 
 #[derive(Clone)]
@@ -62,27 +63,36 @@ impl LibraryHost {
     /// The library in `data`, not opened yet.
     pub fn new(data: PathBuf) -> Self {
         Self {
+            welcome: Welcome::new(data.clone()),
             data,
             started: Instant::now(),
             stage: watch::Sender::new(Stage::Opening),
             moving: Mutex::new(None),
-            restoring: watch::Sender::new(None),
             rebuilding: Reporter::default(),
-            to_compare: watch::Sender::new(None),
-            stop: Notify::new(),
+            copied: watch::Sender::new(None),
+            is_ending: Arc::default(),
         }
+    }
+
+    /// The folder that the app was started with. The library may have moved elsewhere.
+    pub fn data(&self) -> &Path {
+        &self.data
     }
 
     /// Opens the library if the folder holds one.
     pub async fn open(&self) -> Result<(), LibraryError> {
-        let mut log = self.moving.lock().await;
+        self.open_with(&mut *self.moving.lock().await).await
+    }
+
+    async fn open_with(&self, log: &mut Option<Logging>) -> Result<(), LibraryError> {
+        // The page says so if the folder is on a disk that is not connected.
+        let layout = Layout::new(&location::intended(&self.data)?);
         // Start logging first, so that errors on opening are logged.
-        let layout = Layout::new(&self.data);
         let opened = layout
             .token()
             .exists()
             .then(|| log::to(&layout.logs(), &log::Also::default()));
-        match household::open(&self.data, &self.rebuilding).await {
+        match household::open(layout.root(), &self.rebuilding).await {
             Ok(library) => {
                 *log = opened.flatten();
                 self.enter(library);
@@ -96,127 +106,72 @@ impl LibraryHost {
         }
     }
 
-    /// Creates a library in the empty folder and opens it. Does nothing if a library is already open.
-    pub async fn found(&self, founding: Founding) -> Result<(), LibraryError> {
+    /// Puts the library in the `chosen` folder, and opens it there. If that fails, it is opened where it was.
+    pub async fn move_to(&self, chosen: PathBuf) -> Result<(), LibraryError> {
         let mut log = self.moving.lock().await;
-        self.is_unfounded()?;
-        let data = self.data.clone();
-        let created = spawn_blocking(move || founding::found(&data, &founding));
-        created.await.map_err(|_| LibraryError::Closing)??;
-        self.open_made(&mut log).await
+        if self.is_closed() {
+            return Err(LibraryError::Closing);
+        }
+        self.leave(Stage::Opening, &mut log).await;
+        let released = Instant::now() + RELEASE_TIME_MAX;
+        let moved = loop {
+            let (data, chosen) = (self.data.clone(), chosen.clone());
+            let (copied, is_ending) = (self.copied.clone(), self.is_ending.clone());
+            let go_on = move |progress| {
+                copied.send_replace(Some(progress));
+                !is_ending.load(Ordering::Relaxed)
+            };
+            match spawn_blocking(move || location::choose(&data, &chosen, &go_on)).await? {
+                Err(LibraryError::InUse { .. }) if Instant::now() < released => {
+                    sleep(Duration::from_millis(100)).await;
+                }
+                moved => break moved,
+            }
+        };
+        self.copied.send_replace(None);
+        if let Err(error) = self.open_with(&mut log).await {
+            self.stage.send_replace(Stage::Closed);
+            return Err(error);
+        }
+        moved.map(drop)
     }
 
-    /// Makes the empty folder a new device, named `device`, of the household that sent the invitation, and opens the
-    /// library. Returns `None` if the join was cancelled.
-    pub async fn join(
-        &self,
-        invitation: &Invitation,
-        device: &str,
-    ) -> Result<Option<Joined>, LibraryError> {
-        let mut log = self.moving.lock().await;
-        self.is_unfounded()?;
-        let stopped = self.stop.notified();
-        let joining = Joining::begin(&self.data, invitation, device)?;
-        let newcomer = joining.newcomer();
-        let words = newcomer.is_confirmed().then(|| newcomer.check_words());
-        self.to_compare.send_replace(words);
-        let joined = joining.finish(stopped).await;
-        self.to_compare.send_replace(None);
-        let joined = joined?;
-        if joined.is_some() {
-            self.open_made(&mut log).await?;
-        }
-        Ok(joined)
+    /// How far the library is copied, while it moves.
+    pub fn copied(&self) -> Option<Progress> {
+        *self.copied.borrow()
     }
 
     /// Closes the library of a removed device and renames its folder, so that the first start follows. Nothing is
     /// deleted. Returns the new path of the folder; `None` if the device was not removed.
     pub async fn start_over(&self) -> Result<Option<PathBuf>, LibraryError> {
         let mut log = self.moving.lock().await;
-        let library = match &*self.stage.borrow() {
-            Stage::Open(open) if household::is_removed(&open.library) => open.library.clone(),
+        let layout = match &*self.stage.borrow() {
+            Stage::Open(open) if household::is_removed(&open.library) => {
+                open.library.layout().clone()
+            }
             _ => return Ok(None),
         };
-        self.stage.send_replace(Stage::Opening);
-        let _ = files::remove_file(library.layout().socket());
-        library.close().await;
-        *log = None;
+        self.leave(Stage::Opening, &mut log).await;
         // Windows renames the folder only after its last user has closed its files. The rename waits for that.
-        drop(library);
-        let layout = Layout::new(&self.data);
         let aside = spawn_blocking(move || layout.set_aside()).await;
         self.stage.send_replace(Stage::NoLibrary);
         aside?.map(Some)
     }
 
-    /// The check words that the user has to compare before the current join continues.
-    pub fn to_compare(&self) -> Option<String> {
-        self.to_compare.borrow().clone()
+    /// The page, and the routes that make a library, while there is none.
+    pub fn welcome(self: &Arc<Self>) -> Router {
+        self.welcome.clone().for_window(self.clone())
     }
 
-    /// Restores the household from the bucket at `url` to the empty folder, as a new device named `device`, and opens
-    /// the library. The originals are downloaded afterwards. Returns `None` if the restore was cancelled.
-    pub async fn restore(
-        &self,
-        url: &str,
-        credentials: Option<Credentials>,
-        key: &RecoveryKey,
-        device: &str,
-    ) -> Result<Option<Restored>, LibraryError> {
-        let mut log = self.moving.lock().await;
-        self.is_unfounded()?;
-        let stopped = self.stop.notified();
-        let show = |blocks| {
-            self.restoring.send_replace(Some(blocks));
-        };
-        show(0);
-        let restored = tokio::select! {
-            restored = restore::restore(&self.data, url, credentials, key, device, &show) => restored.map(Some),
-            () = stopped => Ok(None),
-        };
-        self.restoring.send_replace(None);
-        let restored = restored?;
-        if restored.is_some() {
-            self.open_made(&mut log).await?;
+    /// Goes on to the `next` stage, and seals the library if it is open.
+    async fn leave(&self, next: Stage, log: &mut Option<Logging>) {
+        if let Stage::Open(open) = self.stage.send_replace(next) {
+            // Remove the socket first, so that no client connects to a library that is closing.
+            let _ = files::remove_file(open.library.layout().socket());
+            open.library.close().await;
         }
-        Ok(restored)
-    }
-
-    /// The page, and the routes that find a backup, while there is no library.
-    pub fn welcome(&self) -> Router {
-        kinfolio_http::without_library(self.data.clone())
-    }
-
-    /// Number of ledger blocks that the current restore has read.
-    pub fn restoring(&self) -> Option<u64> {
-        *self.restoring.borrow()
-    }
-
-    /// Cancels the current restore or join.
-    pub fn stop(&self) {
-        self.stop.notify_waiters();
-    }
-
-    /// Whether an earlier restore in this folder did not finish.
-    pub fn is_half_restored(&self) -> bool {
-        Layout::new(&self.data).is_half_restored()
-    }
-
-    fn is_unfounded(&self) -> Result<(), LibraryError> {
-        match *self.stage.borrow() {
-            Stage::NoLibrary => Ok(()),
-            Stage::Opening | Stage::Open(_) => Err(LibraryError::AlreadyExists {
-                path: self.data.clone(),
-            }),
-            Stage::Closing | Stage::Closed => Err(LibraryError::Closing),
-        }
-    }
-
-    async fn open_made(&self, log: &mut Option<Logging>) -> Result<(), LibraryError> {
-        let library = household::open(&self.data, &self.rebuilding).await?;
-        *log = log::to(&library.layout().logs(), &log::Also::default());
-        self.enter(library);
-        Ok(())
+        tracing::info!("ended");
+        *log = None;
     }
 
     /// Opens the library to the page and to the `kinfolio` command.
@@ -278,16 +233,25 @@ impl LibraryHost {
 
     /// Seals the library. Later requests are refused.
     pub async fn close(&self) {
-        self.stop();
+        self.is_ending.store(true, Ordering::Relaxed);
+        self.welcome.end().await;
         let mut log = self.moving.lock().await;
-        if let Stage::Open(open) = self.stage.send_replace(Stage::Closing) {
-            // Remove the socket first, so that no client connects to a library that is closing.
-            let _ = files::remove_file(open.library.layout().socket());
-            open.library.close().await;
-        }
-        tracing::info!("ended");
-        *log = None;
+        self.leave(Stage::Closing, &mut log).await;
         self.stage.send_replace(Stage::Closed);
+    }
+}
+
+impl welcome::Host for LibraryHost {
+    fn made(
+        &self,
+    ) -> Pin<Box<dyn Future<Output = Result<Option<Token>, LibraryError>> + Send + '_>> {
+        Box::pin(async {
+            let mut log = self.moving.lock().await;
+            if self.is_closed() {
+                return Err(LibraryError::Closing);
+            }
+            self.open_with(&mut log).await.map(|()| None)
+        })
     }
 }
 

@@ -27,7 +27,7 @@ use crate::drag_out::{self, DragOut};
 use crate::home::LibraryHost;
 use crate::media::{self, PlayingVideos};
 use crate::options::Options;
-use crate::{events, first_start, protocol, single};
+use crate::{events, library_folder, protocol, single};
 
 /// Label of the only window.
 pub const WINDOW: &str = "main";
@@ -87,10 +87,10 @@ fn build(
     let drag = Arc::new(DragOut::new(Arc::clone(&home)));
     let page = Page {
         home: Arc::clone(&home),
-        first_start: first_start::router(&home),
+        first_start: home.welcome(),
         shell: desktop_integration::router(Arc::clone(desktop))
             .merge(drag_out::router(Arc::clone(&drag)))
-            .merge(first_start::starting_over(Arc::clone(&home)))
+            .merge(library_folder::router(Arc::clone(&home)))
             .merge(opening_progress(Arc::clone(&home)))
             .merge(media::router(Arc::clone(&playing))),
         playing,

@@ -33,6 +33,26 @@ impl Disk {
         Some(Self(at.to_path_buf()))
     }
 
+    /// Connects a disk with the files of `content`, which is on [another disk](other_disk), at a folder that stays
+    /// behind empty. The files are still there when it is connected again.
+    #[must_use]
+    pub fn plug(content: &Path, at: &Path) -> Option<Self> {
+        std::fs::create_dir_all(at).expect("a folder");
+        run_or_skip("mount", &["--bind", &content.to_string_lossy()], at)?;
+        Some(Self(at.to_path_buf()))
+    }
+
+    /// Mounts a new XFS disk, which can clone files, at a folder that it makes.
+    #[must_use]
+    pub fn xfs(at: &Path) -> Option<Self> {
+        let image = at.with_extension("img");
+        std::fs::create_dir(at).expect("a new folder");
+        run_or_skip("truncate", &["-s", "320M"], &image)?;
+        run_or_skip("mkfs.xfs", &["-q", "-m", "reflink=1"], &image)?;
+        run_or_skip("mount", &["-o", "loop", &image.to_string_lossy()], at)?;
+        Some(Self(at.to_path_buf()))
+    }
+
     /// Where it is.
     #[must_use]
     pub fn at(&self) -> &Path {

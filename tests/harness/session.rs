@@ -1,13 +1,15 @@
 //! Where a person sits before the UI: at the desktop's window, or at Chromium against `kinfolio
 //! serve`. A journey that is the same at both is written once.
 
+use std::path::Path;
 use std::process::Command;
+use std::time::Duration;
 
 use serde_json::json;
 use tempfile::TempDir;
 
 use crate::desktop::{App, Desktop, Failure, Group, Page};
-use crate::library::{Household, Node, state};
+use crate::library::{Household, Node, TIMEOUT, state};
 use crate::tools::free_port;
 
 /// Where the window on Windows has its page. That window is a Chromium too, so the journeys use its origin.
@@ -96,6 +98,30 @@ impl UiSession {
         desktop.drop_files(files, "(.+ – )?Kinfolio")
     }
 
+    /// Clicks a button that opens the system's dialog with this title, and chooses a folder without subfolders there.
+    ///
+    /// # Errors
+    /// The dialog does not open, or this is a browser.
+    pub fn choose_folder(&self, button: &str, title: &str, folder: &Path) -> Result<(), Failure> {
+        let Running::Window { desktop, .. } = &self.running else {
+            return Err(std::io::Error::other("only the window has this dialog").into());
+        };
+        // The dialog opens in the folder that the page remembers.
+        self.page.eval(&format!(
+            "localStorage.setItem('kinfolio.chosen', {})",
+            json!(folder)
+        ))?;
+        self.page.click(&self.page.wait(button)?)?;
+        desktop.wait_for_window(title, TIMEOUT)?;
+        // It ignores the key until it has listed the folder.
+        self.page.until("the dialog closes", || {
+            let _ = desktop.press(title, "Return");
+            Ok(desktop
+                .wait_for_no_window(title, Duration::from_secs(2))
+                .ok())
+        })
+    }
+
     /// Sits down before a device that has no library yet: its window shows the doors.
     ///
     /// # Errors
@@ -104,7 +130,11 @@ impl UiSession {
         Self::at_a_window(Household::nowhere(), preferences)
     }
 
-    fn at_a_window(household: Household, preferences: Preferences) -> Result<Self, Failure> {
+    /// Sits down before a device's window, whatever that shows.
+    ///
+    /// # Errors
+    /// The window does not start.
+    pub fn at_a_window(household: Household, preferences: Preferences) -> Result<Self, Failure> {
         let desktop = Desktop::start()?;
         let App { page, driver } = desktop.open_in(household.root(), &[], &window(preferences))?;
         Ok(Self {
@@ -209,7 +239,11 @@ pub fn join(page: &Page, invitation: &str, device: &str) -> Result<(), Failure> 
     page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)
 }
 
-fn sign_in(page: &Page, token: &str) -> Result<(), Failure> {
+/// Signs in with a token or a password.
+///
+/// # Errors
+/// The page does not ask for one.
+pub fn sign_in(page: &Page, token: &str) -> Result<(), Failure> {
     let input = page.wait("[data-testid=sign-in] input")?;
     page.type_into(&input, token)?;
     page.click(&page.wait("[data-testid=sign-in] button[type=submit]")?)

@@ -83,6 +83,8 @@ fn masked(text: &str) -> String {
     for line in text.split_inclusive('\n') {
         let line = if line.starts_with("added ") {
             "added     (when and where)\n"
+        } else if line.starts_with("The import needs about ") {
+            "(the room that it needs, and the free space)\n"
         } else {
             line
         };

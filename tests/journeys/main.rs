@@ -13,6 +13,7 @@ mod family_phone;
 mod first_day;
 mod hiding;
 mod household;
+mod in_place;
 mod keyboard;
 mod looks;
 mod many;
@@ -31,6 +32,7 @@ mod trouble;
 mod uploading;
 mod videos;
 mod viewer;
+mod welcome;
 mod words;
 
 /// Declares a module with a test for each journey.

@@ -6,7 +6,7 @@ use std::process::Command;
 use harness::library::ran;
 use harness::tools::project;
 
-use crate::step::{Kind, Way, Work, all_kinds};
+use crate::step::{Fate, Kind, Way, Work, all_kinds};
 
 /// The step for each field of the ledger's edits, each origin, and each source file that brings files in.
 const COVERED: &[(Kind, &str)] = &[
@@ -22,6 +22,10 @@ const COVERED: &[(Kind, &str)] = &[
     (
         Kind::TidyUp,
         "found_in_folder guessed_time guessed_position answer replaced_by",
+    ),
+    (
+        Kind::InPlace(Fate::Changed),
+        "originals_in_place src/in_place.rs",
     ),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),

@@ -17,6 +17,7 @@ mod bad_input;
 mod coverage;
 mod devices;
 mod history;
+mod in_place;
 mod losses;
 mod photos;
 mod promises;
@@ -36,7 +37,7 @@ use std::time::{Duration, Instant};
 use harness::prng::Prng;
 
 use crate::history::{History, number_from};
-use crate::step::{Kind, Way, Work};
+use crate::step::{Fate, Kind, Way, Work};
 
 /// Steps of a history in `make test`, and in `make soak`.
 const STEPS: usize = 40;
@@ -126,6 +127,12 @@ fn keeping_the_best_and_changing_the_backup_lose_nothing() {
 #[test]
 fn accepted_proposals_outlast_the_loss_of_all_devices() {
     plays(1, [Kind::TidyUp, Kind::Backup, Kind::Settle, Kind::Burn]);
+}
+
+#[test]
+fn files_in_place_are_moved_changed_deleted_and_unplugged_without_a_loss() {
+    let fates = Fate::ALL.iter().copied().map(Kind::InPlace);
+    plays(1, fates.chain([Kind::Settle, Kind::Burn]));
 }
 
 #[test]

@@ -82,6 +82,8 @@ pub enum Kind {
     KeepBest,
     /// A folder is imported, and the proposals for it are accepted.
     TidyUp,
+    /// A picture is left in place, and this happens to its file.
+    InPlace(Fate),
     /// A tag is made and renamed, and a place is named.
     Rename,
     /// A device repeats what it has taken back.
@@ -123,6 +125,11 @@ listed! {
     Work: Describe, Field, Rotate, Shift, Separate, Sidecar, Cover, Reorder, Face, UndoTrash, Hide
 }
 
+listed! {
+    /// What happens to a file in place.
+    Fate: Moved, Changed, Deleted, Unplugged
+}
+
 /// All kinds, each with how often it happens.
 pub fn all_kinds() -> Vec<(Kind, u64)> {
     let ways = Way::ALL
@@ -148,6 +155,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .into_iter()
         .chain(ways)
         .chain(work)
+        .chain(Fate::ALL.iter().map(|&fate| (Kind::InPlace(fate), 1)))
         .chain(others.map(|kind| (kind, 2)))
         .collect()
 }

@@ -123,7 +123,7 @@ fn download(device: &Device, folder: &Path) -> Option<Value> {
     receipt(command.arg(folder), device)
 }
 
-fn receipt(command: &mut Command, device: &Device) -> Option<Value> {
+pub fn receipt(command: &mut Command, device: &Device) -> Option<Value> {
     // A restored device would wait for its backup.
     let done = (device.ledger()["restored"] != true).then(|| ran(command))?;
     assert!(matches!(done.code, Some(0 | 3)), "{done:?}");

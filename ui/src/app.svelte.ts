@@ -2,7 +2,7 @@
 import { createContext } from 'svelte';
 import { FamilyPhone } from './access/family-phone.svelte';
 import { codeOf, messageOf, BackendError, type Backend } from './backend/backend';
-import type { BackendEvent, EditState, Joined, Ledger } from './backend/types';
+import type { BackendEvent, EditState, Ledger } from './backend/types';
 import { outdated } from './design/version';
 import { ExportState } from './export/export.svelte';
 import { ActionTracker } from './history/action-tracker';
@@ -219,13 +219,8 @@ export class App {
 
   /** Creates the household and opens its library. Throws on failure. */
   async startHousehold(household: string, device: string): Promise<void> {
-    await this.backend.desktop?.startHousehold(household, device);
+    await this.backend.welcome.startHousehold(household, device);
     await this.check();
-  }
-
-  /** Joins a household. `check` opens the library after the user has compared the check words. */
-  async joinHousehold(invitation: string, device: string): Promise<Joined | null> {
-    return (await this.backend.desktop?.joinHousehold(invitation, device)) ?? null;
   }
 
   /** Signs in with the password or a token. */
@@ -397,7 +392,7 @@ export class App {
     }
     this.online = true;
     if (code === 'unauthorized') this.phase = 'sign-in';
-    else if (code === 'no_library' && this.backend.desktop) {
+    else if (code === 'no_library') {
       this.suggestedDevice = error instanceof BackendError ? error.device : null;
       this.halfRestored = error instanceof BackendError && error.restoring;
       this.phase = 'first-start';

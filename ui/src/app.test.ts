@@ -14,7 +14,7 @@ let app: App | undefined;
 async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12, ...options });
   backend.results['canon'] = backend.photos.slice(0, 3);
-  onNext(backend.native.startHousehold, () => (backend.hasLibrary = true));
+  onNext(backend.welcome.startHousehold, () => (backend.hasLibrary = true));
   app = new App(backend);
   render(Root, { app });
   await app.check();
@@ -71,7 +71,7 @@ describe('the first start', () => {
     expect(await faults()).toEqual([]);
     await fireEvent.input(household, { target: { value: 'The Millers' } });
     await fireEvent.click(screen.getByRole('button', { name: 'Create' }));
-    await expectSent(backend.native.startHousehold, 'The Millers', 'Study PC');
+    await expectSent(backend.welcome.startHousehold, 'The Millers', 'Study PC');
     expect(await screen.findByText('Drop your photos here')).toBeTruthy();
     expect(await faults()).toEqual([]);
   });

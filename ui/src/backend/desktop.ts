@@ -8,16 +8,7 @@ import { DesktopShell } from './desktop-shell';
 import { HttpClient, api, at, data, request } from './http';
 import { unlocked } from './hidden';
 import type { Shell } from './shell';
-import type {
-  BackendEvent,
-  ExportDetails,
-  Joined,
-  NativeDrop,
-  PhotoSelection,
-  Restored,
-  RestoreProgress,
-  RestoreSource,
-} from './types';
+import type { BackendEvent, ExportDetails, LibraryFolder, NativeDrop, PhotoSelection } from './types';
 import { unlistenLater } from './unlisten';
 
 export class DesktopClient {
@@ -36,8 +27,10 @@ export class DesktopClient {
   onNativeDrop = (listener: (drop: NativeDrop) => void) =>
     unlistenLater(getCurrentWebview().onDragDropEvent(({ payload }) => listener(payload)));
 
-  startImport = (paths: string[], download: boolean) =>
-    data(api.POST('/api/v1/imports', { body: { paths, download } }));
+  startImport = (paths: string[], how: { download?: boolean; in_place?: boolean }) =>
+    data(api.POST('/api/v1/imports', { body: { paths, ...how } }));
+  /** How much room an import needs, and how much there is. */
+  importRoom = (paths: string[]) => data(api.POST('/api/v1/import-room', { body: { paths } }));
 
   /** Compares files with the library, and imports nothing. */
   startCheck = (paths: string[]) => data(api.POST('/api/v1/checks', { body: { paths } }));
@@ -77,6 +70,11 @@ export class DesktopClient {
   /** The share of the catalogue that is built, from 0 to 1. Null if opening need not build it. */
   opening = () => request<number | null>('GET', '/shell/opening');
 
+  libraryFolder = () => request<LibraryFolder>('GET', '/shell/library-folder');
+  /** Moves the library, if there is one, and opens it there. Null is the usual folder. */
+  chooseLibraryFolder = (path: string | null) =>
+    request<LibraryFolder>('PUT', '/shell/library-folder', { path });
+
   /** Sets the library of a removed device aside. The first start follows. */
   startOver = () => request<{ folder: string }>('POST', '/shell/start-over');
 
@@ -88,29 +86,6 @@ export class DesktopClient {
   nextRecoveryKey = () => data(api.GET('/api/v1/household/recovery-key/next'));
   replaceRecoveryKey = (saved: string) =>
     data(api.PUT('/api/v1/household/recovery-key', { body: { recovery_key: saved } }));
-
-  /** Creates a household with a new library on this device, and opens it. */
-  startHousehold = (household: string, device: string) =>
-    request<undefined>('POST', '/api/v1/household', { household, device });
-
-  /** Joins the household of the invitation. Waits until someone accepts this device there. */
-  joinHousehold = (invitation: string, device: string) =>
-    request<Joined>('POST', '/api/v1/household/join', { invitation, device });
-
-  /** The check words, joined by hyphens, while someone has to compare them before this device can join. */
-  wordsToCompare = async () =>
-    (await request<{ check_words: string | null }>('GET', '/api/v1/household/join')).check_words;
-
-  stopJoining = () => request<undefined>('DELETE', '/api/v1/household/join');
-
-  /** Restores this device's library from the household's bucket. Resolves once all originals have arrived. */
-  restoreHousehold = (source: RestoreSource) =>
-    request<Restored>('POST', '/api/v1/household/restore', source);
-
-  restoring = () => request<RestoreProgress>('GET', '/api/v1/household/restore');
-
-  /** Stops the restore. Downloaded files are kept for the next attempt. */
-  stopRestoring = () => request<undefined>('DELETE', '/api/v1/household/restore');
 }
 
 export class DesktopBackend extends HttpClient implements Backend {

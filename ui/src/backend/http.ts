@@ -12,6 +12,7 @@ import { withConsent } from './consent.svelte';
 import { rowOf, UNDATED } from './row';
 import { arrivals } from './arrivals';
 import { backup } from './backup';
+import { welcome } from './welcome';
 import { addKey, withKey } from './hidden';
 import { people } from './people';
 import { streets } from './streets';
@@ -365,6 +366,7 @@ export class HttpClient {
   readonly streets = streets;
   readonly arrivals = arrivals;
   readonly backup = backup;
+  readonly welcome = welcome;
   readonly people = people;
 }
 

@@ -171,3 +171,14 @@ export type BackendEvent =
   | { type: 'changing' }
   /** The connection for events was lost or is back. */
   | { type: 'connection'; open: boolean };
+
+/** Where the app's library is. */
+export interface LibraryFolder {
+  path: string;
+  /** Whether nobody has chosen another folder. */
+  usual: boolean;
+  /** Whether its disk is not connected. */
+  missing: boolean;
+  /** The share of the library that is copied, from 0 to 1, while it moves. */
+  copied: number | null;
+}

@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { getApp } from '../app.svelte';
-  import type { Joined as Welcome, Restored } from '../backend/types';
+  import type { Joined as Welcome, LibraryFolder, Restored } from '../backend/types';
   import Icon, { type IconName } from '../design/Icon.svelte';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
+  import FirstFolder from './FirstFolder.svelte';
   import LogoPage from './LogoPage.svelte';
   import Join from './Join.svelte';
   import Joined from './Joined.svelte';
@@ -11,6 +13,7 @@
   import Start from './Start.svelte';
 
   const app = getApp();
+  const { desktop } = app.backend;
 
   type Choice = 'start' | 'join' | 'restore';
   /** The third option is for emergencies and is set apart. */
@@ -27,6 +30,11 @@
   let words = $state<string | null>(null);
   let welcome = $state.raw<Welcome | null>(null);
   let restored = $state.raw<Restored | null>(null);
+  /** Undefined until it is known, and null in a browser. */
+  let folder = $state.raw<LibraryFolder | null | undefined>(desktop ? undefined : null);
+
+  // Whatever is wrong with the folder is reported when the library is made.
+  onMount(async () => void (folder = (await desktop?.libraryFolder().catch(() => null)) ?? null));
 
   const heading = $derived.by(() => {
     if (words) return [t('join.compare'), t('join.compare.where')] as const;
@@ -39,7 +47,15 @@
   <Joined {welcome} />
 {:else if restored}
   <RestoredPage {restored} />
-{:else}
+{:else if desktop && folder?.missing}
+  <LogoPage
+    testid="folder-missing"
+    title={t('library.disk.missing')}
+    lead={t('library.disk.missing.lead', { path: texts.isolated(folder.path) })}
+  >
+    <FirstFolder {desktop} bind:folder disabled={false} />
+  </LogoPage>
+{:else if folder !== undefined}
   <LogoPage testid="first-start" title={heading[0]} lead={heading[1]} wide>
     <div class="doors" hidden={words !== null} role="radiogroup" aria-label={t('start.doors')}>
       {#each CHOICES as { door: name, icon, title, lead } (name)}
@@ -74,6 +90,7 @@
         </button>
       </p>
     {/if}
+    {#if desktop && folder && words === null}<FirstFolder {desktop} bind:folder disabled={busy} />{/if}
   </LogoPage>
 {/if}
 

@@ -44,7 +44,7 @@
 
   async function look() {
     try {
-      words = (await app.backend.desktop?.wordsToCompare()) ?? null;
+      words = await app.backend.welcome.wordsToCompare();
     } catch {
       // The library is open now, and the join request returns the result itself.
       words = null;
@@ -65,9 +65,9 @@
     busy = true;
     stopping = false;
     try {
-      const joined = await app.joinHousehold(invitation, device.trim());
-      if (joined?.compared) await app.check();
-      else if (joined) onjoined(joined);
+      const joined = await app.backend.welcome.joinHousehold(invitation, device.trim());
+      if (joined.compared) await app.check();
+      else onjoined(joined);
     } catch (error) {
       const code = codeOf(error);
       words = null;
@@ -82,7 +82,7 @@
   async function stop() {
     stopping = true;
     try {
-      await app.backend.desktop?.stopJoining();
+      await app.backend.welcome.stopJoining();
     } catch (error) {
       stopping = false;
       app.notify(t('join.failed', { reason: messageOf(error) }));

@@ -57,8 +57,8 @@
 
   async function look() {
     try {
-      const now = (await app.backend.desktop?.restoring()) ?? null;
-      if (now?.running) {
+      const now = await app.backend.welcome.restoring();
+      if (now.running) {
         progress = now;
         taken ||= !busy;
         busy = true;
@@ -87,8 +87,7 @@
     stopping = false;
     try {
       const source = { ...form.value, recovery_key, device: device.trim() };
-      const restored = await app.backend.desktop?.restoreHousehold(source);
-      if (restored) onrestored(restored);
+      onrestored(await app.backend.welcome.restoreHousehold(source));
     } catch (error) {
       const code = codeOf(error);
       busy = false;
@@ -102,7 +101,7 @@
   async function stop() {
     stopping = true;
     try {
-      await app.backend.desktop?.stopRestoring();
+      await app.backend.welcome.stopRestoring();
     } catch (error) {
       stopping = false;
       void fail('bucket', t('restore.failed', { reason: messageOf(error) }));

@@ -21,7 +21,7 @@ export function devicesOf({ members }: Ledger): Member[] {
 }
 
 /** The other devices that keep all originals and are online from time to time. */
-export function keepers(devices: readonly Member[], besides: Member): Member[] {
+export function keepers(devices: readonly Member[], besides: Pick<Member, 'id'>): Member[] {
   return devices.filter(
     ({ id, placement, pruned }) => id !== besides.id && placed(placement) === 'all' && !pruned,
   );

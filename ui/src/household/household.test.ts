@@ -78,15 +78,15 @@ describe('joining', () => {
   async function openWaiting() {
     const backend = await open({ library: false, devices: 2 });
     let refusal: string | undefined;
-    backend.native.wordsToCompare.mockResolvedValue(CHECK_WORDS);
-    backend.native.joinHousehold.mockImplementation(async () => {
+    backend.welcome.wordsToCompare.mockResolvedValue(CHECK_WORDS);
+    backend.welcome.joinHousehold.mockImplementation(async () => {
       if (refusal) throw new BackendError(refusal, 'It was not let in.', { status: 409 });
       backend.hasLibrary = true;
       return JOINED;
     });
-    const release = holdNext(backend.native.joinHousehold);
+    const release = holdNext(backend.welcome.joinHousehold);
     await join(INVITATION);
-    await expectSent(backend.native.joinHousehold, INVITATION.replaceAll('\n', ''), 'Study PC');
+    await expectSent(backend.welcome.joinHousehold, INVITATION.replaceAll('\n', ''), 'Study PC');
     const answer = (code?: string) => {
       refusal = code;
       release();
@@ -97,8 +97,8 @@ describe('joining', () => {
   /** Joins without confirmation, like an invitation from the command line. */
   async function openInvited(): Promise<void> {
     const backend = await open({ library: false, devices: 2 });
-    backend.native.joinHousehold.mockResolvedValue({ ...JOINED, compared: false });
-    onNext(backend.native.joinHousehold, () => (backend.hasLibrary = true));
+    backend.welcome.joinHousehold.mockResolvedValue({ ...JOINED, compared: false });
+    onNext(backend.welcome.joinHousehold, () => (backend.hasLibrary = true));
     await join(INVITATION);
   }
 
@@ -114,7 +114,7 @@ describe('joining', () => {
 
   it('can be cancelled meanwhile, and begun again', async () => {
     const { backend, answer } = await openWaiting();
-    onNext(backend.native.stopJoining, () => answer('joining_stopped'));
+    onNext(backend.welcome.stopJoining, () => answer('joining_stopped'));
     await fireEvent.click(await screen.findByTestId('join-stop'));
     const field = await screen.findByLabelText<HTMLTextAreaElement>('Invitation');
     await waitFor(() => expect(document.activeElement).toBe(field));
@@ -160,7 +160,7 @@ describe('joining', () => {
   for (const [code, words] of CASES) {
     it(`says beside the field what ${code} means`, async () => {
       const backend = await open({ library: false });
-      backend.native.joinHousehold.mockRejectedValue(new BackendError(code, 'no room', { status: 409 }));
+      backend.welcome.joinHousehold.mockRejectedValue(new BackendError(code, 'no room', { status: 409 }));
       await join(INVITATION);
       const field = screen.getByLabelText(
         ['bad_name', 'name_taken'].includes(code) ? 'Device name' : 'Invitation',
@@ -174,7 +174,7 @@ describe('joining', () => {
   it('sends no request for an invalid invitation', async () => {
     const backend = await open({ library: false });
     await join('https://example.org');
-    expect(backend.native.joinHousehold).not.toHaveBeenCalled();
+    expect(backend.welcome.joinHousehold).not.toHaveBeenCalled();
     expect(screen.getByTestId('join-fault').textContent).toContain('starts with kinfolio1');
   });
 });

@@ -46,13 +46,13 @@ describe('restoring a household', () => {
     const backend = await openRestore();
     expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
     expect(await faults()).toEqual([]);
-    const finish = holdNext(backend.native.restoreHousehold.mockResolvedValue(RESTORED));
+    const finish = holdNext(backend.welcome.restoreHousehold.mockResolvedValue(RESTORED));
     await restore();
     await expectSent(
-      backend.native.restoreHousehold,
+      backend.welcome.restoreHousehold,
       expect.objectContaining({ bucket: 's3://home', device: 'Study PC' }),
     );
-    backend.native.restoring.mockResolvedValue({ running: true, blocks: 204 });
+    backend.welcome.restoring.mockResolvedValue({ running: true, blocks: 204 });
     const progress = await screen.findByTestId('restore-progress');
     await waitFor(() => expect(progress.textContent).toContain('204 steps'));
     expect(await faults()).toEqual([]);
@@ -71,10 +71,10 @@ describe('restoring a household', () => {
 
   it('can be stopped, and keeps what was typed', async () => {
     const backend = await openRestore();
-    backend.native.restoreHousehold.mockRejectedValue(
+    backend.welcome.restoreHousehold.mockRejectedValue(
       new BackendError('restoring_stopped', 'It was stopped.'),
     );
-    onNext(backend.native.stopRestoring, holdNext(backend.native.restoreHousehold));
+    onNext(backend.welcome.stopRestoring, holdNext(backend.welcome.restoreHousehold));
     await restore();
     await fireEvent.click(await screen.findByTestId('restore-stop'));
     expect((await screen.findByTestId('restore-fault')).textContent).toContain('start again');
@@ -83,11 +83,11 @@ describe('restoring a household', () => {
 
   it('keeps showing a restore that began before the page was loaded', async () => {
     const backend = await openRestore();
-    backend.native.restoring.mockResolvedValue({ running: true, blocks: 3 });
+    backend.welcome.restoring.mockResolvedValue({ running: true, blocks: 3 });
     await fireEvent.click(screen.getByTestId('door-start'));
     await fireEvent.click(screen.getByTestId('door-restore'));
     await screen.findByTestId('restore-progress');
-    backend.native.restoring.mockResolvedValue({ running: false, blocks: null });
+    backend.welcome.restoring.mockResolvedValue({ running: false, blocks: null });
     await waitFor(() => expect(screen.queryByTestId('restore-progress')).toBeNull());
   });
 
@@ -106,7 +106,7 @@ describe('restoring a household', () => {
   for (const [code, label, words] of CASES) {
     it(`says beside the field what ${code} means`, async () => {
       const backend = await openRestore();
-      backend.native.restoreHousehold.mockRejectedValue(new BackendError(code, 'it broke', { status: 503 }));
+      backend.welcome.restoreHousehold.mockRejectedValue(new BackendError(code, 'it broke', { status: 503 }));
       await restore();
       const fault = await screen.findByTestId('restore-fault');
       expect(fault.textContent).toMatch(words);
@@ -117,7 +117,7 @@ describe('restoring a household', () => {
   it('sends no request for an invalid key', async () => {
     const backend = await openRestore();
     await restore('kinfolio1 an invitation');
-    expect(backend.native.restoreHousehold).not.toHaveBeenCalled();
+    expect(backend.welcome.restoreHousehold).not.toHaveBeenCalled();
     expect((await screen.findByTestId('restore-fault')).textContent).toContain('starts with kinfolio-key1');
   });
 

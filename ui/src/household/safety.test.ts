@@ -43,6 +43,17 @@ describe('photos that are not safe', () => {
     expect(await screen.findByTestId('bucket-dialog')).toBeTruthy();
   });
 
+  it.each([
+    { bucket: undefined, advice: 'Set up a backup' },
+    { bucket: { waiting: 3 }, advice: 'They are being backed up' },
+    { bucket: { waiting: 0 }, advice: 'on your other computer too' },
+  ])('in their own folders get the advice "$advice"', async ({ bucket, advice }) => {
+    const backend = await open(counts(7), bucket);
+    backend.setStatus({ in_place: 7, only_here: 0 });
+    await waitFor(() => expect(text('household')).toContain('7 photos in your own folders are not safe yet'));
+    expect(text('household')).toContain(advice);
+  });
+
   it('become safe in the status line without an event', async () => {
     const backend = await open(counts(7));
     await click('page-photos');

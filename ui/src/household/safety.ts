@@ -25,20 +25,33 @@ export function areAllSafe({ safety }: Ledger): boolean {
 
 /** The worst one first. `isRemote`: the page is in a browser, where "this PC" could mean another one. */
 export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
-  const { lost = 0, one_copy = 0 } = ledger.safety ?? {};
+  const [lost, inPlace] = [ledger.safety?.lost ?? 0, ledger.in_place ?? 0];
+  const one_copy = (ledger.safety?.one_copy ?? 0) - inPlace;
   const found: Risk[] = [];
   if (lost > 0) {
     const sentence = words.t('status.lost', { count: lost });
     found.push({ tone: 'trouble', sentence, advice: words.t('status.lost.advice'), query: 'is:lost' });
   }
-  if (one_copy > 0) {
-    let remedy = byDevice(ledger, words) ?? byBackup(ledger, words);
+  const add = (remedy: Remedy, sentence: string) => {
     const paused = pausedDevice(ledger);
     if (paused && remedy.tone === 'waiting')
       remedy = { tone: 'warning', advice: words.t('safety.paused', { device: spoken(paused, words) }) };
-    found.push({ ...remedy, sentence: sayWhere(ledger, one_copy, words, isRemote), query: 'is:only-copy' });
-  }
+    found.push({ ...remedy, sentence, query: 'is:only-copy' });
+  };
+  if (one_copy > 0)
+    add(byDevice(ledger, words) ?? byBackup(ledger, words), sayWhere(ledger, one_copy, words, isRemote));
+  else if (inPlace > 0) add(forInPlace(ledger, words), words.t('safety.in.place', { count: inPlace }));
   return found;
+}
+
+/** Files in place are no copies, so these photos need the backup and another device. */
+function forInPlace(ledger: Ledger, words: Texts): Remedy {
+  const { bucket } = ledger;
+  if (!bucket) return { tone: 'warning', advice: words.t('safety.in.place.set.up'), action: 'set-up' };
+  if (standing(bucket) === 'trouble') return byBackup(ledger, words);
+  if (bucket.waiting !== 0) return { tone: 'waiting', advice: words.t('safety.in.place.backing.up') };
+  const isAlone = keepers(devicesOf(ledger), ledger.device).length === 0;
+  return { tone: 'warning', advice: words.t(isAlone ? 'safety.in.place.alone' : 'safety.in.place.others') };
 }
 
 function sayWhere(ledger: Ledger, count: number, words: Texts, isRemote: boolean): string {

@@ -22,12 +22,20 @@
     },
   ];
   if (app.backend.desktop)
-    items.push({
-      label: t('check.menu'),
-      icon: 'check',
-      testid: 'menu-check',
-      choose: () => (app.imports.checking = []),
-    });
+    items.push(
+      {
+        label: t('room.menu'),
+        icon: 'folder',
+        testid: 'menu-in-place',
+        choose: () => void chooseFolder(app, true),
+      },
+      {
+        label: t('check.menu'),
+        icon: 'check',
+        testid: 'menu-check',
+        choose: () => (app.imports.checking = []),
+      },
+    );
 </script>
 
 <Menu testid="import-button" label={t('import.button')} look="button" {items}>

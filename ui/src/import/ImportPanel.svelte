@@ -9,6 +9,7 @@
   import { isOver, isWaiting, roughly, share } from './progress';
   import { receiptLine } from './receipt';
   import ReceiptSafety from './ReceiptSafety.svelte';
+  import RoomDialog from './RoomDialog.svelte';
 
   const app = getApp();
   const { imports } = app;
@@ -132,7 +133,9 @@
           <button
             class="button"
             data-testid="import-download"
-            onclick={() => void imports.startPaths(job.paths, true)}>{t('import.download')}</button
+            onclick={() =>
+              void imports.startAs(job.paths, { download: true, in_place: job.in_place ?? false })}
+            >{t('import.download')}</button
           >
         </p>
       {/if}
@@ -168,6 +171,14 @@
         <span>{t('import.processed', { processed: job.processed, found: job.found })}</span>
         <span>{timeLeft}</span>
       </p>
+      {#if imports.room}
+        <p class="soft small" data-testid="import-room">
+          {t('room.running', {
+            needed: texts.bytes(imports.room.needed),
+            free: texts.bytes(imports.room.free),
+          })}
+        </p>
+      {/if}
       <p class="current">
         <span>{job.current ?? '\u00a0'}</span>
         {@render cancel(t('import.cancel'))}
@@ -185,7 +196,7 @@
               app.show({ name: 'tidy' });
             }}>{t('import.tidy')}</button
           >{/if}
-        {#if desktop && job.paths.length > 0}<button
+        {#if desktop && job.paths.length > 0 && !job.in_place}<button
             class="button"
             data-testid="import-check"
             onclick={() => (imports.checking = job.paths)}>{t('check.title')}</button
@@ -202,6 +213,7 @@
       {desktop}
       paths={imports.checking}
     />{/key}{/if}
+{#each imports.questions.slice(0, 1) as question (question)}<RoomDialog {...question} />{/each}
 <p class="visually-hidden" aria-live="polite">{over ? `${title}. ${receipt}` : waiting ? title : ''}</p>
 
 <style>
@@ -272,6 +284,10 @@
 
   .soft {
     color: var(--ink-soft);
+  }
+
+  .small {
+    font-size: var(--text-small);
   }
 
   .bar {

@@ -37,7 +37,7 @@
   <Icon name={ICONS[verdict]} size={16} />
   <p role="status">
     {#if isKnown && risk}{risk.sentence}.{/if}
-    {t(`import.safety.${verdict}`)}
+    {t(job.in_place && verdict !== 'safe' ? 'import.safety.in-place' : `import.safety.${verdict}`)}
     {#if verdict === 'safe' && job.trashed > 0}{t('import.safety.trash')}{/if}
     {#if verdict === 'unsafe'}
       <button data-testid="import-remedy" onclick={showRemedy}>{t('import.safety.go')}</button>

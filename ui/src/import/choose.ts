@@ -4,12 +4,12 @@ import { messageOf } from '../backend/backend';
 import { t } from '../i18n/i18n';
 import { fromList } from './uploads';
 
-export async function chooseFolder(app: App): Promise<void> {
+export async function chooseFolder(app: App, inPlace = false): Promise<void> {
   const { desktop } = app.backend;
   if (!desktop) return pick(app, true);
   await guarded(app, async () => {
     const path = await desktop.chooseFolder(t('import.folder.title'));
-    if (path !== null) await app.imports.startPaths([path]);
+    if (path !== null) await app.imports.startPaths([path], inPlace);
   });
 }
 

@@ -1,9 +1,9 @@
 /** The imports of this session, both on the library's computer and as uploads from this browser. */
-import { messageOf, type Backend } from '../backend/backend';
-import type { BackendEvent, ImportJob } from '../backend/types';
+import { messageOf, type Backend, type Desktop } from '../backend/backend';
+import type { BackendEvent, ImportJob, ImportRoom } from '../backend/types';
 import { save } from '../export/download';
 import { t } from '../i18n/i18n';
-import { addSample, combine, isOver, isWaiting, secondsLeft, shown, type Sample } from './progress';
+import { addSample, combine, isLarge, isOver, isWaiting, secondsLeft, shown, type Sample } from './progress';
 import { listLines } from './receipt';
 import { uploadAll, type Found } from './uploads';
 
@@ -16,6 +16,10 @@ export class ImportState {
   minimised = $state(false);
   /** The paths in the dialog "Can I delete this?", which also takes drops. Null closes it. */
   checking = $state.raw<string[] | null>(null);
+  /** Imports that wait for the choice between copying their files and leaving them in place. */
+  questions = $state.raw<readonly { paths: string[]; room: ImportRoom; inPlace: boolean }[]>([]);
+  /** What the running import needs, unless the person was asked about that. */
+  room = $state.raw<ImportRoom | null>(null);
   /** Null while it is not known. */
   secondsLeft = $state<number | null>(null);
   /** Ids of added photos for the thumbnails. Imports on the library's computer report them at the end. */
@@ -52,15 +56,23 @@ export class ImportState {
     return shown([...this.jobs.values()]).some((job) => !isOver(job.state) && this.mayStop(job));
   }
 
-  /** `download`: the person has agreed to download the files that are only in OneDrive or iCloud. */
-  async startPaths(paths: string[], download = false): Promise<void> {
-    const { desktop } = this.backend;
-    if (!desktop || paths.length === 0) return;
-    try {
-      await this.present(await desktop.startImport(paths, download));
-    } catch (error) {
-      this.notice(t('import.start.failed', { reason: messageOf(error) }));
-    }
+  /** Starts a small import. The person first confirms a large one, and one that leaves its files `inPlace`. */
+  async startPaths(paths: string[], inPlace = false): Promise<void> {
+    await this.tryToStart(paths, async (desktop) => {
+      const room = await desktop.importRoom(paths);
+      if (inPlace || isLarge(room)) {
+        this.questions = [...this.questions, { paths, room, inPlace }];
+        return;
+      }
+      this.room = room;
+      await this.present(await desktop.startImport(paths, {}));
+    });
+  }
+
+  /** Starts an import without a question. */
+  async startAs(paths: string[], how: Parameters<Desktop['startImport']>[1]): Promise<void> {
+    this.room = null;
+    await this.tryToStart(paths, async (desktop) => this.present(await desktop.startImport(paths, how)));
   }
 
   /** Shows an import that the library has just started. */
@@ -127,6 +139,16 @@ export class ImportState {
     this.accept(job);
   }
 
+  private async tryToStart(paths: string[], start: (desktop: Desktop) => Promise<void>): Promise<void> {
+    const { desktop } = this.backend;
+    if (!desktop || paths.length === 0) return;
+    try {
+      await start(desktop);
+    } catch (error) {
+      this.notice(t('import.start.failed', { reason: messageOf(error) }));
+    }
+  }
+
   private mayStop({ id }: ImportJob): boolean {
     return this.backend.desktop !== null || this.uploads.has(id);
   }
@@ -174,6 +196,7 @@ export class ImportState {
   private async finish(job: ImportJob): Promise<void> {
     const whole = this.uploads.has(job.id) ? job : await this.backend.importJob(job.id).catch(() => job);
     if (!this.jobs.has(job.id)) return;
+    this.room = null;
     this.jobs.set(job.id, whole);
     this.show();
   }

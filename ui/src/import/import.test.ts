@@ -5,7 +5,7 @@ import { BackendError } from '../backend/backend';
 import type { ImportJob } from '../backend/types';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { anUpload, FINISHED_IMPORT, RUNNING_IMPORT, UNREACHABLE } from '../testing/fixtures';
+import { anUpload, FINISHED_IMPORT, IMPORT_ROOM, RUNNING_IMPORT, UNREACHABLE } from '../testing/fixtures';
 import { expectSent, holdNext } from '../testing/requests';
 import { runTimersUntil } from '../testing/timers';
 import { ImportState } from './import.svelte';
@@ -45,6 +45,26 @@ describe('an import', () => {
     await waitFor(() => expect(imports.added.length).toBe(job?.added));
     imports.close();
     expect(imports.job).toBeNull();
+  });
+
+  it.each([
+    { what: 'is large', room: { needed: 50e9 }, inPlace: false },
+    { what: 'does not fit', room: { needed: 90e9 }, inPlace: true },
+    { what: 'has too many files to count', room: { complete: false }, inPlace: false },
+  ])('asks first if it $what', async ({ room, inPlace }) => {
+    const backend = scriptedBackend();
+    backend.native.importRoom.mockResolvedValue({ ...IMPORT_ROOM, ...room });
+    const app = new App(backend);
+    render(Root, { app });
+    await app.check();
+    await app.imports.startPaths(['/photos']);
+    expect((await screen.findByTestId('room')).textContent).toContain('80 GB free');
+    expect(backend.native.startImport).not.toHaveBeenCalled();
+    screen.getByTestId('room-go').click();
+    await expectSent(backend.native.startImport, ['/photos'], { in_place: inPlace });
+    expect(screen.queryByTestId('room')).toBeNull();
+    app.stop();
+    cleanup();
   });
 
   it('is cancelled, and what is done stays counted', async () => {

@@ -1,5 +1,5 @@
 /** Progress of imports: combined jobs, speed and remaining time. Pure. */
-import type { ImportJob, ImportState } from '../backend/types';
+import type { ImportJob, ImportRoom, ImportState } from '../backend/types';
 
 /** The progress at one moment. `at` is in milliseconds of a monotonic clock. */
 export interface Sample {
@@ -41,6 +41,13 @@ export function share(job: Pick<ImportJob, 'found' | 'processed'>): number {
   return job.found === 0 ? 0 : Math.min(1, job.processed / job.found);
 }
 
+const LARGE_BYTES = 1e9;
+
+/** Whether copying the files takes so much room that the person should decide. */
+export function isLarge({ needed, free, complete }: ImportRoom): boolean {
+  return !complete || needed > Math.min(LARGE_BYTES, free / 2);
+}
+
 export function isOver(state: ImportState): boolean {
   return state === 'done' || state === 'cancelled' || state === 'failed';
 }
@@ -75,9 +82,12 @@ export function combine(jobs: readonly ImportJob[]): ImportJob | null {
     (sum, job) => ({
       id: sum.id,
       state: worse(sum.state, job.state),
+      in_place: Boolean(sum.in_place) || Boolean(job.in_place),
       found: sum.found + job.found,
       processed: sum.processed + job.processed,
       added: sum.added + job.added,
+      parts: (sum.parts ?? 0) + (job.parts ?? 0),
+      other_files: (sum.other_files ?? 0) + (job.other_files ?? 0),
       duplicate: sum.duplicate + job.duplicate,
       trashed: sum.trashed + job.trashed,
       returned: sum.returned + job.returned,

@@ -47,6 +47,7 @@
   h4 {
     margin: 0;
     font-weight: 600;
+    overflow-wrap: anywhere;
   }
 
   p {

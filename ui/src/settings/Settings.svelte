@@ -13,6 +13,7 @@
   import ShellSettings from '../shell/ShellSettings.svelte';
   import DeviceSettings from './DeviceSettings.svelte';
   import FieldsSettings from './FieldsSettings.svelte';
+  import LibraryFolderSettings from './LibraryFolderSettings.svelte';
   import Row from './Row.svelte';
   import Section from './Section.svelte';
   import StreetSettings from './StreetSettings.svelte';
@@ -34,6 +35,7 @@
   {/if}
   <PhoneSettings />
   {#if app.backend.desktop}
+    <LibraryFolderSettings desktop={app.backend.desktop} />
     <WatchedSettings />
     <UpdatedSettings />
     <MovingIn />

@@ -34,7 +34,7 @@ async function open(
   integration: Partial<DesktopIntegration> = {},
 ): Promise<ScriptedBackend> {
   const backend = scriptedBackend(options);
-  onNext(backend.native.startHousehold, () => (backend.hasLibrary = true));
+  onNext(backend.welcome.startHousehold, () => (backend.hasLibrary = true));
   setIntegration(backend, integration);
   app = new App(backend);
   render(Root, { app });

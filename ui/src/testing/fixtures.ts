@@ -274,3 +274,12 @@ export const ORIGINAL_UNREACHABLE = new BackendError('original_unreachable', 'It
 });
 export const badQuery = (at: number) =>
   new BackendError('bad_query', 'this is not valid', { status: 400, at });
+
+export const IMPORT_ROOM = { files: 12, needed: 40e6, needed_in_place: 3e6, complete: true, free: 80e9 };
+
+export const LIBRARY_FOLDER = {
+  path: '/home/anna/.local/share/kinfolio',
+  usual: true,
+  missing: false,
+  copied: null,
+};

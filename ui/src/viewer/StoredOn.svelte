@@ -15,10 +15,17 @@
 
   const held = $derived(holders(photo.replicas, app.ledger));
   const here = $derived(app.ledger?.device);
-  const away = $derived(here !== undefined && held.length > 0 && !held.some(({ is }) => is === 'here'));
+  const inPlace = $derived(photo.in_place_on ?? []);
+  const away = $derived(
+    here !== undefined &&
+      held.length + inPlace.length > 0 &&
+      !held.some(({ is }) => is === 'here') &&
+      !inPlace.includes(here.id),
+  );
 
   const warning = $derived.by(() => {
     const bucket = app.ledger?.bucket;
+    if (held.length < 2 && inPlace.length > 0) return t('where.in.place.unsafe');
     if (held.length === 0) return t('where.lost');
     if (held.length === 1)
       return `${t('where.lone')} ${t(bucket ? 'where.lone.household' : 'where.lone.advice')}`;
@@ -44,6 +51,14 @@
           <span class="soft">{t('where.coming')}</span>
         </li>
       {/if}
+      {#each inPlace as device (device)}
+        {@const name = nameOf(device, app.ledger)}
+        <li data-testid="where-in-place">
+          <Icon name="folder" size={18} />
+          <span class="name" dir="auto" title={name}>{name}</span>
+          <span class="soft">{t('where.in.place')}</span>
+        </li>
+      {/each}
       {#each held as holder (holder.device)}
         {@const name = holder.name ?? t('bucket.title')}
         <li data-testid="where-copy" data-device={holder.device}>

@@ -100,6 +100,8 @@ export function sourceNames(
 const ORIGINAL_FAULTS: Record<string, Key> = {
   original_missing: 'original.missing',
   original_damaged: 'original.damaged',
+  in_place_away: 'original.in.place.away',
+  in_place_gone: 'original.in.place.gone',
   purged: 'where.purged',
   broken_off: 'original.broken',
   undrawn: 'original.undrawn',

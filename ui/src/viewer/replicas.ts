@@ -46,9 +46,14 @@ export function nameOf(device: string, ledger: Ledger | null): string {
   return ledger?.members.find(({ id }) => id === device)?.name ?? device.slice(0, 8);
 }
 
+/** The devices that the original can be read from, including those that have it in a person's own folder. */
+function readable({ replicas, in_place_on = [] }: Photo, ledger: Ledger | null): Holder[] {
+  return holders([...replicas, ...in_place_on.map((device) => ({ device, verified_at: null }))], ledger);
+}
+
 /** Whether the original is available now. */
 export function withinReach(photo: Photo, ledger: Ledger | null): boolean {
-  return holders(photo.replicas, ledger).some(({ reachable }) => reachable);
+  return readable(photo, ledger).some(({ reachable }) => reachable);
 }
 
 /** The devices that the original can be downloaded from, online ones first, with shortened names. */
@@ -56,7 +61,7 @@ export function sources(
   photo: Photo,
   ledger: Ledger | null,
 ): Pick<Holder, 'name' | 'reachable' | 'seen_at'>[] {
-  return holders(photo.replicas, ledger)
+  return readable(photo, ledger)
     .filter(({ is }) => is !== 'here')
     .map(({ name, reachable, seen_at }) => ({
       name: name === null ? null : shortName(name, NAME_MAX),

@@ -176,7 +176,7 @@ async fn absent(
     let look = backup.read(move |view| {
         let (mut found, mut awaited) = (Vec::new(), Awaited::new());
         for (id, generation) in view.not_stored(&name, &ids)? {
-            if here.originals().path(&id).is_file() {
+            if here.originals().can_read(&id) {
                 continue;
             }
             let addresses = other_addresses(view.stored(&id)?, &name);

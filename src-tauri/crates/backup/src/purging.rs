@@ -213,7 +213,7 @@ async fn is_needed(
         return Ok(stays);
     };
     // A device that has the file adds it by itself.
-    if !backup.originals().path(&id).is_file() {
+    if !backup.originals().can_read(&id) {
         match bucket
             .verify_original(original_id(id, generation), photo.size)
             .await

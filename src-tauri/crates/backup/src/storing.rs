@@ -72,7 +72,12 @@ impl Storing {
 impl Worker<Backup> for Storing {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk, Change::Household];
+    const CHANGES: &'static [Change] = &[
+        Change::Catalogue,
+        Change::BackupDisk,
+        Change::Household,
+        Change::InPlace,
+    ];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
@@ -82,7 +87,8 @@ impl Worker<Backup> for Storing {
             (self.address, self.waiting) = (address, UploadQueue::default());
         }
         let downloaded = link.status().map_or(0, |status| status.arrived)
-            + backup.download_progress().borrow().here;
+            + backup.download_progress().borrow().here
+            + *backup.in_place().arrivals().borrow();
         if self.waiting.len() == 0
             && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
         {
@@ -262,6 +268,10 @@ async fn store(
         match put {
             Ok(()) => stored.push(one),
             Err(error) if error.is_about_all() => break Err(bucket_error(error)),
+            Err(_) if is_file_away(backup, &one.id) => {
+                waiting.skip(one.id);
+                held.retain(|other| other.id != one.id);
+            }
             Err(error) => {
                 tracing::error!(%error, "an original was not stored in the bucket; the next start tries again");
                 backup.link().note(|status| status.failed += 1);
@@ -276,6 +286,11 @@ async fn store(
     };
     record(backup, waiting, bucket, &mut held, &mut stored).await?;
     ended
+}
+
+/// Whether an original was left in place, and cannot be read there now. It may come back by itself.
+fn is_file_away(backup: &Backup, id: &PhotoId) -> bool {
+    backup.in_place().contains(id) && !backup.originals().can_read(id)
 }
 
 /// Uploads an original. If the local file is damaged, it is downloaded again first.

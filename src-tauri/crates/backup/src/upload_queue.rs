@@ -110,6 +110,12 @@ impl UploadQueue {
         }
     }
 
+    /// Removes an original that is not here any more, until [`UploadQueue::look_again`].
+    pub(crate) fn skip(&mut self, id: PhotoId) {
+        self.forget(id);
+        self.skipped = Some(Cursor::default());
+    }
+
     /// Removes an original: it is stored, or cannot be stored.
     pub(crate) fn forget(&mut self, id: PhotoId) {
         self.originals.remove(&id);

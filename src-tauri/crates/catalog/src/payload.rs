@@ -119,6 +119,12 @@ pub enum LibraryEdit {
         /// The address of the bucket without these copies; `None`: the author has lost its own.
         bucket: Option<String>,
     },
+    /// The author reads originals from a person's own folders. These files are no copies, but the originals are not
+    /// lost either. [`LibraryEdit::Lost`] ends that. Write it with [`LibraryEdit::left_in_place`].
+    InPlace {
+        /// The originals.
+        originals: Vec<PhotoId>,
+    },
     /// Originals are deleted on all devices, but only those of photos in the trash. The records and their histories
     /// stay.
     Purged {
@@ -180,6 +186,17 @@ pub struct EditContext {
 }
 
 impl LibraryEdit {
+    /// The edits that say that originals are in place, for one batch. They need no feature level: older versions skip
+    /// the second one, and learn from the first that the author has no copy.
+    pub fn left_in_place(originals: &[PhotoId]) -> [Bytes; 2] {
+        let originals = originals.to_vec();
+        let lost = Self::Lost {
+            originals: originals.clone(),
+            bucket: None,
+        };
+        [lost.encode(), Self::InPlace { originals }.encode()]
+    }
+
     /// Encodes an edit that no user caused for the chain.
     pub fn encode(&self) -> Bytes {
         wire::encode(self, EditContext::default())

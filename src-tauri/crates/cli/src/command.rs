@@ -21,6 +21,7 @@ pub(crate) mod labels;
 pub(crate) mod ledger;
 pub(crate) mod links;
 pub(crate) mod manual;
+mod move_library;
 pub(crate) mod phones;
 pub(crate) mod purge;
 pub(crate) mod recognition;
@@ -44,6 +45,7 @@ use std::process::ExitCode;
 
 use clap::Subcommand;
 use kinfolio_library::layout::default_folder;
+use kinfolio_library::location;
 
 use crate::api::Api;
 use crate::failure::{Failure, Result};
@@ -125,6 +127,8 @@ pub(crate) enum Command {
     Verify(verify::VerifyArgs),
     /// Rebuild the search index and the catalogue from the chain; stop the node first
     Reindex,
+    /// Move the library to another disk; stop the node first
+    Move(move_library::MoveArgs),
     /// List blocks of the chain
     Blocks(blocks::BlocksArgs),
     /// Read the chain for other programs
@@ -142,13 +146,14 @@ pub(crate) enum Command {
 }
 
 pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
-    let root = || {
+    let data = || {
         usage
             .data
             .clone()
             .or_else(default_folder)
             .ok_or(Failure::NoDataFolder)
     };
+    let root = || Ok::<_, Failure>(location::root(&data()?)?);
     // Opens the API, calls a command with it, and closes it even after an error.
     macro_rules! with_api {
         ($run:path, $($argument:expr),*) => {{
@@ -194,6 +199,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Status => with_api!(status::run, output),
         Command::Verify(args) => verify::run(&root()?, &args, output),
         Command::Reindex => reindex::run(&root()?, output).await,
+        Command::Move(args) => move_library::run(&data()?, &args, output),
         Command::Blocks(args) => with_api!(blocks::run, &args, output),
         Command::Ledger(ledger::Ledger::Dump) => ledger::dump(&root()?),
         Command::Bench(bench::Bench::Ledger(args)) => bench::ledger(&args, output).await,

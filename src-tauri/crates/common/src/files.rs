@@ -97,6 +97,17 @@ pub fn temporary(folder: &Path, prefix: &str, suffix: &str) -> io::Result<NamedT
         .make_in(folder, create)
 }
 
+/// A [`temporary`] file with the content of `source` that takes no further room. `None` if the file system cannot
+/// clone it there.
+pub fn temporary_clone(source: &File, folder: &Path, suffix: &str) -> Option<NamedTempFile> {
+    tempfile::Builder::new()
+        .prefix("")
+        .suffix(suffix)
+        .rand_bytes(12)
+        .make_in(folder, |path| platform::clone_file(source, path))
+        .ok()
+}
+
 /// Gives a [`temporary`] file its final name.
 ///
 /// # Errors

@@ -128,6 +128,11 @@ limits! {
     FIELD_NAME_CHARS_MAX: usize = 40;
     /// Characters of its value.
     FIELD_VALUE_CHARS_MAX: usize = 1_000;
+
+    // Files in place.
+
+    /// The files and folders among which files in place are looked for after they have moved.
+    SEARCHED_ENTRIES_MAX: usize = 2_000_000;
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ mod unix;
 mod windows;
 pub(crate) mod windows_rules;
 
-pub use disks::{is_same_file_system, mounted_disks};
+pub use disks::{is_mounted, is_same_file_system, mount_point, mounted_disks};
 #[cfg(feature = "tokio")]
 pub use signals::StopSignals;
 #[cfg(unix)]
@@ -27,9 +27,9 @@ pub(crate) use windows::is_on_battery;
 
 pub use names::is_reserved_name;
 pub use native::{
-    command, create_private_folder, file_id, file_id_at, host_name, inherit_access, is_online_only,
-    make_read_only, path_from_bytes, private_file, read_exact_at, restrict_access, special_file,
-    sync_folder, write_all_at,
+    changed_ns, clone_file, command, create_private_folder, file_id, file_id_at, host_name,
+    inherit_access, is_online_only, make_read_only, path_from_bytes, private_file, read_exact_at,
+    restrict_access, special_file, sync_folder, write_all_at,
 };
 pub use system::{System, bundled_folders};
 

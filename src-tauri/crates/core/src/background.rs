@@ -102,6 +102,8 @@ pub enum Change {
     BackupDisk,
     /// A copy may be missing or damaged.
     SuspectCopy,
+    /// Files in place were added or are back.
+    InPlace,
 }
 
 impl Change {
@@ -114,6 +116,7 @@ impl Change {
             Self::Household => watched(core.node().watch_household(), Some(self)),
             Self::BackupDisk => watched(core.backup_place().disk_changes(), Some(self)),
             Self::SuspectCopy => watched(core.suspect_copies().watch(), Some(self)),
+            Self::InPlace => watched(core.in_place().arrivals(), Some(self)),
         }
     }
 }

@@ -11,7 +11,7 @@ use kinfolio_node::DeviceId;
 use crate::background::{Change, Errors, Next, Worker};
 use crate::backup_name::address_of;
 use crate::error::{IoContext, Result};
-use crate::safety::{Copies, Places, SafetyCounts};
+use crate::safety::{Copies, Places, Safety, SafetyCounts};
 use crate::{Core, settings};
 
 /// Time between measurements of the free disk space.
@@ -45,6 +45,8 @@ pub struct CopyCounts {
     pub disks: BTreeMap<String, u64>,
     /// Neither on a device nor in the bucket.
     lost: u64,
+    /// Those, and the ones that are only in place.
+    without_copy: u64,
     pub(crate) safety: SafetyCounts,
     /// What was counted, and how long that took.
     of: Subject,
@@ -59,7 +61,7 @@ type Subject = (Revision, Option<String>, Option<bool>, u64);
 pub struct Held {
     /// All of them.
     pub originals: u64,
-    /// Those that are neither on another device nor in the bucket.
+    /// Those that are neither on another device nor in the bucket, including files in place.
     pub sole: u64,
     /// Those with exactly one other copy.
     pub paired: u64,
@@ -76,7 +78,11 @@ pub struct InBucket {
 
 impl CopyCounts {
     fn add(&mut self, copies: Copies) {
-        self.lost += u64::from(copies.count() == 0);
+        self.lost += u64::from(copies.safety == Safety::Lost);
+        self.without_copy += u64::from(copies.count() == 0);
+        for device in &copies.in_place {
+            self.devices.entry(*device).or_default().sole += u64::from(copies.count() == 0);
+        }
         for (device, _) in &copies.devices {
             let held = self.devices.entry(*device).or_default();
             held.originals += 1;
@@ -101,6 +107,11 @@ impl CopyCounts {
     /// The number of originals that no place in the household is known to hold any more.
     pub fn lost(&self) -> u64 {
         self.lost
+    }
+
+    /// The number of originals that are lost, or only in place.
+    pub fn without_copy(&self) -> u64 {
+        self.without_copy
     }
 
     /// The counts for the bucket with this address. `None` if another bucket was counted.

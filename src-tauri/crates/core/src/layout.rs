@@ -58,10 +58,16 @@ paths! {
     pub(crate) rejected_checkpoint = "catalog.false";
     /// The search index. Can be rebuilt.
     pub index = "index";
+    /// Where the originals are that were left in place.
+    pub(crate) in_place = "in-place.log";
     /// The journals of unfinished imports.
     pub imports = "imports";
     /// Exists while this folder is being set up for a device that joins a household.
     pub(crate) joining = "joining";
+    /// Names the folder that the library is in, if that is another one.
+    pub(crate) moved_to = "moved-to";
+    /// Exists while a library is being moved into this folder, and names its device.
+    pub(crate) moving = "moving";
     /// Exists while this folder is being restored from the household's bucket.
     pub restoring = "restoring";
     /// The bucket that this device was restored from, and how many epochs it listed then.

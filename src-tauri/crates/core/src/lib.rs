@@ -23,10 +23,12 @@ pub mod folder_access;
 mod follow;
 mod follow_progress;
 pub mod founding;
+pub mod in_place;
 pub mod items;
 pub mod jobs;
 pub mod labels;
 pub mod layout;
+pub mod location;
 pub mod log_limit;
 pub mod messages;
 pub mod opening;
@@ -78,6 +80,7 @@ use download_progress::DownloadProgress;
 use error::{LibraryError, Result, original_error};
 use event::Event;
 use follow_progress::Followed;
+use in_place::InPlace;
 use layout::Layout;
 use rebuilding::Reporter;
 use shown::Shown;
@@ -104,6 +107,7 @@ struct Inner {
     catalog: Catalog,
     index: Index,
     originals: OriginalStore,
+    in_place: Arc<InPlace>,
     previews: PreviewStore,
     converted_videos: ConvertedVideos,
     listener: Listener<Event>,
@@ -165,6 +169,7 @@ impl Core {
     /// Stops all jobs and background workers, and waits for them.
     pub async fn stop_tasks(&self) {
         self.inner.closing.cancel();
+        self.inner.in_place.stop();
         self.inner.tasks.close();
         self.inner.tasks.wait().await;
     }
@@ -267,6 +272,11 @@ impl Core {
     /// The originals on this device.
     pub fn originals(&self) -> &OriginalStore {
         &self.inner.originals
+    }
+
+    /// The originals that it reads from a person's own folders.
+    pub fn in_place(&self) -> &InPlace {
+        &self.inner.in_place
     }
 
     /// The previews on this device.

@@ -25,6 +25,7 @@ use crate::error::{IoContext, LibraryError, Result, node_error, original_error, 
 use crate::event::{Event, Listener};
 use crate::files::lock;
 use crate::follow_progress::Followed;
+use crate::in_place::InPlace;
 use crate::layout::{Layout, folder_marks};
 use crate::rebuilding::{Progress, Rebuilding, Reporter};
 use crate::services::BackupPlace;
@@ -40,6 +41,7 @@ pub struct Stores {
     settings: DeviceSettings,
     /// What other devices can be served from.
     pub served: Served,
+    in_place: Arc<InPlace>,
     lock: File,
 }
 
@@ -89,6 +91,8 @@ impl Stores {
         let _ = files::remove_dir_all(layout.scratch());
         let root = layout.root();
         let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
+        let in_place = Arc::new(InPlace::open(&layout)?);
+        let originals = originals.with_files_in_place(in_place.clone());
         let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;
         let converted_videos = ConvertedVideos::open(root).doing("open the videos in", root)?;
         let served = Served {
@@ -103,6 +107,7 @@ impl Stores {
             layout,
             settings,
             served,
+            in_place,
             lock,
         })
     }
@@ -170,6 +175,7 @@ impl Parts {
             layout,
             settings,
             served,
+            in_place,
             lock,
         } = self.stores;
         let view = self.catalog.view()?;
@@ -183,6 +189,7 @@ impl Parts {
             catalog: self.catalog,
             index: self.index,
             originals: served.originals,
+            in_place,
             previews: served.previews,
             converted_videos: served.converted_videos,
             listener,

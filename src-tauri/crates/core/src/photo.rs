@@ -45,8 +45,3 @@ pub fn place(photo: &Photo) -> Option<String> {
     let at = photo.position?;
     kinfolio_places::place(at.lat, at.lon).name(photo.own_place())
 }
-
-/// Whether this device holds the original.
-pub fn is_stored(core: &Core, id: PhotoId) -> bool {
-    core.originals().path(&id).is_file()
-}

@@ -77,7 +77,7 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
     };
     let mut edits = vec![LibraryEdit::PhotoAdded(Box::new(photo)).encode()];
     // The device that adds a photo counts as holding it, unless it says otherwise.
-    if !core.originals().path(&id).is_file() {
+    if !core.originals().holds(&id) {
         edits.push(
             LibraryEdit::Lost {
                 originals: vec![id],

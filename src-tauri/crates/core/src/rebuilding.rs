@@ -6,7 +6,7 @@ use tokio::sync::watch;
 use crate::Core;
 use crate::error::Result;
 
-/// How far the work is: in blocks for the catalogue, otherwise in photos.
+/// How far the work is: in blocks for the catalogue, in bytes for a move of the library, otherwise in photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// How many are done.

@@ -35,6 +35,9 @@ pub struct Copies {
     pub devices: Vec<(DeviceId, i64)>,
     /// By the name of the backup or its disk.
     pub backups: Vec<(String, i64)>,
+    /// The devices that read the original from a person's own folder. Such a file keeps it from being lost, but it can
+    /// vanish at any time, so it is no copy.
+    pub in_place: Vec<DeviceId>,
     /// What they amount to.
     pub safety: Safety,
 }
@@ -46,7 +49,9 @@ pub struct SafetyCounts {
     pub safe: u64,
     /// See [`Safety::OneCopy`].
     pub one_copy: u64,
-    /// Those of `one_copy` that are on this device.
+    /// Those of `one_copy` that were left in place on some device.
+    pub in_place: u64,
+    /// The others of `one_copy` that are on this device.
     pub only_here: u64,
     /// See [`Safety::Lost`].
     pub lost: u64,
@@ -93,7 +98,7 @@ impl Places {
         let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
             return Ok(self.judge(id, recorded));
         };
-        let originals = self.core.originals();
+        let originals = &self.core.originals().stored();
         let is_here = originals.len(id).ok().flatten() == Some(photo.size);
         if !is_here
             && recorded
@@ -107,7 +112,7 @@ impl Places {
         let copies = self.judge(id, recorded.clone());
         // The file has just come back, or it is the damaged one that was recorded as lost.
         if is_here
-            && copies.safety == Safety::Lost
+            && copies.count() == 0
             && original_check::inspect(originals, *id, photo.size).is_none()
         {
             recorded
@@ -118,9 +123,14 @@ impl Places {
         Ok(copies)
     }
 
-    /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
+    /// Whether the library has this photo, and its original is nowhere.
     pub fn is_lost(&self, view: &View, id: &PhotoId) -> Result<bool> {
         Ok(view.contains_unpurged(id)? && self.copies(view, id)?.safety == Safety::Lost)
+    }
+
+    /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
+    pub fn lacks_copy(&self, view: &View, id: &PhotoId) -> Result<bool> {
+        Ok(view.contains_unpurged(id)? && self.copies(view, id)?.count() == 0)
     }
 
     /// Visits the copies of every original by the records alone, with whether its photo is in the trash.
@@ -146,10 +156,11 @@ impl Places {
         RecordedCopies {
             mut devices,
             buckets: mut backups,
+            in_place,
         }: RecordedCopies,
     ) -> Copies {
         // It was hashed when it arrived.
-        if self.is_restored && self.core.originals().path(id).is_file() {
+        if self.is_restored && self.core.originals().holds(id) {
             devices.push((self.here, 0));
         }
         let backup = |name: &str| {
@@ -162,7 +173,7 @@ impl Places {
             backup(name).is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
         };
         let safety = match devices[..] {
-            [] if backups.is_empty() => Safety::Lost,
+            [] if backups.is_empty() && in_place.is_empty() => Safety::Lost,
             [_, _, ..] => Safety::Safe,
             [(device, _)] if backups.iter().any(|(name, _)| is_apart(device, name)) => Safety::Safe,
             _ => Safety::OneCopy,
@@ -170,6 +181,7 @@ impl Places {
         Copies {
             devices,
             backups,
+            in_place,
             safety,
         }
     }
@@ -204,10 +216,15 @@ impl SafetyCounts {
     pub(crate) fn add(&mut self, copies: &Copies, here: DeviceId) {
         match copies.safety {
             Safety::Safe => self.safe += 1,
-            Safety::OneCopy => self.one_copy += 1,
             Safety::Lost => self.lost += 1,
+            Safety::OneCopy => {
+                self.one_copy += 1;
+                match copies.in_place.is_empty() {
+                    true => self.only_here += u64::from(copies.is_on(here)),
+                    false => self.in_place += 1,
+                }
+            }
         }
-        self.only_here += u64::from(copies.safety == Safety::OneCopy && copies.is_on(here));
     }
 }
 

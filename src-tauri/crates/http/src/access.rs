@@ -164,13 +164,7 @@ async fn check_network(
     (method, headers): (&Method, &HeaderMap),
     needed: Option<Scope>,
 ) -> Result<Caller, Problem> {
-    let reads = matches!(*method, Method::GET | Method::HEAD | Method::OPTIONS);
-    if !reads
-        && let Some(origin) = text(headers, header::ORIGIN)
-        && !client.is_own_origin(origin)
-    {
-        return Err(foreign(origin));
-    }
+    expect_own_origin(client, method, headers)?;
     let Some(needed) = needed else {
         return Ok(Caller::Stranger);
     };
@@ -194,6 +188,19 @@ async fn check_network(
         phones::Sender::of(&app.library, grant)?;
     }
     Ok(caller)
+}
+
+/// Refuses changes that another site's page asks for.
+pub(crate) fn expect_own_origin(
+    client: &Client,
+    method: &Method,
+    headers: &HeaderMap,
+) -> Result<(), Problem> {
+    let reads = matches!(*method, Method::GET | Method::HEAD | Method::OPTIONS);
+    match text(headers, header::ORIGIN) {
+        Some(origin) if !reads && !client.is_own_origin(origin) => Err(foreign(origin)),
+        _ => Ok(()),
+    }
 }
 
 pub(crate) fn expect_scope(grant: Grant, needed: Scope) -> Result<(), Problem> {

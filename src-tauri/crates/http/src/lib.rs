@@ -27,9 +27,9 @@ mod site;
 pub mod telemetry;
 pub mod tls;
 pub mod webhooks;
+pub mod welcome;
 
 use std::any::Any;
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use axum::extract::{DefaultBodyLimit, FromRef, Request};
@@ -123,15 +123,6 @@ pub fn router(library: &Library, access: Access) -> Router {
             middleware::from_fn_with_state(app.clone(), hidden::select),
         ))
         .with_state(app)
-}
-
-/// The files of the web UI and the routes that find a backup, for a window that has no library in `root` yet.
-pub fn without_library(root: PathBuf) -> Router {
-    Router::from(routes::backup::finding())
-        .with_state(routes::backup::Root(root))
-        .layer(middleware::from_fn(access::guard_window))
-        .layer(middleware::from_fn(add_headers))
-        .fallback_service(ui())
 }
 
 /// Only the files of the web UI.

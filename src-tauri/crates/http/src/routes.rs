@@ -105,7 +105,7 @@ api! {
     backup: prepare_backup;
     recovery: show, save, next_key, replace_key, theft_steps, close_theft;
     tasks: claimed;
-    imports: list, start, give_up, get, cancel;
+    imports: import_room, list, start, give_up, get, cancel;
     checks: start_check, check_job, cancel_check, file_list;
     watched: watched_folders, watch, unwatch, cards;
     phones: list_phones, allow_phones, connect_phone, this_phone, known_photos, own_uploads;

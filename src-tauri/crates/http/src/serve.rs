@@ -64,10 +64,15 @@ impl Listener for Socket {
     }
 }
 
-/// As [`on`], with HTTP and HTTPS on the same port.
-pub async fn on_network(listener: TcpListener, tls: Tls, router: Router, stop: CancellationToken) {
-    let tls = Arc::new(tls);
-    let open = move |stream, address| plain_or_tls(Arc::clone(&tls), stream, address);
+/// As [`on`], with HTTP and, if there is a certificate, HTTPS on the same port.
+pub async fn on_network(
+    listener: TcpListener,
+    tls: impl Into<Option<Tls>>,
+    router: Router,
+    stop: CancellationToken,
+) {
+    let tls = tls.into().map(Arc::new);
+    let open = move |stream, address| plain_or_tls(tls.clone(), stream, address);
     serve(listener, open, router, stop, HEADERS_TIME_MAX).await;
 }
 
@@ -81,20 +86,21 @@ async fn plain<A>(stream: impl Duplex + 'static, _: A) -> io::Result<Ready> {
     Ok((Box::new(stream), None))
 }
 
-async fn plain_or_tls(tls: Arc<Tls>, stream: TcpStream, address: SocketAddr) -> io::Result<Ready> {
+async fn plain_or_tls(
+    tls: Option<Arc<Tls>>,
+    stream: TcpStream,
+    address: SocketAddr,
+) -> io::Result<Ready> {
     /// The first byte of TLS. No method of HTTP begins with it.
     const HANDSHAKE: u8 = 0x16;
     stream.set_nodelay(true)?;
     let mut first = [0];
     stream.peek(&mut first).await?;
-    let (local, address, is_tls) = (
-        stream.local_addr()?.ip(),
-        address.ip(),
-        first == [HANDSHAKE],
-    );
-    let stream: Box<dyn Duplex> = match is_tls {
-        true => Box::new(tls.accept(stream, local).await?),
-        false => Box::new(stream),
+    let tls = tls.filter(|_| first == [HANDSHAKE]);
+    let (local, address, is_tls) = (stream.local_addr()?.ip(), address.ip(), tls.is_some());
+    let stream: Box<dyn Duplex> = match tls {
+        Some(tls) => Box::new(tls.accept(stream, local).await?),
+        None => Box::new(stream),
     };
     Ok((stream, Some(Peer { address, is_tls })))
 }

@@ -8,15 +8,15 @@ use std::time::Instant;
 use bytes::Bytes;
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{
-    ActionId, Change, EditContext, FeatureLevel, ImportId, LabelKind, Photo, PhotoId,
+    ActionId, Change, EditContext, FeatureLevel, ImportId, LabelKind, LibraryEdit, Photo, PhotoId,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
-use kinfolio_core::photo::{GUEST_FOLDER, is_stored};
+use kinfolio_core::photo::GUEST_FOLDER;
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, Sent, edit_context, send};
 use kinfolio_messages::Message;
-use kinfolio_photos::{Described, Pipeline, PipelineOptions, Prepared};
+use kinfolio_photos::{Described, FileInPlace, Pipeline, PipelineOptions, Prepared};
 
 use crate::Ingest;
 use crate::arrangements::Arrangements;
@@ -29,7 +29,10 @@ use crate::record::{self, ImportSource};
 use crate::shared_labels::missing_labels;
 use crate::takeout_parts::TakeoutParts;
 
-/// A file whose bytes are durably stored.
+/// Most files in place that wait to be written. Those of new photos go with their batch long before.
+const IN_PLACE_MAX: usize = 256;
+
+/// A file whose bytes are durably stored, or stay in place.
 pub(crate) enum File {
     /// Its bytes were unknown, so it was read completely.
     Read(Box<Prepared>),
@@ -42,6 +45,8 @@ pub(crate) enum File {
         described: Box<Described>,
         /// Whether this device's copy was damaged, and is good again.
         repaired: bool,
+        /// The file, if its bytes are not stored.
+        in_place: Option<FileInPlace>,
     },
 }
 
@@ -96,6 +101,8 @@ pub(crate) struct Admission {
     /// Albums for the photo of every file, in normal form.
     pub(crate) albums: Vec<String>,
     batch: Batch,
+    /// The files that stay in place, until that is written with the batch.
+    in_place: Vec<(PhotoId, FileInPlace)>,
     merger: MetadataMerger,
     arrangements: Arrangements,
     folders: Folders,
@@ -127,6 +134,7 @@ impl Admission {
                 _ => Vec::new(),
             },
             batch: Batch::default(),
+            in_place: Vec::new(),
             merger: MetadataMerger::default(),
             arrangements: Arrangements::default(),
             folders: Folders::default(),
@@ -172,14 +180,18 @@ impl Admission {
 
     /// Decides about a file. Its edits are written by [`Admission::write_due`] or [`Admission::finish`].
     pub(crate) async fn admit(&mut self, file: File) -> Result<Verdict> {
-        let prepared = match file {
+        let mut prepared = match file {
             File::Known {
                 id,
                 path,
                 folder,
                 described,
                 repaired,
-            } => return self.duplicate(id, path, folder, *described, repaired).await,
+                in_place,
+            } => {
+                self.leave_in_place(id, in_place);
+                return self.duplicate(id, path, folder, *described, repaired).await;
+            }
             File::Read(prepared) => *prepared,
         };
         let (ingest, id) = (self.ingest.clone(), prepared.id);
@@ -201,6 +213,7 @@ impl Admission {
             .await?
         {
             drop(claim);
+            self.leave_in_place(id, prepared.in_place.take());
             let path = prepared.path.display().to_string();
             return self
                 .duplicate(
@@ -212,15 +225,26 @@ impl Admission {
                 )
                 .await;
         }
-        if !is_stored(&ingest, id) {
+        if let Some(file) = prepared.in_place {
+            self.in_place.push((id, file));
+        } else if !ingest.originals().holds(&id) {
             // Previews that were drawn meanwhile must go too. The next start would also delete them.
             let _ = ingest.previews().remove(&id);
             return Ok(Verdict::Vanished);
         }
-        let described = match self.rights.has_labels {
+        let mut described = match self.rights.has_labels {
             true => self.allowed(prepared.described)?,
             false => Described::default(),
         };
+        // A new version of a file in place must not show what the earlier one hides. It gets no labels, because it
+        // may be another photo altogether.
+        if let Some(earlier) = ingest.in_place().at(&prepared.path)
+            && let Some(earlier) = ingest.shown().view().photo(&earlier)?
+        {
+            described.hidden |= earlier.hidden;
+            described.archived |= earlier.archived;
+            prepared.folder = earlier.folder;
+        }
         self.note_undefined(&described);
         self.arrangements.note(id, true, &described.album_places);
         // The record of a new photo has no adjustments.
@@ -249,6 +273,12 @@ impl Admission {
         Ok(Verdict::New(warnings))
     }
 
+    /// Uses the file of a known photo as its original, unless this device has one.
+    fn leave_in_place(&mut self, id: PhotoId, file: Option<FileInPlace>) {
+        let file = file.filter(|_| !self.ingest.originals().can_read(&id));
+        self.in_place.extend(file.map(|file| (id, file)));
+    }
+
     async fn duplicate(
         &mut self,
         id: PhotoId,
@@ -275,7 +305,7 @@ impl Admission {
                     && !(is_further_source && is_import_undone(view, &id)?),
                 returned: copies
                     .iter()
-                    .any(|(_, known)| !known.held && !known.held_elsewhere),
+                    .any(|(_, known)| !known.held && !known.held_elsewhere && !known.in_place),
                 is_pending: view.is_pending_photo(&id)?,
             })
         });
@@ -291,7 +321,8 @@ impl Admission {
         if duplicate.is_further_source {
             self.delivered.push(id);
         }
-        if duplicate.returned || repaired {
+        let was_in_place = self.ingest.in_place().contains(&id);
+        if (duplicate.returned || repaired || was_in_place) && self.ingest.originals().holds(&id) {
             // The check records that this device holds it.
             self.ingest.suspect_copies().here(id);
         }
@@ -305,7 +336,7 @@ impl Admission {
 
     /// Writes the edits that have waited long enough. `is_idle` says that no further file is ready.
     pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<()> {
-        if self.batch.is_due(Instant::now(), is_idle) {
+        if self.batch.is_due(Instant::now(), is_idle) || self.in_place.len() >= IN_PLACE_MAX {
             self.write_records().await?;
         }
         if self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD {
@@ -353,14 +384,30 @@ impl Admission {
 
     /// Writes the records of new photos. Afterwards the catalogue shows them.
     async fn write_records(&mut self) -> Result<()> {
-        if self.batch.ids().is_empty() {
+        // They stay in the batch meanwhile, so that their claims are released if the caller leaves.
+        let mut edits = self.batch.payloads().to_vec();
+        edits.extend(self.write_paths().await?);
+        if edits.is_empty() {
             return Ok(());
         }
-        // They stay in the batch meanwhile, so that their claims are released if the caller leaves.
-        let sent = self.send(self.batch.payloads().to_vec()).await;
+        let sent = self.send(edits).await;
         let ids = self.batch.take();
         self.ingest.claims().release(ids.iter().copied());
         sent.map(|()| self.written.added.extend(ids))
+    }
+
+    /// Saves where the files in place are, and returns the edits about them. These must be in one batch with the
+    /// records, because the device that adds a photo counts as having a copy.
+    async fn write_paths(&mut self) -> Result<Vec<Bytes>> {
+        if self.in_place.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (here, files) = (self.ingest.clone(), std::mem::take(&mut self.in_place));
+        let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
+        self.ingest
+            .blocking(move || here.in_place().add(files))
+            .await?;
+        Ok(LibraryEdit::left_in_place(&ids).into())
     }
 
     /// Writes what files say about existing photos, including photos that were added just now.

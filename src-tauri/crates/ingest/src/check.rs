@@ -196,7 +196,7 @@ fn judge(
     let copies = places.copies(&view, &id)?;
     // This is the last moment at which the file can repair it.
     let is_damaged = copies.is_on(ingest.device())
-        && original_check::inspect(ingest.originals(), id, photo.size).is_some();
+        && original_check::inspect(&ingest.originals().stored(), id, photo.size).is_some();
     if is_damaged {
         ingest.suspect_copies().here(id);
     }
@@ -204,6 +204,10 @@ fn judge(
         _ if photo.purged => (Verdict::Missing, DELETED_HERE),
         _ if photo.trashed => (Verdict::Trashed, messages::IN_TRASH),
         Safety::Safe if !is_damaged => (Verdict::Safe, messages::HAS_TWO_COPIES),
+        Safety::OneCopy if copies.count() == 0 => (Verdict::Missing, messages::ONLY_IN_PLACE),
+        Safety::OneCopy if copies.in_place.contains(&ingest.device()) => {
+            (Verdict::OneCopy, messages::HAS_ONE_COPY_BESIDES)
+        }
         Safety::OneCopy if !is_damaged => (Verdict::OneCopy, messages::HAS_ONE_COPY),
         _ => (Verdict::Missing, messages::COPY_DAMAGED),
     };

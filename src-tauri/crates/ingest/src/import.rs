@@ -12,13 +12,15 @@ mod run;
 pub(crate) mod source_snapshot;
 
 use std::path::PathBuf;
+use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{ImportId, LabelKind, PhotoId, labels};
 use kinfolio_common::random;
-use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::jobs::{self, Jobs};
 use kinfolio_messages::Message;
 use kinfolio_photos::Cancel;
+use kinfolio_photos::pipeline::room;
 use tokio::sync::watch;
 
 use crate::Ingest;
@@ -28,12 +30,16 @@ use journal::Plan;
 use source_snapshot::SourceSnapshot;
 
 pub use download::Download;
+pub use room::Needed;
+
+/// How long the files of an import are counted before it starts.
+const COUNTING_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// Largest number of files with warnings that a job lists.
 pub const WARNED_MAX: usize = 1_000;
 
 /// What to import.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Request {
     /// Files and folders, as absolute paths.
     pub paths: Vec<PathBuf>,
@@ -43,6 +49,8 @@ pub struct Request {
     pub albums: Vec<String>,
     /// Whether files that are only in OneDrive or iCloud are downloaded.
     pub download: bool,
+    /// Whether files stay where they are, as this device's originals.
+    pub in_place: bool,
 }
 
 /// The status of an import. Once it is done, `added + duplicate + left_out + rejected = found`.
@@ -98,6 +106,8 @@ pub struct Job {
     pub error_code: Option<&'static str>,
     /// The ids of the added photos. Set only once the import is over, and not in events.
     pub ids: Vec<PhotoId>,
+    /// Whether it leaves files in place.
+    pub in_place: bool,
     /// The paths to import.
     pub paths: Vec<PathBuf>,
     /// Removed cards, disks and folders. The import waits for them and continues by itself.
@@ -180,6 +190,7 @@ impl Job {
             error: None,
             error_code: None,
             ids: Vec::new(),
+            in_place: plan.in_place,
             paths: plan.paths.clone(),
             waiting_for: Vec::new(),
             notes: Vec::new(),
@@ -219,8 +230,17 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     let here = ingest.clone();
     let (plan, waiting) = ingest
         .blocking(move || {
+            if request.in_place {
+                let folder_of = |path: &PathBuf| match path.is_file() {
+                    true => path.parent().map(PathBuf::from),
+                    false => Some(path.clone()).filter(|path| path.is_dir()),
+                };
+                let folders = Vec::from_iter(request.paths.iter().filter_map(folder_of));
+                here.in_place().add_folders(folders)?;
+            }
             let plan = Plan {
                 download: request.download,
+                in_place: request.in_place,
                 id,
                 seen: SourceSnapshot::at(&request.paths),
                 paths: request.paths,
@@ -251,7 +271,20 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     Ok(begin(ingest, plan, false))
 }
 
-/// Imports files of a watched folder, and returns when that has ended.
+/// How much room an import of these paths needs, and how many bytes are free on the library's disk.
+///
+/// # Errors
+/// That disk does not answer.
+pub async fn room(ingest: &Ingest, paths: Vec<PathBuf>) -> Result<(Needed, u64)> {
+    let root = ingest.layout().root().to_owned();
+    let measure = move || {
+        let needed = room::needed(&paths, &root, Instant::now() + COUNTING_TIME_MAX);
+        Ok((needed, fs4::available_space(&root).doing("measure", &root)?))
+    };
+    ingest.blocking(measure).await
+}
+
+/// Imports files that a worker has found, and returns when that has ended.
 pub(crate) async fn automatically(
     ingest: &Ingest,
     Request {
@@ -259,6 +292,7 @@ pub(crate) async fn automatically(
         tags,
         albums,
         download,
+        in_place,
     }: Request,
 ) -> Job {
     let plan = Plan {
@@ -267,6 +301,7 @@ pub(crate) async fn automatically(
         tags,
         albums,
         download,
+        in_place,
         seen: SourceSnapshot::default(),
         is_automatic: true,
     };

@@ -12,6 +12,7 @@ pub mod file_list;
 mod folders;
 mod hashing;
 pub mod import;
+mod in_place;
 mod merge;
 pub mod messages;
 mod origin;
@@ -60,6 +61,7 @@ impl Ingest {
         };
         if is_node {
             background::start(&ingest, upload::resumable::Expiring);
+            background::start(&ingest, in_place::FollowingFiles::default());
             background::start(&ingest, hashing::Hashing::default());
         }
         background::start(&ingest, reread::Rereading::default());

@@ -15,6 +15,8 @@ kinfolio_messages::messages! {
     CLOCK = "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
     HAS_TWO_COPIES = "it has a second copy";
     HAS_ONE_COPY = "the household has only one copy: connect the backup or start another PC";
+    ONLY_IN_PLACE = "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy";
+    HAS_ONE_COPY_BESIDES = "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it";
     COPY_DAMAGED = "its copy in the library is missing or damaged: import it again";
     NOT_IN_LIBRARY = "it is not in the library: import it";
     NO_FILES = "this folder has no files: connect its disk, or check without it";

@@ -16,7 +16,6 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Result, preview_error};
-use kinfolio_core::photo::is_stored;
 use kinfolio_core::settings;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
 use kinfolio_photos::{OriginalError, PreviewError, Recorded, read_again};
@@ -67,7 +66,10 @@ impl Worker<Ingest> for Rereading {
         });
         let (last, mine) = page.await?;
         for id in mine {
-            if journal.contains(&id) || self.unreadable.contains(&id) || !is_stored(ingest, id) {
+            if journal.contains(&id)
+                || self.unreadable.contains(&id)
+                || !ingest.originals().can_read(&id)
+            {
                 continue;
             }
             match read(ingest, id).await? {

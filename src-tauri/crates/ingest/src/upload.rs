@@ -250,6 +250,7 @@ fn store_and_read(
                 folder: kinfolio_photos::names::uploaded_folder(name),
                 described: Box::new(described),
                 repaired: stored.repaired,
+                in_place: None,
             })
     } else {
         pipeline

@@ -239,7 +239,7 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
                 paths: ready,
                 tags: folder.tags.clone(),
                 albums: folder.albums.clone(),
-                download: false,
+                ..Request::default()
             };
             let job = import::automatically(ingest, request).await;
             if let Err(error) = unfinished::trash_by_name(ingest, job.ids.clone()).await {

@@ -173,13 +173,13 @@ pub(crate) fn merge(
     }
     let mut remaining = Vec::new();
     for file in view.photos(&view.item(&kept)?)? {
-        // A file whose original is lost or damaged replaces nothing.
+        // A file whose original is lost or damaged replaces nothing. Neither does one in place that is not seen now.
         let is_spoilt_here = || {
             originals.path(&file.id).exists()
                 && original_check::inspect(originals, file.id, file.size).is_some()
         };
         if !theirs.contains(&file.id)
-            && !places.is_lost(view, &file.id)?
+            && (originals.can_read(&file.id) || !places.lacks_copy(view, &file.id)?)
             && !is_damaged(&file)
             && !is_spoilt_here()
         {

@@ -13,7 +13,7 @@ use kinfolio_photos::playback;
 use crate::{Library, days};
 
 pub use crate::days::Day;
-pub use kinfolio_core::photo::{WithDeviceNames, is_stored, photo, place};
+pub use kinfolio_core::photo::{WithDeviceNames, photo, place};
 pub use kinfolio_core::shown::At;
 pub use kinfolio_photos::{PREVIEW_REVISION, PreviewSize};
 pub use kinfolio_replication::reading::{original, preview};
@@ -149,7 +149,7 @@ pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>> {
     let here = library.device();
     let places = Places::of(library).with_all_members();
     let copies = library.read(move |view| places.copies(view, &id)).await?;
-    let stored = is_stored(library, id);
+    let stored = library.originals().holds(&id);
     let mut replicas: Vec<_> = copies
         .devices
         .into_iter()
@@ -176,6 +176,17 @@ pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>> {
         verified_ms: Some(verified_ms),
     }));
     Ok(replicas)
+}
+
+/// The devices that read a photo's original from a person's own folder.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn left_in_place(library: &Library, id: PhotoId) -> Result<Vec<DeviceId>> {
+    let places = Places::of(library);
+    library
+        .read(move |view| Ok(places.copies(view, &id)?.in_place))
+        .await
 }
 
 /// How long a video lasts, if its original is on this device and says so.

@@ -64,7 +64,8 @@ pub use kinfolio_core::founding::{self, Founding};
 pub use kinfolio_core::layout::{self, device_name};
 pub use kinfolio_core::token::Token;
 pub use kinfolio_core::{
-    changes, checkpoint, file_names, items, labels, query, rebuilding, safety, wrong_clock,
+    changes, checkpoint, file_names, items, labels, location, query, rebuilding, safety,
+    wrong_clock,
 };
 pub use kinfolio_export as export;
 pub use kinfolio_ingest::{Origin, check, delivered, file_list, import, upload, watched};

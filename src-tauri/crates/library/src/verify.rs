@@ -3,12 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::{fs, io};
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, Placement};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::in_place;
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{Block, DeviceId, Payload};
+use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::original_check::{self, Expected, OriginalFault};
 use kinfolio_photos::preview_store;
 
@@ -57,6 +58,10 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report> {
             ),
         }));
     }
+    let check = |path: &Path, id, size| match deep {
+        true => original_check::check(path, id, size),
+        false => original_check::length_fault(path, id, size),
+    };
     let faults: Vec<_> = match deep {
         true => {
             let wanted = expected.iter();
@@ -67,12 +72,27 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report> {
             let originals = root.join("blobs");
             let expected = expected.iter();
             expected
-                .filter_map(|(id, size)| has_right_length(&originals, *id, *size))
+                .filter_map(|(id, size)| check(&originals.join(id.key()), *id, *size))
                 .collect()
         }
     };
+    let in_place = in_place::connected_paths(&Layout::new(root))?;
     for fault in faults {
         match fault {
+            OriginalFault::Missing { id } if in_place.contains_key(&id) => {
+                let path = &in_place[&id];
+                if check(path, id, expected[&id]).is_some() {
+                    report.originals -= 1;
+                    report.faults.push(Fault {
+                        what: "original".to_owned(),
+                        place: id.to_string(),
+                        detail: format!(
+                            "it was left in place at {}, and that file was moved, changed or deleted",
+                            escaped_path(path)
+                        ),
+                    });
+                }
+            }
             OriginalFault::Missing { id } if spoken_of.may_be_missing(&id) => {
                 report.originals -= 1;
             }
@@ -128,7 +148,7 @@ struct SpokenOf {
     here: Option<DeviceId>,
     /// The originals with their length in bytes.
     expected: BTreeMap<PhotoId, u64>,
-    /// Purged or not kept here, as far as the edits alone show.
+    /// Purged, left in place or not kept here, as far as the edits alone show.
     excused: BTreeSet<PhotoId>,
     placement: Placement,
 }
@@ -164,6 +184,7 @@ impl SpokenOf {
                     let dropped = dropped.into_iter();
                     self.excused.extend(dropped);
                 }
+                Ok(LibraryEdit::InPlace { originals }) if mine => self.excused.extend(originals),
                 Ok(LibraryEdit::Purged { photos }) => {
                     let purged = photos.into_iter();
                     self.excused.extend(purged);
@@ -179,24 +200,6 @@ impl SpokenOf {
 
     fn may_be_missing(&self, id: &PhotoId) -> bool {
         self.placement != Placement::All || self.excused.contains(id)
-    }
-}
-
-/// Checks that the original is here with the right length.
-fn has_right_length(originals: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
-    match fs::metadata(originals.join(id.key())) {
-        Ok(found) if found.len() == size => None,
-        Ok(found) => {
-            let detail = format!("its length is {} bytes instead of {size}", found.len());
-            Some(OriginalFault::Altered { id, detail })
-        }
-        Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            Some(OriginalFault::Missing { id })
-        }
-        Err(error) => Some(OriginalFault::Unreadable {
-            id,
-            detail: error.to_string(),
-        }),
     }
 }
 

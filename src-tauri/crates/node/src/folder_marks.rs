@@ -143,6 +143,20 @@ pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
     })
 }
 
+/// Notes in `folder` that the closed library of `device` was copied completely, and that only the copy at `to` will
+/// run from now on. So the copy keeps its vote, unless the library at `from` had lost it.
+///
+/// # Errors
+/// A mark cannot be read or written.
+pub fn note_move(folder: &Path, device: DeviceId, from: &Path, to: &Path) -> Result<(), NodeError> {
+    let (marks, past) = FolderMarks::look(from, folder, device)?;
+    let root = to.to_path_buf();
+    match past {
+        FolderState::Known => FolderMarks { root, ..marks }.mark(),
+        FolderState::Other => Ok(()),
+    }
+}
+
 /// The file that lists the members of a device's household.
 pub(crate) fn members_file(folder: &Path, device: DeviceId) -> PathBuf {
     folder.join(format!("{device}.members"))

@@ -29,7 +29,7 @@ mod voting;
 pub use bundling::BundlePlan;
 pub use engine::{Holding, Intake, Waiting};
 pub use error::{NodeError, SubmitError};
-pub use folder_marks::expect_writable_record;
+pub use folder_marks::{expect_writable_record, note_move};
 pub use founding::Founder;
 pub use heal::cut_at_fork;
 pub use identity::{device, last_height, new_bucket, recovery_key, save_shown_height};

@@ -42,7 +42,9 @@ pub use converted_videos::ConvertedVideos;
 pub use described::Described;
 pub use metadata::{Recorded, read_again};
 pub use original_check::{Expected, OriginalFault};
-pub use original_store::{OriginalError, OriginalRange, OriginalStore, Stored};
+pub use original_store::{
+    FileInPlace, FileState, OriginalError, OriginalRange, OriginalStore, Stored,
+};
 pub use pipeline::{ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Progress, Summary};
 pub use preview::Previews;
 pub use preview_store::{PREVIEW_REVISION, PreviewError, PreviewSize, PreviewStore, Renewed};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use ring::digest::{Context, SHA256};
 use walkdir::WalkDir;
@@ -81,18 +81,18 @@ pub fn verify(
         });
     expected
         .into_iter()
-        .filter_map(move |(id, size)| check(&dir, id, size))
+        .filter_map(move |(id, size)| check(&dir.join(id.key()), id, size))
         .chain(strangers)
 }
 
-/// Hashes one stored original again.
+/// Hashes one original again.
 pub fn inspect(originals: &OriginalStore, id: PhotoId, size: u64) -> Option<OriginalFault> {
-    check(originals.dir(), id, size)
+    check(&originals.path(&id), id, size)
 }
 
 /// Checks only the length of an original, without reading its content.
 pub fn measure(originals: &OriginalStore, id: PhotoId, size: u64) -> Option<OriginalFault> {
-    length_fault(&originals.dir().join(id.key()), id, size)
+    length_fault(&originals.path(&id), id, size)
 }
 
 /// Hashes an original incrementally. On processors without SHA instructions, `ring` is much faster than `sha2`.
@@ -120,12 +120,12 @@ impl Hash {
     }
 }
 
-fn check(dir: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
-    let path: PathBuf = dir.join(id.key());
-    if let Some(fault) = length_fault(&path, id, size) {
+/// Checks that the file at `path` is this original.
+pub fn check(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
+    if let Some(fault) = length_fault(path, id, size) {
         return Some(fault);
     }
-    match hash(&path) {
+    match hash(path) {
         Ok(found) if found == id => None,
         Ok(found) => Some(OriginalFault::Altered {
             id,
@@ -138,7 +138,8 @@ fn check(dir: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
     }
 }
 
-fn length_fault(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
+/// Checks only the length of the file at `path`.
+pub fn length_fault(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
     let length = match fs::metadata(path) {
         Ok(found) => found.len(),
         Err(error) if error.kind() == io::ErrorKind::NotFound => {

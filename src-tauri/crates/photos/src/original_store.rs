@@ -5,27 +5,30 @@
 //! on its path are synced to disk. After a crash before that, the file is either missing or complete, never partial;
 //! the next open cleans up the staging folder. Only one process may open a store for writing, which the
 //! library's lock ensures. This module does not know which originals are in a ledger.
+//!
+//! An original that is not stored may be read from a person's own folder, where it was left *in place*. That file is no
+//! copy, so whatever counts or confirms copies asks [`OriginalStore::holds`] or [`OriginalStore::stored`].
 
 mod download;
+mod in_place;
+mod reading;
 mod staging;
 
-pub use staging::{Held, Staged};
+pub use in_place::{FileInPlace, FileState, FilesInPlace};
+pub use reading::OriginalRange;
+pub use staging::{Hashed, Held, Staged};
 
 use std::collections::BTreeSet;
 use std::fmt;
 use std::fs;
 use std::io;
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bytes::Bytes;
-use futures_util::stream::BoxStream;
-use futures_util::{Stream, StreamExt, TryStreamExt};
+use futures_util::Stream;
 use kinfolio_common::files::{self, ignore_missing, is_disk_full, sync_folder};
 use kinfolio_metadata::PhotoId;
-use object_store::local::LocalFileSystem;
-use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt};
 use thiserror::Error;
 
 use crate::Cancel;
@@ -46,18 +49,6 @@ pub struct Stored {
     pub new: bool,
     /// Whether this replaced a damaged copy.
     pub repaired: bool,
-}
-
-/// A range of an original, opened for reading.
-#[derive(derive_more::Debug)]
-#[debug("OriginalRange({range:?} of {size})")]
-pub struct OriginalRange {
-    /// Length of the whole original in bytes.
-    pub size: u64,
-    /// The range that the stream returns.
-    pub range: Range<u64>,
-    /// The bytes, in chunks.
-    pub stream: BoxStream<'static, Result<Bytes, OriginalError>>,
 }
 
 /// Why an original could not be stored or read.
@@ -152,10 +143,11 @@ impl OriginalError {
 }
 
 /// The store of originals; clones share it.
-#[derive(Debug, Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("OriginalStore({dir:?})")]
 pub struct OriginalStore {
     dir: PathBuf,
-    objects: Arc<LocalFileSystem>,
+    in_place: Option<Arc<dyn FilesInPlace>>,
 }
 
 impl OriginalStore {
@@ -173,14 +165,28 @@ impl OriginalStore {
             // A file that another program holds only takes room until the next start.
             let _ = download::clean_up(&dir, &path);
         }
-        let objects = LocalFileSystem::new_with_prefix(&dir)
-            .map_err(|source| OriginalError::store(&dir, io::Error::other(source)))?;
         sync_dir(&dir)?;
         sync_dir(root)?;
         Ok(Self {
             dir,
-            objects: Arc::new(objects),
+            in_place: None,
         })
+    }
+
+    /// The same store, which also reads these files.
+    pub fn with_files_in_place(self, files: Arc<dyn FilesInPlace>) -> Self {
+        Self {
+            in_place: Some(files),
+            ..self
+        }
+    }
+
+    /// The same store without files in place.
+    pub fn stored(&self) -> Self {
+        Self {
+            dir: self.dir.clone(),
+            in_place: None,
+        }
     }
 
     /// The folder with the originals.
@@ -188,12 +194,32 @@ impl OriginalStore {
         &self.dir
     }
 
-    /// The path of the original with this id, whether or not it exists.
+    /// Where to read the original with this id, whether or not it exists. Never write there.
     pub fn path(&self, id: &PhotoId) -> PathBuf {
+        self.file_in_place(id)
+            .map_or_else(|| self.stored_path(id), |file| file.path)
+    }
+
+    /// Whether the store has its own copy of an original.
+    pub fn holds(&self, id: &PhotoId) -> bool {
+        self.stored_path(id).is_file()
+    }
+
+    /// Whether an original is stored or in place.
+    pub fn can_read(&self, id: &PhotoId) -> bool {
+        self.path(id).is_file()
+    }
+
+    fn stored_path(&self, id: &PhotoId) -> PathBuf {
         self.dir.join(id.key())
     }
 
-    /// Length of the stored original in bytes; `None` if it is not stored.
+    fn file_in_place(&self, id: &PhotoId) -> Option<FileInPlace> {
+        let file = self.in_place.as_ref()?.unchanged(id);
+        file.filter(|_| !self.holds(id))
+    }
+
+    /// Length of the original in bytes; `None` if it is neither stored nor in place.
     pub fn len(&self, id: &PhotoId) -> Result<Option<u64>, OriginalError> {
         let path = self.path(id);
         match fs::metadata(&path) {
@@ -203,10 +229,10 @@ impl OriginalStore {
         }
     }
 
-    /// Deletes an original; succeeds if it is not stored.
+    /// Deletes the stored copy of an original; succeeds if there is none.
     pub fn remove(&self, id: &PhotoId) -> Result<(), OriginalError> {
         self.remove_partial(id)?;
-        let path = self.path(id);
+        let path = self.stored_path(id);
         ignore_missing(files::remove_file(&path))
             .map_err(|error| OriginalError::store(&path, error))
     }
@@ -244,7 +270,7 @@ impl OriginalStore {
         let mut stored = Vec::with_capacity(staged.len());
         for file in staged {
             let (id, size, held) = (file.id, file.size, file.held(self));
-            file.rename_to(&self.path(&id))?;
+            file.rename_to(&self.stored_path(&id))?;
             stored.push(Stored {
                 id,
                 size,
@@ -257,64 +283,6 @@ impl OriginalStore {
             sync_dir(dir)?;
         }
         Ok(stored)
-    }
-
-    /// Opens an original or a range of it for reading. A range that extends past the end of the file is shortened.
-    pub async fn open_range(
-        &self,
-        id: &PhotoId,
-        range: Option<Range<u64>>,
-    ) -> Result<OriginalRange, OriginalError> {
-        let location = object_store::path::Path::from(id.key());
-        let size = match self.objects.head(&location).await {
-            Ok(meta) => meta.size,
-            Err(error) => return Err(self.object_error(id, error)),
-        };
-        let range = range.unwrap_or(0..size);
-        let cut = range.start..range.end.min(size);
-        if cut.start > cut.end || (cut.is_empty() && size > 0) {
-            return Err(OriginalError::Range {
-                start: range.start,
-                end: range.end,
-                size,
-            });
-        }
-        if cut.is_empty() {
-            return Ok(OriginalRange {
-                size,
-                range: cut,
-                stream: futures_util::stream::empty().boxed(),
-            });
-        }
-        let options = GetOptions {
-            range: Some(GetRange::Bounded(cut.clone())),
-            ..GetOptions::default()
-        };
-        let found = self
-            .objects
-            .get_opts(&location, options)
-            .await
-            .map_err(|error| self.object_error(id, error))?;
-        let path = crate::names::escaped_path(&self.path(id));
-        let stream = found
-            .into_stream()
-            .map_err(move |error| OriginalError::Store {
-                path: path.clone(),
-                source: io::Error::other(error),
-            })
-            .boxed();
-        Ok(OriginalRange {
-            size,
-            range: cut,
-            stream,
-        })
-    }
-
-    fn object_error(&self, id: &PhotoId, error: object_store::Error) -> OriginalError {
-        match error {
-            object_store::Error::NotFound { .. } => OriginalError::NotFound { id: *id },
-            other => OriginalError::store(&self.path(id), io::Error::other(other)),
-        }
     }
 
     /// Creates `aa/bb` and records all folders whose entries must be synced. This includes existing folders, because

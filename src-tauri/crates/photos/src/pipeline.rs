@@ -11,6 +11,7 @@
 pub(crate) mod archives;
 pub mod inventory;
 pub mod messages;
+pub mod room;
 mod scan;
 pub mod upload_plan;
 mod walk;
@@ -30,7 +31,7 @@ use crate::described::Described;
 use crate::described::late_json::{self, DescribedPhoto, LateJson};
 use crate::described::sidecar_finder::{SidecarDetails, is_in_takeout};
 use crate::metadata;
-use crate::original_store::{OriginalError, OriginalStore, Stored};
+use crate::original_store::{FileInPlace, OriginalError, OriginalStore, Stored};
 use crate::other_libraries::LibraryEntry;
 use crate::preview_store::{PreviewError, PreviewStore};
 use crate::source::Source;
@@ -94,10 +95,11 @@ pub struct Pipeline {
     skipped: Option<Arc<Known>>,
     entry: Option<LibraryEntry>,
     downloads: bool,
+    in_place: bool,
     options: PipelineOptions,
 }
 
-/// A file whose original is durably stored and that has its previews.
+/// A file whose original is durably stored or left in place, and that has its previews.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Prepared {
     /// The path of the source file.
@@ -119,6 +121,8 @@ pub struct Prepared {
     pub described: Described,
     /// What the receipt says if the file stands for photos that have not arrived with it.
     pub advice: Option<Message>,
+    /// The file, if it was not stored.
+    pub in_place: Option<FileInPlace>,
 }
 
 /// See [`Prepared::advice`]. `path` has the file's content.
@@ -184,6 +188,8 @@ pub enum Outcome {
         described: Option<Box<Described>>,
         /// Whether the stored original was damaged and is now repaired.
         repaired: bool,
+        /// The file, if its original is not stored and this import leaves files in place.
+        in_place: Option<FileInPlace>,
     },
     /// Not imported.
     Rejected {
@@ -294,6 +300,7 @@ impl Pipeline {
             earlier: None,
             entry: None,
             downloads: false,
+            in_place: false,
             skipped: None,
             options,
         }
@@ -318,6 +325,11 @@ impl Pipeline {
     /// The same pipeline, which does or does not read files that are only in OneDrive or iCloud.
     pub fn downloading(self, downloads: bool) -> Self {
         Self { downloads, ..self }
+    }
+
+    /// The same pipeline, which does or does not leave files in place. Those in archives are always stored.
+    pub fn leaving_in_place(self, in_place: bool) -> Self {
+        Self { in_place, ..self }
     }
 
     /// The same pipeline for an upload that comes from another program's library.
@@ -415,6 +427,7 @@ impl Pipeline {
             new: stored.new,
             metadata,
             described,
+            in_place: None,
         })
     }
 

@@ -3,7 +3,7 @@
 use kinfolio_catalog::{DeviceId, PhotoId};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::peers::within_reach;
-use kinfolio_core::safety::Places;
+use kinfolio_core::safety::{Places, Safety};
 use kinfolio_node::Priority;
 use kinfolio_photos::PreviewSize;
 
@@ -51,6 +51,8 @@ pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<C
         return Ok(Came::Not(None));
     };
     match fetch(replication, &photo, Priority::Background).await {
+        // It has just been left in place, which the ledger is about to record.
+        Ok(()) if !replication.originals().holds(&id) => Ok(Came::Not(None)),
         Ok(()) => {
             if !photo.metadata.thumbhash.is_empty() && within_reach(replication, None).is_empty() {
                 previews(replication, id, photo.added_by).await?;
@@ -79,7 +81,7 @@ pub(crate) async fn note_missing(replication: &Replication, ids: Vec<PhotoId>) -
         let mut bytes = 0_u64;
         for id in &ids {
             // Nobody waits for an original that is lost.
-            if places.copies(view, id)?.count() == 0 {
+            if places.copies(view, id)?.safety == Safety::Lost {
                 continue;
             }
             let size = view.photo(id)?.map_or(0, |photo| photo.size);

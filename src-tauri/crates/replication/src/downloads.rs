@@ -11,7 +11,9 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt, stream};
-use kinfolio_catalog::{Cursor, DeviceId, Height, Metadata, PhotoId, Placement, photos_added};
+use kinfolio_catalog::{
+    Cursor, DeviceId, Height, Metadata, PhotoId, Placement, View, photos_added,
+};
 use kinfolio_core::background::{self, Change, Errors, Next, Worker};
 use kinfolio_core::download_progress::DownloadProgress;
 use kinfolio_core::error::Result;
@@ -60,8 +62,14 @@ impl DownloadKind {
                         .into_iter()
                         .all(has)
             }
-            Self::Originals => replication.originals().path(id).is_file(),
+            Self::Originals => replication.originals().holds(id),
         }
+    }
+
+    /// Whether this file is in place on the device. It counts only once the ledger says so, because a report about
+    /// whole blocks would otherwise make it a copy.
+    fn is_in_place(self, view: &View, device: DeviceId, id: &PhotoId) -> Result<bool> {
+        Ok(self == Self::Originals && view.is_in_place(device, id)?)
     }
 }
 
@@ -190,7 +198,7 @@ impl Downloads {
                 .tried_cut_off
                 .is_some_and(|tried| tried.elapsed() < CUT_OFF_PAUSE);
         if !is_resting {
-            self.forget_purged(replication).await?;
+            self.forget_unwanted(replication).await?;
             self.tell(replication, false, None);
             let before = self.missing.len();
             self.note_missing(replication).await?;
@@ -225,7 +233,7 @@ impl Downloads {
                 blocks.truncate(stands);
                 let mut seen = Seen::default();
                 for block in &blocks {
-                    seen.look_at(&here, what, block);
+                    seen.look_at(&here, what, block)?;
                 }
                 let last = blocks.last().map(|last| (last.height(), last.hash()));
                 Ok((last, seen))
@@ -253,19 +261,22 @@ impl Downloads {
         }
     }
 
-    /// Purged photos are not downloaded.
-    async fn forget_purged(&mut self, replication: &Replication) -> Result<()> {
+    /// Purged photos are not downloaded, and neither are originals in place.
+    async fn forget_unwanted(&mut self, replication: &Replication) -> Result<()> {
         let ids: Vec<_> = self.missing.keys().copied().collect();
-        let purged = replication.read(move |catalog| {
-            let mut purged = Vec::new();
+        let (what, here) = (self.what, replication.device());
+        let unwanted = replication.read(move |view| {
+            let mut unwanted = Vec::new();
             for id in ids {
-                if catalog.contains(&id)? && !catalog.contains_unpurged(&id)? {
-                    purged.push(id);
+                if view.contains(&id)? && !view.contains_unpurged(&id)?
+                    || what.is_in_place(view, here, &id)?
+                {
+                    unwanted.push(id);
                 }
             }
-            Ok(purged)
+            Ok(unwanted)
         });
-        for id in purged.await? {
+        for id in unwanted.await? {
             self.missing.remove(&id);
         }
         Ok(())
@@ -402,7 +413,7 @@ async fn record_all(replication: &Replication, from: Height, to: Height) -> Resu
         }
     }
     let _held = replication.state.copies_lock.lock().await;
-    back.retain(|id| replication.originals().path(id).is_file());
+    back.retain(|id| replication.originals().holds(id));
     scrub::record(replication, from, to, &[]).await?;
     records::record(replication, &back, &[]).await.map(drop)
 }
@@ -417,11 +428,18 @@ struct Seen {
 }
 
 impl Seen {
-    fn look_at(&mut self, replication: &Replication, what: DownloadKind, block: &Block) {
-        let here = replication.device();
+    fn look_at(
+        &mut self,
+        replication: &Replication,
+        what: DownloadKind,
+        block: &Block,
+    ) -> Result<()> {
+        let (here, view) = (replication.device(), replication.shown().view());
         for (added_by, photo) in photos_added(block) {
             self.others |= added_by != here;
-            if what.is_here(replication, &photo.id, &photo.metadata) {
+            if what.is_here(replication, &photo.id, &photo.metadata)
+                || what.is_in_place(&view, here, &photo.id)?
+            {
                 self.here += 1;
                 continue;
             }
@@ -432,5 +450,6 @@ impl Seen {
             };
             self.missing.push((photo.id, one));
         }
+        Ok(())
     }
 }

@@ -18,12 +18,30 @@ pub enum RepairError {
         /// Why no other copy is available.
         reason: String,
     },
+    /// The original was left in place, on a disk that is not connected.
+    #[error(
+        "the original of {id} was left in its folder, which cannot be read now: connect its disk and try again"
+    )]
+    InPlaceAway {
+        /// The photo.
+        id: PhotoId,
+    },
+    /// The original was left in place, and is not there any more.
+    #[error(
+        "the original of {id} was left in its folder, and that file was changed or deleted before a copy was made: put it back, or import the folder that has it now"
+    )]
+    InPlaceGone {
+        /// The photo.
+        id: PhotoId,
+    },
 }
 
 impl FeatureError for RepairError {
     fn code(&self) -> Code {
         match self {
             Self::OriginalDamaged { .. } => Code::Unreachable("original_damaged"),
+            Self::InPlaceAway { .. } => Code::Unreachable("in_place_away"),
+            Self::InPlaceGone { .. } => Code::NotFound("in_place_gone"),
         }
     }
 }

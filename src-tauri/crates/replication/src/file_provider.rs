@@ -141,11 +141,11 @@ impl FileProvider {
         }
     }
 
-    /// Hashes an original of any length.
+    /// Hashes a stored original of any length.
     async fn look_at(self, id: [u8; 32]) -> Inspected {
         // The semaphore is never closed.
         let _place = self.hashing.acquire().await;
-        let (began, originals) = (Instant::now(), self.served.originals);
+        let (began, originals) = (Instant::now(), self.served.originals.stored());
         let look = tokio::task::spawn_blocking(move || {
             let id = PhotoId(id);
             let size = originals.len(&id).ok().flatten();

@@ -10,6 +10,7 @@ use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
+use kinfolio_core::in_place::Presence;
 use kinfolio_node::Priority;
 use kinfolio_photos::OriginalError;
 use tokio::sync::mpsc;
@@ -17,6 +18,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
 
 use crate::Replication;
+use crate::error::RepairError;
 use crate::incoming::{Incoming, Source, sources};
 
 /// Pieces buffered for a reader that is slower than the network.
@@ -32,7 +34,7 @@ pub(crate) async fn fetch(
     photo: &Photo,
     priority: Priority,
 ) -> Result<()> {
-    match claim(replication, photo.id, false, priority).await {
+    match claim(replication, photo.id, false, priority).await? {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
     }
@@ -43,7 +45,7 @@ pub(crate) async fn fetch(
 /// # Errors
 /// Same as [`fetch`].
 pub(crate) async fn replace(replication: &Replication, photo: &Photo) -> Result<()> {
-    match claim(replication, photo.id, true, Priority::Urgent).await {
+    match claim(replication, photo.id, true, Priority::Urgent).await? {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
     }
@@ -69,7 +71,7 @@ async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<()> {
             (Ok(()), _) => {}
             // A source has the original, but its copy is damaged.
             (Err(_), Some(error)) => return Err(error),
-            (Err(error), None) => return Err(error),
+            (Err(error), None) => return Err(explained(replication, photo.id, error).await),
         }
         let givers = incoming.givers();
         match store(replication, photo.id, offset, incoming.pieces()).await {
@@ -124,7 +126,7 @@ pub(crate) async fn stream(
     replication: &Replication,
     photo: &Photo,
 ) -> Result<BoxStream<'static, io::Result<Bytes>>> {
-    let Some(claim) = claim(replication, photo.id, false, Priority::Urgent).await else {
+    let Some(claim) = claim(replication, photo.id, false, Priority::Urgent).await? else {
         let opened = replication.originals().open_range(&photo.id, None).await;
         let opened = opened.map_err(|error| replication.original_error(error))?;
         return Ok(opened.stream.map_err(io::Error::other).boxed());
@@ -136,7 +138,9 @@ pub(crate) async fn stream(
         0,
         claim.background.clone(),
     );
-    incoming.find().await?;
+    if let Err(error) = incoming.find().await {
+        return Err(explained(replication, photo.id, error).await);
+    }
     let (tap, pieces) = mpsc::channel(PIECES_AHEAD);
     let (here, id) = (replication.clone(), photo.id);
     replication.tasks().spawn(async move {
@@ -188,13 +192,13 @@ impl Drop for Claim {
 }
 
 /// Claims the download of an original. `None` if the original is here, perhaps because another task
-/// has just downloaded it, unless it must be downloaded `again`.
+/// has just downloaded it or because its file has moved, unless it must be downloaded `again`.
 async fn claim(
     replication: &Replication,
     id: PhotoId,
     again: bool,
     priority: Priority,
-) -> Option<Claim> {
+) -> Result<Option<Claim>> {
     loop {
         let taken = {
             let mut running = replication.state.in_background.lock();
@@ -215,10 +219,44 @@ async fn claim(
                 id,
                 background,
             };
-            let stored = replication.originals().path(&id).is_file();
-            return (again || !stored).then_some(claim);
+            let is_here = match replication.originals().holds(&id) {
+                true => !again,
+                false => find_in_place(replication, id, again).await? == Some(Presence::Here),
+            };
+            return Ok((!is_here).then_some(claim));
         }
         replication.claims().wait(id).await;
+    }
+}
+
+/// Looks for the file of an original, if it was left in place. `is_wrong`: it was read and had another content.
+pub(crate) async fn find_in_place(
+    replication: &Replication,
+    id: PhotoId,
+    is_wrong: bool,
+) -> Result<Option<Presence>> {
+    if !replication.in_place().contains(&id) {
+        return Ok(None);
+    }
+    let here = replication.clone();
+    let find = move || {
+        if is_wrong {
+            here.in_place().distrust(id)?;
+        }
+        here.in_place().find(id)
+    };
+    replication.blocking(find).await
+}
+
+/// Says what has become of a file in place, if the error is that there is no copy of it.
+async fn explained(replication: &Replication, id: PhotoId, error: LibraryError) -> LibraryError {
+    let LibraryError::OriginalMissing { away, disk, .. } = &error else {
+        return error;
+    };
+    match find_in_place(replication, id, false).await {
+        Ok(Some(Presence::Away)) => RepairError::InPlaceAway { id }.into(),
+        Ok(Some(_)) if away.is_empty() && disk.is_none() => RepairError::InPlaceGone { id }.into(),
+        _ => error,
     }
 }
 

@@ -123,10 +123,10 @@ impl KeptOriginals {
                 self.found.remove(&id);
                 self.surplus.remove(&id);
                 self.confirmed.forget(&id);
-                if copy_locations.purged {
+                let here = is_here(replication, &id);
+                if copy_locations.purged || copy_locations.in_place && !here {
                     continue;
                 }
-                let here = is_here(replication, &id);
                 let wanted = wants(placement, &copy_locations, now_ms());
                 match (wanted, here) {
                     (true, false) => drop(self.missing.insert(id)),
@@ -298,7 +298,7 @@ async fn copy_locations(
 }
 
 fn is_here(replication: &Replication, id: &PhotoId) -> bool {
-    replication.originals().path(id).is_file()
+    replication.originals().holds(id)
 }
 
 /// Whether a device with this placement keeps the original.
@@ -333,6 +333,7 @@ mod tests {
                 purged: false,
                 held: true,
                 held_elsewhere: true,
+                in_place: false,
             };
             let recent = wants(Placement::Recent { days: 90 }, &photo, now_ms);
             let on_demand = wants(Placement::OnDemand, &photo, now_ms);

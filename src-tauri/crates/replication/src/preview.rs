@@ -5,7 +5,6 @@ use bytes::Bytes;
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{LibraryError, Result, preview_error};
 use kinfolio_core::peers::{FileKind, others, read_whole, within_reach};
-use kinfolio_core::photo::is_stored;
 use kinfolio_node::{DeviceId, FetchError, Priority};
 use kinfolio_photos::PreviewSize;
 
@@ -39,7 +38,7 @@ pub(crate) async fn fetch(
     let Err(LibraryError::OriginalMissing { .. }) = made else {
         return made;
     };
-    if is_stored(replication, id) {
+    if replication.originals().can_read(&id) {
         // The original is damaged.
         replication.suspect_copies().here(id);
     }

@@ -125,7 +125,8 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
         }
         // Most purged originals were deleted here long ago.
         let held = here.originals().len(&id);
-        if held.map_err(|error| here.original_error(error))?.is_some()
+        let is_held = held.map_err(|error| here.original_error(error))?.is_some();
+        if (is_held || here.in_place().contains(&id))
             && fate == Fate::Restore
             && let Some(photo) = view.snapshot().added(&id)?
         {
@@ -140,6 +141,8 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
                 },
             );
         }
+        // A file in place is not Kinfolio's to delete.
+        here.in_place().release(id)?;
         let removed = here.originals().remove(&id);
         removed.map_err(|error| here.original_error(error))?;
         let removed = here.previews().remove(&id);

@@ -9,7 +9,6 @@ use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::photo::is_stored;
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
 use kinfolio_photos::{OriginalError, PreviewSize};
@@ -31,7 +30,7 @@ pub async fn original(
     }
     // Browsers request a video from its first byte to its last before they need any other part.
     let range = range.filter(|range| *range != (0..photo.size));
-    if is_stored(replication, photo.id) {
+    if replication.originals().can_read(&photo.id) {
         repair::ensure_intact(replication, photo).await?;
         match open(replication, photo, range.clone()).await {
             // A device that does not keep all originals may have dropped this one just now.
@@ -81,7 +80,7 @@ pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) 
         missing,
         LibraryError::OriginalMissing { .. } | LibraryError::NoPreview { .. }
     );
-    if !is_sought || is_stored(replication, id) {
+    if !is_sought || replication.originals().can_read(&id) {
         return Err(missing);
     }
     let photo = replication.find_photo(id).await?;
@@ -96,7 +95,7 @@ pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) 
 
 /// Makes sure that an intact original is on this device.
 pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<()> {
-    if is_stored(replication, photo.id) {
+    if replication.originals().can_read(&photo.id) {
         return repair::ensure_intact(replication, photo).await;
     }
     replication.state.recently_used.note(photo.id);

@@ -10,12 +10,14 @@ use std::time::Duration;
 use kinfolio_catalog::{LibraryEdit, Photo, PhotoId, Placement};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::in_place::Presence;
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_core::suspect_copies::DOUBTS_MAX;
 use kinfolio_photos::original_check;
 
 use crate::Replication;
+use crate::original::find_in_place;
 use crate::records::record;
 use crate::repair::repair_now;
 
@@ -93,9 +95,19 @@ impl Named {
                 self.here.remove(&id);
                 continue;
             };
+            let is_stored = replication.originals().holds(&id);
+            let is_in_place = !is_stored
+                && matches!(
+                    find_in_place(replication, id, false).await?,
+                    Some(Presence::Here | Presence::Away)
+                );
+            if is_in_place && held {
+                lost.push(photo);
+                continue;
+            }
             let wanted = held || placement(replication) == Placement::All;
-            if !wanted && !replication.originals().path(&id).is_file() {
-                // It was dropped as planned.
+            if is_in_place || !wanted && !is_stored {
+                // It is not stored, as planned.
                 self.here.remove(&id);
                 continue;
             }
@@ -126,7 +138,7 @@ impl Named {
             }
         }
         record_lost(replication, &told, None).await?;
-        back.retain(|photo| replication.originals().path(&photo.id).is_file());
+        back.retain(|photo| replication.originals().holds(&photo.id));
         let back: Vec<_> = back.iter().map(|photo| photo.id).collect();
         record(replication, &back, &[]).await?;
         for id in back {
@@ -188,10 +200,10 @@ async fn look_up(replication: &Replication, id: PhotoId) -> Result<Option<(Photo
     found.await
 }
 
-/// Whether an original is here and its hash is right.
+/// Whether an original is stored here and its hash is right.
 pub(crate) async fn is_whole(replication: &Replication, photo: &Photo) -> Result<bool> {
-    let (here, id, size) = (replication.clone(), photo.id, photo.size);
-    let inspect = move || Ok(original_check::inspect(here.originals(), id, size).is_none());
+    let (stored, id, size) = (replication.originals().stored(), photo.id, photo.size);
+    let inspect = move || Ok(original_check::inspect(&stored, id, size).is_none());
     replication.blocking(inspect).await
 }
 

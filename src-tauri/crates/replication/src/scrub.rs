@@ -16,7 +16,6 @@ use kinfolio_catalog::{Cursor, Height, LibraryEdit, Photo, PhotoId, Placement, p
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{self, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::photo;
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::send;
 use kinfolio_photos::{PreviewSize, original_check};
@@ -131,8 +130,9 @@ async fn look_at(
         return Ok(());
     };
     let partial = settings::placement(replication) != Placement::All;
-    if partial && !photo::is_stored(replication, id) {
-        // Originals that this device should hold but does not are found at the end of the pass.
+    if (partial || replication.in_place().contains(&id)) && !replication.originals().can_read(&id) {
+        // Originals that this device should hold but does not are found at the end of the pass. Files in place have a
+        // worker of their own.
         return Ok(());
     }
     pass.checked += 1;
@@ -198,14 +198,17 @@ async fn look_at_preview(
 /// does not keep all, a list of them.
 async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
     let _held = replication.state.copies_lock.lock().await;
-    let partial = settings::placement(replication) != Placement::All;
+    let all = records::all(replication).await?;
+    // A record of all except some would replace those of the files in place.
+    let partial =
+        settings::placement(replication) != Placement::All || !replication.in_place().is_empty();
     let missing: BTreeSet<_> = pass.missing().into_iter().collect();
     let (mut here, mut gone) = (Vec::new(), Vec::new());
-    for (id, copy_locations) in records::all(replication).await? {
+    for (id, copy_locations) in all {
         if copy_locations.purged {
             continue;
         }
-        let is_here = photo::is_stored(replication, id) && !missing.contains(&id);
+        let is_here = replication.originals().holds(&id) && !missing.contains(&id);
         match (partial, is_here) {
             (true, true) => here.push(id),
             // The record of the pass covers only blocks, and replaces all earlier ones.

@@ -142,6 +142,15 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Ihr Benutzerkonto darf den Ordner der Bibliothek nicht öffnen. Melden Sie sich mit dem Konto an, dem er gehört.',
   open_to_others:
     'Andere Benutzer dieses Computers können diesen Ordner öffnen, und das lässt sich nicht ändern. Wählen Sie einen Ordner, der nur Ihnen gehört.',
+  in_place_away: 'Das Original liegt in einem Ihrer eigenen Ordner. Schließen Sie dessen Festplatte an.',
+  in_place_gone:
+    'Die Datei in Ihrem eigenen Ordner wurde geändert oder gelöscht, und es gibt keine Kopie davon. Legen Sie sie zurück, wenn Sie können.',
+  in_place_inside_library:
+    'Im Ordner der Bibliothek liegen Fotos, die Sie dort gelassen haben. Importieren Sie sie noch einmal als Kopien.',
+  inside_library: 'Dieser Ordner liegt in der Bibliothek. Wählen Sie einen Ordner außerhalb davon.',
+  library_folder_missing: 'Der Ordner der Bibliothek ist nicht da. Schließen Sie seine Festplatte an.',
+  no_room_for_library:
+    'Dort ist nicht genug Platz für die Bibliothek. Schaffen Sie Platz, oder wählen Sie eine andere Festplatte.',
   original_damaged:
     'Das Original ist beschädigt, und keine andere Kopie ist erreichbar. Schalten Sie Ihre anderen Geräte ein, oder importieren Sie die Datei noch einmal.',
   original_missing:

@@ -97,6 +97,23 @@ export const importing: In<typeof english> = {
   'import.save': 'Liste speichern…',
   'import.save.name': 'Dateien.txt',
   'import.save.failed': 'Die Liste konnte nicht gespeichert werden: {reason}',
+  'room.menu': 'Fotos lassen, wo sie sind …',
+  'room.title': { one: '{count} Datei importieren', other: '{count} Dateien importieren' },
+  'room.title.more': {
+    one: 'Mehr als {count} Datei importieren',
+    other: 'Mehr als {count} Dateien importieren',
+  },
+  'room.free': 'Auf der Festplatte der Bibliothek sind {free} frei.',
+  'room.needs': 'Braucht etwa {needed}.',
+  'room.needs.more': 'Braucht mehr als {needed}.',
+  'room.copy': 'In die Bibliothek kopieren',
+  'room.copy.lead': 'Sobald die Fotos sicher sind, können Sie Ihre Ordner löschen.',
+  'room.leave': 'Lassen, wo sie sind',
+  'room.leave.lead':
+    'Behalten Sie Ihre Ordner: Kinfolio liest die Fotos dort und ändert sie nie. Sie zählen nicht als Kopie.',
+  'room.too.little':
+    'Dafür reicht der Platz vielleicht nicht. In den Einstellungen können Sie die Bibliothek auf eine größere Festplatte verschieben.',
+  'room.running': 'Braucht etwa {needed}, und {free} sind frei.',
   'check.menu': 'Vor dem Löschen prüfen…',
   'check.title': 'Kann ich das löschen?',
   'check.lead':
@@ -122,8 +139,8 @@ export const importing: In<typeof english> = {
     other: '{count} Dateien liegen im Papierkorb',
   },
   'check.left_out': {
-    one: '{count} Datei ist kein Foto und wird nicht aufbewahrt',
-    other: '{count} Dateien sind keine Fotos und werden nicht aufbewahrt',
+    one: '{count} Datei wird nicht gebraucht und nicht aufbewahrt',
+    other: '{count} Dateien werden nicht gebraucht und nicht aufbewahrt',
   },
   'check.safe': { one: '{count} Datei ist sicher', other: '{count} Dateien sind sicher' },
   'import.progress': 'Importfortschritt',
@@ -132,5 +149,6 @@ export const importing: In<typeof english> = {
   'import.safety.trash': 'Das gilt nicht für die im Papierkorb.',
   'import.safety.copying': 'Eine zweite Kopie entsteht gerade. Behalten Sie Ihre Dateien so lange.',
   'import.safety.unsafe': 'Löschen Sie die importierten Dateien noch nicht.',
+  'import.safety.in-place': 'Behalten Sie Ihre Ordner: Kinfolio liest die Fotos dort.',
   'import.safety.go': 'Fotos sichern',
 };

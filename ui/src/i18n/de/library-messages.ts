@@ -133,6 +133,10 @@ export const libraryMessages: Record<MessageText, string> = {
   'it has a second copy': 'sie hat eine zweite Kopie',
   'the household has only one copy: connect the backup or start another PC':
     'der Haushalt hat nur eine Kopie: schließen Sie die Sicherung an, oder starten Sie einen weiteren PC',
+  'it was left in its folder, and the household has no copy: set up a backup, or import it as a copy':
+    'sie wurde in ihrem Ordner gelassen, und der Haushalt hat keine Kopie: richten Sie ein Backup ein, oder importieren Sie sie als Kopie',
+  'it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it':
+    'sie wurde in ihrem Ordner gelassen, und der Haushalt hat sonst nur eine Kopie: importieren Sie sie als Kopie, bevor Sie sie löschen',
   'its copy in the library is missing or damaged: import it again':
     'ihre Kopie in der Bibliothek fehlt oder ist beschädigt: importieren Sie sie erneut',
   'it is not in the library: import it': 'sie ist nicht in der Bibliothek: importieren Sie sie',

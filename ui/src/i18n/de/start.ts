@@ -60,6 +60,28 @@ export const start: In<typeof english> = {
     '{device} gehört jetzt zu diesem Haushalt. Änderungen warten auf das Gerät, sobald es auf dem neuesten Stand ist.',
   'joined.observer': '{device} gehört jetzt zu diesem Haushalt. Änderungen warten nicht auf das Gerät.',
   'checkwords.label': 'Wörter zum Vergleichen',
+  'library.disk.title': 'Ordner der Bibliothek',
+  'library.disk.lead': 'Hier bewahrt Kinfolio seine Kopien Ihrer Fotos auf.',
+  'library.disk.choose': 'Festplatte oder Ordner für die Bibliothek wählen',
+  'library.disk.move': 'Auf eine andere Festplatte verschieben …',
+  'library.disk.back': 'Zurück verschieben …',
+  'library.disk.ask': 'Bibliothek verschieben?',
+  'library.disk.ask.to':
+    'Die Bibliothek wird nach {path} verschoben. Kinfolio braucht diese Festplatte dann immer, wenn es läuft, und das Backup braucht eine andere.',
+  'library.disk.ask.usual':
+    'Die Bibliothek wird in ihren üblichen Ordner auf diesem Computer zurück verschoben.',
+  'library.disk.ask.how':
+    'Jede Datei wird kopiert und geprüft, bevor der alte Ordner geleert wird. So lange können Sie Kinfolio nicht benutzen. Wenn Sie es beenden, bleibt die Bibliothek, wo sie ist.',
+  'library.disk.go': 'Verschieben',
+  'library.disk.going': 'Wird verschoben …',
+  'library.disk.first.usual': 'Ihre Fotos kommen auf die Hauptfestplatte dieses Computers.',
+  'library.disk.first': 'Ihre Fotos kommen nach {path}.',
+  'library.disk.first.choose': 'Andere Festplatte wählen …',
+  'library.disk.first.back': 'Hauptfestplatte verwenden',
+  'library.disk.missing': 'Schließen Sie die Festplatte mit Ihrer Bibliothek an',
+  'library.disk.missing.lead': 'Ihre Bibliothek liegt in {path}, und dieser Ordner ist nicht da.',
+  'library.disk.missing.new': 'Die Festplatte ist verloren: neu beginnen oder ein Backup wiederherstellen',
+  'library.disk.again': 'Noch einmal versuchen',
   'signin.title': 'Anmelden',
   'signin.lead':
     'Geben Sie das Passwort des Haushalts ein. Gibt es keines, geben Sie den Zugangscode ein. Sie finden ihn auf dem Computer, auf dem Kinfolio läuft, in der Datei „api-token“ im Ordner der Bibliothek.',

@@ -73,6 +73,18 @@ export const status: In<typeof english> = {
   'safety.copying': 'Auf {device} entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',
   'safety.copying.backup':
     'Im Backup entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',
+  'safety.in.place': {
+    one: '{count} Foto in Ihren eigenen Ordnern ist noch nicht sicher',
+    other: '{count} Fotos in Ihren eigenen Ordnern sind noch nicht sicher',
+  },
+  'safety.in.place.set.up':
+    'Ihre eigenen Ordner können sich jederzeit ändern und zählen deshalb nicht als Kopie. Richten Sie ein Backup ein.',
+  'safety.in.place.backing.up':
+    'Sie werden gerade gesichert. Lassen Sie Kinfolio laufen und die Festplatte mit Ihren Ordnern angeschlossen.',
+  'safety.in.place.alone':
+    'Das Backup hat sie, aber Ihre eigenen Ordner zählen nicht als zweite Kopie. Fügen Sie einen weiteren Computer hinzu, oder importieren Sie sie noch einmal als Kopien.',
+  'safety.in.place.others':
+    'Das Backup hat sie. Lassen Sie Kinfolio auch auf Ihrem anderen Computer laufen, bis er eigene Kopien hat.',
   'safety.go.set-up': 'Backup einrichten …',
   'safety.go.move': 'Backup verlegen …',
 };

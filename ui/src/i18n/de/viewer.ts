@@ -83,6 +83,10 @@ export const viewer: In<typeof english> = {
   'original.missing': 'Das Original fehlt auf allen Geräten.',
   'original.damaged':
     'Das Original ist auf diesem Gerät beschädigt, und kein Gerät, das online ist, hat eine gute Kopie.',
+  'original.in.place.away':
+    'Das Original liegt in einem Ihrer eigenen Ordner. Schließen Sie dessen Festplatte an.',
+  'original.in.place.gone':
+    'Die Datei in Ihrem eigenen Ordner wurde geändert oder gelöscht, und es gibt keine Kopie davon. Legen Sie sie zurück, wenn Sie können.',
   'original.broken': 'Das Laden des Originals wurde unterbrochen.',
   'original.undrawn': 'Das Original kann hier nicht angezeigt werden.',
   'original.failed': 'Das Original konnte nicht geladen werden: {reason}',
@@ -98,6 +102,9 @@ export const viewer: In<typeof english> = {
   'where.coming': 'Wird beim Öffnen geladen',
   'where.verified': 'geprüft {when}',
   'where.unverified': 'noch nicht geprüft',
+  'where.in.place': 'In einem Ihrer eigenen Ordner',
+  'where.in.place.unsafe':
+    'Ihre eigenen Ordner zählen nicht als Kopie. Die Seite „Haushalt“ zeigt, wie dieses Foto sicher wird.',
   'where.lone': 'Von diesem Foto gibt es nur eine Kopie.',
   'where.lost':
     'Das Original fehlt auf allen Geräten. Falls Sie die Datei noch haben, importieren Sie sie wieder: Das Foto behält Tags, Datum und Alben.',

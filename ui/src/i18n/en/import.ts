@@ -88,6 +88,19 @@ export const importing = {
   'import.save': 'Save list…',
   'import.save.name': 'Files.txt',
   'import.save.failed': 'The list could not be saved: {reason}',
+  'room.menu': 'Leave photos where they are…',
+  'room.title': { one: 'Import {count} file', other: 'Import {count} files' },
+  'room.title.more': { one: 'Import more than {count} file', other: 'Import more than {count} files' },
+  'room.free': 'The library’s disk has {free} free.',
+  'room.needs': 'Needs about {needed}.',
+  'room.needs.more': 'Needs more than {needed}.',
+  'room.copy': 'Copy them into the library',
+  'room.copy.lead': 'You can delete your folders once the photos are safe.',
+  'room.leave': 'Leave them where they are',
+  'room.leave.lead':
+    'Keep your folders: Kinfolio reads the photos there, and never changes them. They do not count as a copy.',
+  'room.too.little': 'That may not fit. You can move the library to a larger disk in Settings.',
+  'room.running': 'Needs about {needed}, and {free} are free.',
   'check.menu': 'Check before deleting…',
   'check.title': 'Can I delete this?',
   'check.lead':
@@ -104,8 +117,8 @@ export const importing = {
   'check.one_copy': { one: '{count} file has only one copy', other: '{count} files have only one copy' },
   'check.trashed': { one: '{count} file is in the trash', other: '{count} files are in the trash' },
   'check.left_out': {
-    one: '{count} file is not a photo and is not kept',
-    other: '{count} files are not photos and are not kept',
+    one: '{count} file is not needed and is not kept',
+    other: '{count} files are not needed and are not kept',
   },
   'check.safe': { one: '{count} file is safe', other: '{count} files are safe' },
   'import.progress': 'Import progress',
@@ -114,5 +127,6 @@ export const importing = {
   'import.safety.trash': 'This does not include those in the trash.',
   'import.safety.copying': 'A second copy is being made. Keep your files until then.',
   'import.safety.unsafe': 'Don’t delete the files you imported yet.',
+  'import.safety.in-place': 'Keep your folders: Kinfolio reads the photos there.',
   'import.safety.go': 'Make them safe',
 } as const;

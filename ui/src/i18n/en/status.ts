@@ -66,6 +66,18 @@ export const status = {
   'safety.copying': 'A second copy is being made on {device}. Keep Kinfolio running until it is done.',
   'safety.copying.backup':
     'A second copy is being made in the backup. Keep Kinfolio running until it is done.',
+  'safety.in.place': {
+    one: '{count} photo in your own folders is not safe yet',
+    other: '{count} photos in your own folders are not safe yet',
+  },
+  'safety.in.place.set.up':
+    'Your own folders can change at any time, so they do not count as a copy. Set up a backup.',
+  'safety.in.place.backing.up':
+    'They are being backed up. Keep Kinfolio running, and the disk with your folders connected.',
+  'safety.in.place.alone':
+    'The backup has them, but your own folders do not count as a second copy. Add another computer, or import them again and let Kinfolio copy them.',
+  'safety.in.place.others':
+    'The backup has them. Keep Kinfolio running on your other computer too, until that has its own copies.',
   'safety.go.set-up': 'Set up a backup…',
   'safety.go.move': 'Move the backup…',
 } as const;

@@ -80,6 +80,9 @@ export const viewer = {
   'original.nobody': 'No device that is online has the original.',
   'original.missing': 'The original is missing on all devices.',
   'original.damaged': 'The original is damaged on this device, and no device that is online has a good copy.',
+  'original.in.place.away': 'The original is in one of your own folders. Connect its disk.',
+  'original.in.place.gone':
+    'The file in your own folder was changed or deleted, and there is no copy of it. Put it back if you can.',
   'original.broken': 'The download of the original was interrupted.',
   'original.undrawn': 'The original cannot be displayed here.',
   'original.failed': 'The original could not be loaded: {reason}',
@@ -95,6 +98,9 @@ export const viewer = {
   'where.coming': 'Downloaded when you open it',
   'where.verified': 'checked {when}',
   'where.unverified': 'not checked yet',
+  'where.in.place': 'In one of your own folders',
+  'where.in.place.unsafe':
+    'Your own folders do not count as a copy. The Household page shows how this photo becomes safe.',
   'where.lone': 'There is only one copy of this photo.',
   'where.lost':
     'The original is missing on all devices. Import the file again if you still have it: the photo keeps its tags, date and albums.',

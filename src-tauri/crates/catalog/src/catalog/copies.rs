@@ -22,6 +22,8 @@ pub struct RecordedCopies {
     pub devices: Vec<(DeviceId, i64)>,
     /// In buckets, by name.
     pub buckets: Vec<(String, i64)>,
+    /// The devices that read it from a person's own folder. Those files are no copies.
+    pub in_place: Vec<DeviceId>,
 }
 
 /// How well an original is protected.
@@ -31,7 +33,7 @@ pub enum Safety {
     Safe,
     /// One broken disk or lost backup would be its end.
     OneCopy,
-    /// No copy is known.
+    /// No copy is known, and no file in place.
     Lost,
 }
 
@@ -50,6 +52,8 @@ pub struct CopyLocations {
     pub held: bool,
     /// Whether another member, or the household's bucket, is known to hold it.
     pub held_elsewhere: bool,
+    /// Whether the requested device reads it from a person's own folder.
+    pub in_place: bool,
 }
 
 /// Originals that were purged at one height and may still be in a bucket.
@@ -72,7 +76,7 @@ pub(super) struct Copies<V, A, H, S> {
 /// The same tables, opened for reading.
 type Read = Copies<
     ReadTable<(Device, u64), (u64, i64)>,
-    ReadTable<(Device, Id), ()>,
+    ReadTable<(Device, Id), bool>,
     ReadTable<(Device, Id), i64>,
     ReadTable<(Id, &'static str), i64>,
 >;
@@ -80,7 +84,7 @@ type Read = Copies<
 impl<V, A, H, S> Copies<V, A, H, S>
 where
     V: ReadableTable<(Device, u64), (u64, i64)>,
-    A: ReadableTable<(Device, Id), ()>,
+    A: ReadableTable<(Device, Id), bool>,
     H: ReadableTable<(Device, Id), i64>,
     S: ReadableTable<(Id, &'static str), i64>,
 {
@@ -124,14 +128,21 @@ where
         let mut copies = RecordedCopies {
             devices: Vec::new(),
             buckets: stored_in(&self.stored, id)?,
+            in_place: Vec::new(),
         };
         for &device in devices {
-            copies.devices.extend(
-                self.on(device, id, photo)?
-                    .map(|verified_ms| (device, verified_ms)),
-            );
+            match self.on(device, id, photo)? {
+                Some(verified_ms) => copies.devices.push((device, verified_ms)),
+                None if self.is_in_place(device, id)? => copies.in_place.push(device),
+                None => {}
+            }
         }
         Ok(copies)
+    }
+
+    fn is_in_place(&self, device: DeviceId, id: &PhotoId) -> Result<bool, CatalogError> {
+        let absent = self.absent.get((&device.0, &id.0))?;
+        Ok(absent.is_some_and(|is_in_place| is_in_place.value()))
     }
 
     /// Whether a member other than `device`, or the bucket, is known to hold the original.
@@ -290,6 +301,7 @@ impl Snapshot {
                 purged: photo.purged.is_some(),
                 held: copies.on(device, id, &photo)?.is_some(),
                 held_elsewhere: copies.elsewhere(device, id, &photo, &members, bucket)?,
+                in_place: copies.is_in_place(device, id)?,
             };
             found.push((*id, copy_locations));
         }
@@ -298,10 +310,25 @@ impl Snapshot {
 
     /// Originals that `device` reported as missing and has not downloaded since.
     pub fn absent(&self, device: DeviceId) -> Result<Vec<PhotoId>, CatalogError> {
+        self.without_copy(device, false)
+    }
+
+    /// Originals that `device` reads from a person's own folders.
+    pub fn in_place(&self, device: DeviceId) -> Result<Vec<PhotoId>, CatalogError> {
+        self.without_copy(device, true)
+    }
+
+    /// Whether an original is one of [`Snapshot::in_place`].
+    pub fn is_in_place(&self, device: DeviceId, id: &PhotoId) -> Result<bool, CatalogError> {
+        self.copies()?.is_in_place(device, id)
+    }
+
+    fn without_copy(&self, device: DeviceId, in_place: bool) -> Result<Vec<PhotoId>, CatalogError> {
         let absent = self.transaction.open_table(tables::ABSENT)?;
         let mut ids = Vec::new();
         for row in absent.range((&device.0, &[0; 32])..=(&device.0, &[255; 32]))? {
-            ids.push(PhotoId(*row?.0.value().1));
+            let (key, is_in_place) = row?;
+            ids.extend((is_in_place.value() == in_place).then(|| PhotoId(*key.value().1)));
         }
         Ok(ids)
     }

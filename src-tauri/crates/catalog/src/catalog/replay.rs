@@ -175,6 +175,7 @@ impl<'t> Replay<'t> {
             LibraryEdit::Lost { originals, bucket } => {
                 self.lost(place, &originals, bucket.as_deref())
             }
+            LibraryEdit::InPlace { originals } => self.in_place(place, &originals),
             LibraryEdit::Purged { photos } => self.purge(place, &photos),
             LibraryEdit::Uploads(_) if place.author.level < FeatureLevel::PHONES => Ok(()),
             LibraryEdit::Uploads(notes) => notes

@@ -13,7 +13,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 29;
+pub(super) const FORMAT: u64 = 30;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
@@ -67,8 +67,8 @@ pub(super) const LEFTOVERS: TableDefinition<'_, (&str, Id, u64), u64> =
 /// milliseconds.
 pub(super) const VERIFIED: TableDefinition<'_, (Device, u64), (u64, i64)> =
     TableDefinition::new("verified");
-/// (Device, photo): originals that were missing or damaged at that time.
-pub(super) const ABSENT: TableDefinition<'_, (Device, Id), ()> = TableDefinition::new("absent");
+/// (Device, photo): originals of which the device has no good copy → whether it reads them from a person's folder.
+pub(super) const ABSENT: TableDefinition<'_, (Device, Id), bool> = TableDefinition::new("absent");
 /// (Device, photo) → when the device downloaded and hashed the original, in Unix milliseconds. Takes precedence over
 /// [`VERIFIED`].
 pub(super) const HELD: TableDefinition<'_, (Device, Id), i64> = TableDefinition::new("held");

@@ -36,7 +36,7 @@ type Action = &'static [u8; 8];
 /// The tables that record where originals are.
 type CopyTables<'t> = Copies<
     Table<'t, (Device, u64), (u64, i64)>,
-    Table<'t, (Device, Id), ()>,
+    Table<'t, (Device, Id), bool>,
     Table<'t, (Device, Id), i64>,
     Table<'t, (Id, &'static str), i64>,
 >;

@@ -149,6 +149,11 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
                 bucket: bucket.clone(),
             })
         }
+        LibraryEdit::InPlace { originals } => {
+            proto::library_edit::Edit::OriginalsInPlace(proto::OriginalsInPlace {
+                originals: ids_to_wire(originals),
+            })
+        }
         LibraryEdit::Purged { photos } => {
             proto::library_edit::Edit::PhotosPurged(proto::PhotosPurged {
                 photos: ids_to_wire(photos),
@@ -258,6 +263,9 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         proto::library_edit::Edit::OriginalsLost(lost) => LibraryEdit::Lost {
             originals: ids_from_wire(&lost.originals)?,
             bucket: lost.bucket,
+        },
+        proto::library_edit::Edit::OriginalsInPlace(left) => LibraryEdit::InPlace {
+            originals: ids_from_wire(&left.originals)?,
         },
         proto::library_edit::Edit::PhotosPurged(purged) => LibraryEdit::Purged {
             photos: ids_from_wire(&purged.photos)?,

@@ -4,9 +4,9 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use kinfolio_http::dto::check::ListName;
+use kinfolio_http::dto::check::{CheckBody, ListName};
 use kinfolio_http::dto::import::{
-    ImmichSource, ImportBody, ImportJob, ImportState, Imports, Rejected,
+    ImmichSource, ImportBody, ImportJob, ImportRoom, ImportState, Imports, Rejected,
 };
 use kinfolio_library::import::path_text;
 use serde::Serialize;
@@ -15,7 +15,7 @@ use crate::api::Api;
 use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::file_list::FileList;
 use crate::job::watched;
-use crate::output::{Output, counted, grouped, print_error, push_line, safe};
+use crate::output::{Output, bytes, counted, grouped, print_error, push_line, safe};
 use clap::Args;
 
 #[derive(Debug, Args)]
@@ -32,6 +32,9 @@ pub(crate) struct ImportArgs {
     /// Also import files that are only in OneDrive or iCloud, which downloads them
     #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) download: bool,
+    /// Leave the files where they are, and use them as this device's originals; they do not count as copies
+    #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
+    pub(crate) in_place: bool,
     /// Cancel imports that wait for a removed card, disk or folder; photos already added stay
     #[arg(long, conflicts_with = "paths")]
     pub(crate) give_up: bool,
@@ -50,6 +53,8 @@ pub(crate) struct ImportArgs {
 struct Receipt {
     found: u64,
     added: u64,
+    /// Whether the files were left in place, so that they are still needed.
+    in_place: bool,
     /// Added files that are no photos or videos.
     other_files: u64,
     duplicate: u64,
@@ -97,11 +102,15 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         tags: args.tags.clone(),
         albums: args.albums.clone(),
         download: args.download,
+        in_place: args.in_place,
         immich: immich.transpose()?,
     };
     let api = Api::open(root).await?;
     let ended = async {
         crate::sharing::before_import(&api, &body.albums, output).await?;
+        if !output.is_json() && !body.paths.is_empty() {
+            print_room(&api, &body).await;
+        }
         let job = watched::<ImportJob>(&api, &body, output).await?;
         Ok::<_, Failure>((receipt(&api, job.clone()).await, job))
     };
@@ -158,6 +167,34 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         _ if receipt.complete => Ok(ExitCode::SUCCESS),
         _ => Ok(ExitCode::from(PARTLY_DONE)),
     }
+}
+
+/// Says how much room the import needs. It is tried in any case, because many files may be in the library already.
+async fn print_room(api: &Api, body: &ImportBody) {
+    let paths = body.paths.clone();
+    // A node of an earlier version cannot say.
+    let Ok(room) = api
+        .post::<_, ImportRoom>("/api/v1/import-room", &CheckBody { paths })
+        .await
+    else {
+        return;
+    };
+    let needed = if body.in_place {
+        room.needed_in_place
+    } else {
+        room.needed
+    };
+    let advice = match (needed > room.free, room.needed_in_place > room.free) {
+        (false, _) => "",
+        (true, false) => ". With --in-place it would fit",
+        (true, true) => ". `kinfolio move` puts the library on another disk",
+    };
+    print_error(&format!(
+        "The import needs {} {}, and the library's disk has {} free{advice}.",
+        if room.complete { "about" } else { "more than" },
+        bytes(needed),
+        bytes(room.free)
+    ));
 }
 
 /// Arguments are visible to other accounts, so the key is none.
@@ -234,6 +271,7 @@ async fn receipt(api: &Api, job: ImportJob) -> Receipt {
     Receipt {
         found: job.found,
         added: job.added,
+        in_place: job.in_place,
         other_files: job.other_files,
         duplicate: job.duplicate,
         trashed: job.trashed,
@@ -312,6 +350,12 @@ fn describe(receipt: &Receipt) -> String {
     if receipt.completed > 0 {
         let photos = counted(receipt.completed, "photo", "photos");
         push_line!(text, "{photos} got missing details from these files");
+    }
+    if receipt.in_place {
+        push_line!(
+            text,
+            "The files were left in place: keep them. Only other devices and the backup hold copies."
+        );
     }
     if !receipt.complete {
         push_line!(text, "The import is not complete: keep its source.");

@@ -2,6 +2,7 @@
 
 mod api;
 mod setup;
+mod welcome;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -66,15 +67,23 @@ fn advertised(text: &str) -> Result<Advertised, BadAddress> {
 pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode> {
     // The first process of a container does not get signals for which it does not listen.
     let mut stop = StopSignals::listen().map_err(Failure::Runtime)?;
-    if !args.setup.makes_library() {
+    if !args.setup.makes_library() && !args.setup.welcome {
         Layout::new(root).expect_library()?;
     }
     let record = record_folder()?;
     let (listener, peer) = listen_for_peers(args.peer)?;
-    tokio::select! {
-        made = setup::ensure_library(root, &args.setup) => made?,
+    let make_library = async {
+        match args.setup.welcome {
+            true => welcome::offer(root, &args.api).await,
+            false => setup::ensure_library(root, &args.setup)
+                .await
+                .map(|()| None),
+        }
+    };
+    let bound = tokio::select! {
+        made = make_library => made?,
         () = stop.received() => return Ok(ExitCode::SUCCESS),
-    }
+    };
     let prepared = api::prepare(root, &args.api)?;
     let with_port = |text: &Advertised| Address::parse_with_port(&text.0, peer.port()).ok();
     let options = NetworkOptions {
@@ -92,7 +101,7 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode> {
         () = stop.received() => return Ok(ExitCode::SUCCESS),
         opened = progress::rebuilding(&reporter, progress::OPENING, opening) => opened?,
     };
-    let served = api::until_told(&library, &args.api, peer, &prepared, stop).await;
+    let served = api::until_told(&library, (&args.api, bound), peer, &prepared, stop).await;
     // Open the socket first, so that clients that see the library in use can connect.
     let _ = files::remove_file(library.layout().socket());
     library.close().await;

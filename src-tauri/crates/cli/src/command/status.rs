@@ -143,15 +143,23 @@ fn safety(status: &LedgerStatus) -> String {
     else {
         return String::new();
     };
-    let safe = format!(
+    let mut safe = format!(
         "safety     {} of {} safe",
         grouped(safety.safe),
         grouped(safety.photos)
     );
-    if safety.one_copy == 0 {
+    let in_place = status.in_place.unwrap_or(0);
+    if in_place > 0 {
+        safe += &format!(
+            "; {} left in place (is:only-copy): those files do not count, so a backup and another device must have them, or import them again as copies",
+            counted(in_place, "photo was", "photos were")
+        );
+    }
+    let one_copy = safety.one_copy.saturating_sub(in_place);
+    if one_copy == 0 {
         return safe + "\n";
     }
-    let place = if status.only_here == Some(safety.one_copy) {
+    let place = if status.only_here == Some(one_copy) {
         "on this device"
     } else {
         "in one place"
@@ -176,7 +184,7 @@ fn safety(status: &LedgerStatus) -> String {
     };
     format!(
         "{safe}; {} only {place} (is:only-copy): {remedy}\n",
-        counted(safety.one_copy, "photo is", "photos are")
+        counted(one_copy, "photo is", "photos are")
     )
 }
 

@@ -63,6 +63,28 @@ pub fn is_same_file_system(a: &Path, b: &Path) -> io::Result<bool> {
     Ok(device.is_some() && device == device_in(&table, &b.canonicalize()?))
 }
 
+/// The topmost folder of the file system that a file is on.
+///
+/// # Errors
+/// The file does not exist or cannot be looked at.
+pub fn mount_point(path: &Path) -> io::Result<PathBuf> {
+    let real = path.canonicalize()?;
+    // On an overlay, files can have another device than their folders.
+    let mut folders = real.ancestors().skip(1);
+    Ok(folders.find(|one| is_mounted(one)).unwrap_or(&real).into())
+}
+
+/// Whether a file system begins at this folder. A disk that is unplugged may leave an ordinary folder behind.
+pub fn is_mounted(folder: &Path) -> bool {
+    let device = |path: &Path| file_id_at(path).ok().map(|id| id.device);
+    match folder.parent() {
+        None => folder.is_dir(),
+        Some(parent) => device(folder)
+            .zip(device(parent))
+            .is_some_and(|(own, above)| own != above),
+    }
+}
+
 /// A line of the mount table.
 struct Mount<'a> {
     device: Option<&'a str>,
@@ -144,6 +166,15 @@ tmpfs /run tmpfs rw 0 0
         ];
         let devices = paths.map(|path| device_in(TABLE, path.as_ref()));
         assert_eq!(devices, [Some("sda2"), Some("sda2"), Some("sdb1"), None]);
+    }
+
+    #[test]
+    fn an_ordinary_folder_is_no_mount_point() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("a.jpg");
+        fs::write(&file, "a").unwrap();
+        assert!(is_mounted(&mount_point(&file).unwrap()));
+        assert!(!is_mounted(folder.path()) && !is_mounted(&folder.path().join("none")));
     }
 
     #[test]

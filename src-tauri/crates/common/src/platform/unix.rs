@@ -131,6 +131,38 @@ fn id_of(found: &Metadata) -> FileId {
     }
 }
 
+/// When a file or its attributes last changed, in Unix nanoseconds. Programs cannot set this time.
+pub fn changed_ns(found: &Metadata) -> i128 {
+    i128::from(found.ctime()) * 1_000_000_000 + i128::from(found.ctime_nsec())
+}
+
+/// Creates a private file at `to` that shares the blocks of `from` until one of them is written.
+///
+/// # Errors
+/// They are on different file systems, or on one that cannot do this.
+#[cfg(not(target_os = "macos"))]
+pub fn clone_file(from: &File, to: &Path) -> io::Result<File> {
+    let clone = private_file().read(true).create_new(true).open(to)?;
+    rustix::fs::ioctl_ficlone(&clone, from).inspect_err(|_| drop(fs::remove_file(to)))?;
+    Ok(clone)
+}
+
+/// Creates a private file at `to` that shares the blocks of `from` until one of them is written.
+///
+/// # Errors
+/// They are on different file systems, or on one that cannot do this.
+#[cfg(target_os = "macos")]
+pub fn clone_file(from: &File, to: &Path) -> io::Result<File> {
+    use rustix::fs::{CWD, CloneFlags, fclonefileat};
+    // The clone of a locked file would be locked too, and could not be renamed.
+    if std::os::macos::fs::MetadataExt::st_flags(&from.metadata()?) != 0 {
+        return Err(io::ErrorKind::Unsupported.into());
+    }
+    fclonefileat(from, CWD, to, CloneFlags::NOOWNERCOPY)?;
+    fs::set_permissions(to, Permissions::from_mode(0o600))?;
+    private_file().read(true).open(to)
+}
+
 /// Which kind of special file this is, if it is a known one.
 pub fn special_file(kind: FileType) -> Option<SpecialFile> {
     match kind {

@@ -54,6 +54,19 @@ pub fn make_read_only(file: &File) -> io::Result<()> {
     file.set_permissions(permissions)
 }
 
+/// When a file was created, in nanoseconds since 1601. The standard library cannot read the time of its last change.
+pub fn changed_ns(found: &fs::Metadata) -> i128 {
+    i128::from(found.creation_time()) * 100
+}
+
+/// NTFS cannot share blocks between files.
+///
+/// # Errors
+/// Always.
+pub fn clone_file(_from: &File, _to: &Path) -> io::Result<File> {
+    Err(io::ErrorKind::Unsupported.into())
+}
+
 /// Makes new, renamed and deleted names in a folder durable.
 ///
 /// # Errors

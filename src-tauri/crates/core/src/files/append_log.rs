@@ -5,7 +5,7 @@
 //! written again with a new generation, so a reader never mistakes another record for one that it has.
 
 use std::fs::File;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use kinfolio_common::{platform, random};
 use serde::{Deserialize, Serialize};
@@ -61,6 +61,17 @@ impl AppendLog {
         }
         records.into_iter().for_each(take);
         Ok(log)
+    }
+
+    /// Passes each intact record to `take`, without opening the log. Another process may have it open.
+    ///
+    /// # Errors
+    /// It cannot be read.
+    pub fn read(path: &Path, take: impl FnMut(&[u8])) -> Result<()> {
+        let bytes = read_if_present(path)?.unwrap_or_default();
+        let frames = bytes.get(HEAD_BYTES..).unwrap_or_default();
+        Self::records(frames).0.into_iter().for_each(take);
+        Ok(())
     }
 
     /// Appends records durably. None of them may be empty.

@@ -8,7 +8,6 @@ use futures_util::TryStreamExt;
 use kinfolio_catalog::{Photo, PhotoId, Role, View};
 use kinfolio_core::changed_photos::Position;
 use kinfolio_core::error::Result;
-use kinfolio_core::photo::is_stored;
 use kinfolio_core::safety::Places;
 use kinfolio_photos::original_check::{Hash, inspect};
 use parking_lot::Mutex;
@@ -186,20 +185,26 @@ impl Tree {
         )))
     }
 
-    /// Deletes the outdated files of a photo. Its original stays if it may be the last good copy.
+    /// Deletes the outdated files of a photo. Its original stays if it may be the last good copy, and so does a
+    /// file that somebody has imported in place.
     async fn release(
         &self,
         exporter: &Exporter,
         photo: PhotoId,
         is_outdated: impl Fn(&Path, PhotoId) -> bool + Send + 'static,
     ) -> Result<()> {
-        let (own, all) = (self.own.clone(), exporter.showing_hidden(true));
+        let (own, all, root) = (
+            self.own.clone(),
+            exporter.showing_hidden(true),
+            self.root.clone(),
+        );
         let release = move || {
             let (mut own, view) = (own.lock(), all.view());
             for (path, content) in own
                 .of(&photo)
                 .into_iter()
                 .filter(|(path, content)| is_outdated(path, *content))
+                .filter(|(path, _)| all.in_place().at(&root.join(path)).is_none())
             {
                 if content != photo || can_do_without(&all, &view, photo, &path)? {
                     own.release(photo, &path, content)?;
@@ -218,7 +223,7 @@ fn can_do_without(exporter: &Exporter, view: &View, id: PhotoId, copy: &Path) ->
         return Ok(false);
     };
     if !photo.purged
-        && is_stored(exporter, id)
+        && exporter.originals().can_read(&id)
         && inspect(exporter.originals(), id, photo.size).is_some()
     {
         exporter.suspect_copies().here(id);
@@ -228,7 +233,8 @@ fn can_do_without(exporter: &Exporter, view: &View, id: PhotoId, copy: &Path) ->
         )
         .into());
     }
-    Ok(!Places::of(exporter).is_lost(view, &id)?)
+    // A file in place was hashed above.
+    Ok(exporter.originals().can_read(&id) || !Places::of(exporter).lacks_copy(view, &id)?)
 }
 
 /// For each album of a photo, the paths of its files.

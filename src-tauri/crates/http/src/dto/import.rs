@@ -25,9 +25,27 @@ pub struct ImportBody {
     /// Whether files that are only in OneDrive or iCloud are downloaded. Otherwise they are rejected.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
+    /// Whether the files stay where they are, as this device's originals. They do not count as copies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub in_place: bool,
     /// An Immich server to copy photos from, in place of `paths`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub immich: Option<ImmichSource>,
+}
+
+/// How much room an import needs if all its files are new, and how much there is.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ImportRoom {
+    /// The number of files.
+    pub files: u64,
+    /// Bytes for copies and previews.
+    pub needed: u64,
+    /// Bytes if the files are left in place.
+    pub needed_in_place: u64,
+    /// False if there are more files than could be counted in five seconds.
+    pub complete: bool,
+    /// Free bytes on the library's disk.
+    pub free: u64,
 }
 
 /// An account on an Immich server.
@@ -54,6 +72,9 @@ pub struct ImportJob {
     pub id: String,
     /// Its current state.
     pub state: ImportState,
+    /// Whether it leaves files in place.
+    #[serde(default)]
+    pub in_place: bool,
     /// Files found so far.
     pub found: u64,
     /// Processed files: `added + duplicate + left_out_count + rejected_count`.
@@ -204,6 +225,7 @@ impl ImportJob {
         Self {
             id: job.id.to_string(),
             state: job.state.into(),
+            in_place: job.in_place,
             found: job.found,
             processed: job.processed(),
             added: job.added,

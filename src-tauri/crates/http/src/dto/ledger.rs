@@ -57,7 +57,10 @@ pub struct LedgerStatus {
     /// How many photos are safe; `null` until they are counted.
     #[serde(default)]
     pub safety: Option<SafetyBody>,
-    /// How many of the photos in `safety.one_copy` are on this device.
+    /// How many of the photos in `safety.one_copy` were left in place on some device. Those files are no copies.
+    #[serde(default)]
+    pub in_place: Option<u64>,
+    /// How many of the other photos in `safety.one_copy` are on this device.
     #[serde(default)]
     pub only_here: Option<u64>,
     /// Progress or result of the latest scrub.
@@ -409,6 +412,7 @@ impl LedgerStatus {
             coming: status.coming,
             lost: status.lost,
             safety: status.safety.map(SafetyBody::from),
+            in_place: status.safety.map(|safety| safety.in_place),
             only_here: status.safety.map(|safety| safety.only_here),
             proving: status.proving.map(|proving| ProvingBody {
                 height: proving.height,

@@ -286,6 +286,9 @@ pub struct PhotoRecord {
     pub comparable: bool,
     /// Devices that hold the original, and the bucket if it does.
     pub replicas: Vec<Replica>,
+    /// The ids of the devices that read the original from a person's own folder. They are not in `replicas`.
+    #[serde(default)]
+    pub in_place_on: Vec<String>,
     /// The device that added it.
     pub added_by: String,
     /// When it was added, by the block's time; `null` while that edit is pending.
@@ -412,6 +415,7 @@ impl PhotoRecord {
             things: Vec::new(),
             text: String::new(),
             comparable: false,
+            in_place_on: Vec::new(),
             replicas: replicas.iter().map(Replica::new).collect(),
             added_by: photo.added_by.to_string(),
             added_at: photo.added_ms.map(moment),

@@ -8,7 +8,7 @@ use crate::dto::photo::PhotoRecord;
 use crate::problem::Problem;
 
 /// Fields of a record that change although nobody changed the photo.
-const BOOKKEEPING: [&str; 12] = [
+const BOOKKEEPING: [&str; 13] = [
     "suggested_people",
     "faces",
     "ages",
@@ -19,6 +19,7 @@ const BOOKKEEPING: [&str; 12] = [
     "block",
     "added_at",
     "replicas",
+    "in_place_on",
     "as_of",
     "conflicts",
 ];

@@ -11,7 +11,8 @@ use kinfolio_library::{Library, LibraryEntry};
 
 use crate::App;
 use crate::access::{Access, Caller};
-use crate::dto::import::{ImportBody, ImportJob, Imports};
+use crate::dto::check::CheckBody;
+use crate::dto::import::{ImportBody, ImportJob, ImportRoom, Imports};
 use crate::extract::{self, Segment};
 use crate::problem::Problem;
 
@@ -76,12 +77,39 @@ pub(crate) async fn start(
         Request {
             paths,
             download: body.download,
+            in_place: body.in_place,
             tags: body.tags,
             albums: body.albums,
         },
     )
     .await?;
     Ok((StatusCode::ACCEPTED, Json(ImportJob::new(&job))))
+}
+
+/// Estimates how much room an import needs; imports nothing
+///
+/// Available only in this process and over the library's own socket.
+#[utoipa::path(
+    post,
+    path = "/api/v1/import-room",
+    tag = "import",
+    responses((status = 200, body = ImportRoom))
+)]
+pub(crate) async fn import_room(
+    State(app): State<App>,
+    extract::Json(body): extract::Json<CheckBody>,
+) -> Result<Json<ImportRoom>, Problem> {
+    local_only(&app)?;
+    let paths = body.paths.iter().map(|text| absolute(text));
+    let (needed, free) =
+        import::room(app.library.ingest(), paths.collect::<Result<_, _>>()?).await?;
+    Ok(Json(ImportRoom {
+        files: needed.files,
+        needed: needed.bytes,
+        needed_in_place: needed.bytes_in_place,
+        complete: needed.is_complete,
+        free,
+    }))
 }
 
 /// Returns one import

@@ -50,6 +50,7 @@ pub(crate) async fn record(
 async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem> {
     let at = browse::photo(library, id).await?;
     let replicas = browse::replicas(library, id).await?;
+    let in_place_on = browse::left_in_place(library, id).await?;
     let item = items::item(library, id).await?;
     let sha1 = kinfolio_library::phones::uploads::sha1(library, id)
         .await?
@@ -59,6 +60,7 @@ async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem>
             .await?;
     Ok(PhotoRecord {
         sha1,
+        in_place_on: in_place_on.iter().map(ToString::to_string).collect(),
         ..PhotoRecord::new(&at, &replicas, &item).with_recognised(recognised)
     })
 }

@@ -224,9 +224,7 @@ impl Way {
         let (length, bytes) = (content.len() as u64, stream::iter([Ok(content)]));
         let request = Request {
             paths: vec![path.to_owned()],
-            tags: Vec::new(),
-            albums: Vec::new(),
-            download: false,
+            ..Request::default()
         };
         let named = Upload::named(path.file_name().unwrap().to_str().unwrap());
         let described = Upload {

@@ -39,6 +39,7 @@ impl Download {
             tags: Vec::new(),
             albums: Vec::new(),
             download: false,
+            in_place: false,
             seen,
             is_automatic: false,
         };

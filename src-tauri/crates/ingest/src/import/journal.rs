@@ -21,9 +21,10 @@ pub(super) struct Plan {
     pub(super) tags: Vec<String>,
     pub(super) albums: Vec<String>,
     pub(super) download: bool,
+    pub(super) in_place: bool,
     /// What was found at the paths at the start.
     pub(super) seen: SourceSnapshot,
-    /// Whether a watched folder has started it. It has no journal then, and is neither reported nor undone.
+    /// Whether a worker has started it. It has no journal then, and is neither reported nor undone.
     pub(super) is_automatic: bool,
 }
 
@@ -31,7 +32,7 @@ impl Plan {
     /// Whether both describe the same import.
     pub(super) fn is_like(&self, other: &Plan) -> bool {
         (&self.paths, &self.tags, &self.albums) == (&other.paths, &other.tags, &other.albums)
-            && self.download == other.download
+            && (self.download, self.in_place) == (other.download, other.in_place)
     }
 }
 
@@ -43,6 +44,8 @@ struct Written {
     albums: Vec<String>,
     #[serde(default)]
     download: bool,
+    #[serde(default)]
+    in_place: bool,
     #[serde(default)]
     seen: source_snapshot::Written,
 }
@@ -59,6 +62,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         tags: plan.tags.clone(),
         albums: plan.albums.clone(),
         download: plan.download,
+        in_place: plan.in_place,
         seen: plan.seen.written(),
     };
     StateFile::json(file(folder, plan.id)).write(&written)
@@ -113,6 +117,7 @@ fn read(path: &Path) -> Option<Plan> {
         tags: written.tags,
         albums: written.albums,
         download: written.download,
+        in_place: written.in_place,
         seen: written.seen.into(),
         is_automatic: false,
     })
@@ -141,6 +146,7 @@ mod tests {
             tags: vec!["a/b".to_owned()],
             albums: vec!["Summer".to_owned()],
             download: id == 1,
+            in_place: id == 2,
             seen: seen.clone(),
             is_automatic: false,
         };

@@ -152,7 +152,8 @@ impl Import<'_> {
         let pipeline = self
             .admission
             .pipeline(None)
-            .downloading(self.plan.download);
+            .downloading(self.plan.download)
+            .leaving_in_place(self.plan.in_place);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
         self.unread = self
             .plan
@@ -224,6 +225,7 @@ impl Import<'_> {
                 id,
                 described,
                 repaired,
+                in_place,
                 ..
             } => {
                 let described = described.unwrap_or_default();
@@ -238,6 +240,7 @@ impl Import<'_> {
                         folder,
                         described,
                         repaired,
+                        in_place,
                     },
                 )
                 .await?;
@@ -265,6 +268,7 @@ impl Import<'_> {
                         described,
                         folder: String::new(),
                         repaired: false,
+                        in_place: None,
                     })
                     .await?;
             }

@@ -114,7 +114,7 @@ impl Inbox {
                 .map_err(io::Error::other)?
                 && !view.is_hidden(&file.photo).map_err(io::Error::other)?
                 && !Places::of(&inbox.library)
-                    .is_lost(view, &file.photo)
+                    .lacks_copy(view, &file.photo)
                     .map_err(io::Error::other)?
             {
                 return Entry::in_ledger(view, file);
@@ -152,7 +152,7 @@ impl Inbox {
                     }
                     // The phone sends a file again that it does not find.
                     None if places
-                        .is_lost(view, &file.photo)
+                        .lacks_copy(view, &file.photo)
                         .map_err(io::Error::other)? => {}
                     None => drop(all.insert(rest, Entry::in_ledger(view, file)?)),
                 }

@@ -43,7 +43,7 @@ pub type Hashed = (Photo, Sha1);
 fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>> {
     let mut found = Vec::new();
     for id in ids {
-        if !view.is_hidden(id)? && !places.is_lost(view, id)? {
+        if !view.is_hidden(id)? && !places.lacks_copy(view, id)? {
             found.extend(view.photo(id)?.zip(view.sha1(id)?));
         }
     }
@@ -68,7 +68,7 @@ pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>
     library
         .read(move |view| {
             ids.iter()
-                .map(|id| Ok(view.contains(id)? && !places.is_lost(view, id)?))
+                .map(|id| Ok(view.contains(id)? && !places.lacks_copy(view, id)?))
                 .collect()
         })
         .await
@@ -152,7 +152,7 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
         .copy_counts()
         .borrow()
         .as_ref()
-        .is_none_or(|counts| counts.lost() > 0);
+        .is_none_or(|counts| counts.without_copy() > 0);
     let page = changes::since(library, since, PAGE).await?;
     let places = Places::of(library);
     let read = move |view: &View| {
@@ -182,7 +182,7 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
         if has_losses && !page.more {
             // Hidden photos too, because the phone may have the last copy.
             for id in view.uploads(sender)? {
-                if places.is_lost(view, &id)? {
+                if places.lacks_copy(view, &id)? {
                     lost.extend(view.sha1(&id)?);
                 }
             }

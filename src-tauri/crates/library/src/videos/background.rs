@@ -7,7 +7,6 @@ use std::time::Duration;
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::photo::is_stored;
 use kinfolio_core::query::{self, Wanted};
 use kinfolio_photos::{ffmpeg, playback};
 
@@ -103,7 +102,7 @@ impl Converting {
 /// Whether this device has to convert a video.
 async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
     let (id, mime) = (photo.id, photo.metadata.mime.clone());
-    if photo.added_by != library.device() || photo.purged || !is_stored(library, id) {
+    if photo.added_by != library.device() || photo.purged || !library.originals().can_read(&id) {
         return Ok(false);
     }
     let here = library.clone();

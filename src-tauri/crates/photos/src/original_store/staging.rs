@@ -1,7 +1,7 @@
 //! Files that are being added to the store. They are hashed and copied in one pass, under a temporary name in the
 //! same file system, before they get their final name.
 
-use std::fs::File;
+use std::fs::{File, Metadata};
 use std::io::{self, Read, Write};
 use std::path::Path;
 use std::time::SystemTime;
@@ -12,7 +12,7 @@ use kinfolio_common::{files, platform};
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
-use super::{OriginalError, OriginalStore, STAGING, blocking};
+use super::{FileInPlace, FileState, OriginalError, OriginalStore, STAGING, blocking};
 use crate::Cancel;
 use crate::names::escaped_path;
 use crate::original_check::{self, Hash, OriginalFault};
@@ -35,6 +35,37 @@ pub struct Staged {
     pub(super) copy: Option<NamedTempFile>,
 }
 
+/// A hashed file that stays where it is.
+#[derive(Debug)]
+pub struct Hashed {
+    /// The SHA-256 of its content.
+    pub id: PhotoId,
+    /// Where it is, and its length.
+    pub file: FileInPlace,
+    /// When it was last modified, if the system reports it.
+    pub modified: Option<SystemTime>,
+    /// The content, if it was small enough to keep in memory.
+    pub bytes: Option<Bytes>,
+}
+
+impl Hashed {
+    /// Reads a file and writes nothing. One of at most `keep_max` bytes stays in memory.
+    pub fn read(path: &Path, keep_max: u64, cancel: &Cancel) -> Result<Self, OriginalError> {
+        let (file, before) = open(path)?;
+        let intake = Intake::without_copy(before.len(), keep_max);
+        let read = intake.read(path, (&file, &before), &file, cancel)?;
+        Ok(Self {
+            id: read.id,
+            file: FileInPlace {
+                path: path.to_owned(),
+                state: FileState::of(&before),
+            },
+            modified: read.modified,
+            bytes: read.bytes,
+        })
+    }
+}
+
 /// The state of a stored original.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Held {
@@ -50,6 +81,7 @@ impl Staged {
     /// Checks the stored copy of this file. It reads the whole copy, because a disk can lose data long after it was
     /// written. The content is compared with the data in memory, or hashed.
     pub fn held(&self, store: &OriginalStore) -> Held {
+        let store = &store.stored();
         match original_check::measure(store, self.id, self.size) {
             Some(OriginalFault::Missing { .. }) => return Held::Nothing,
             Some(_) => return Held::Damaged,
@@ -95,54 +127,25 @@ impl Staged {
 }
 
 impl OriginalStore {
-    /// Hashes a file in one pass, without giving it its final name. A source of at most `keep_max` bytes stays in
-    /// memory, so that it is read only once and duplicates are not written. A larger one is copied in the same pass.
+    /// Hashes a file in one pass, without giving it its final name. It is cloned if the file system can do that. A
+    /// source of at most `keep_max` bytes stays in memory, so that it is read only once and duplicates are not written.
+    /// A larger one is copied in the same pass.
     pub fn stage_file(
         &self,
         path: &Path,
         keep_max: u64,
         cancel: &Cancel,
     ) -> Result<Staged, OriginalError> {
-        let read = |source| OriginalError::Read {
-            path: escaped_path(path),
-            source,
+        let (file, before) = open(path)?;
+        let clone = files::temporary_clone(&file, &self.dir.join(STAGING), ".part");
+        let intake = match clone.is_some() || before.len() <= keep_max {
+            true => Intake::without_copy(before.len(), keep_max),
+            false => Intake::copy(self)?,
         };
-        let changed = || OriginalError::Changed {
-            path: escaped_path(path),
-        };
-        let mut file = File::open(path).map_err(read)?;
-        let before = file.metadata().map_err(read)?;
-        let keep = before.len() <= keep_max;
-        let mut intake = if keep {
-            Intake::memory(before.len())
-        } else {
-            Intake::copy(self)?
-        };
-        let mut chunk = vec![0; CHUNK.min(before.len() as usize + 1)];
-        loop {
-            if cancel.is_cancelled() {
-                return Err(OriginalError::Cancelled);
-            }
-            match file.read(&mut chunk) {
-                Ok(0) => break,
-                Ok(n) => intake.take(&chunk[..n])?,
-                Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-                Err(source) => return Err(read(source)),
-            }
-            if intake.size > before.len() {
-                return Err(changed());
-            }
-        }
-        let after = file.metadata().map_err(read)?;
-        if intake.size != before.len() || before.modified().ok() != after.modified().ok() {
-            return Err(changed());
-        }
-        if intake.size == 0 {
-            return Err(OriginalError::Empty {
-                path: escaped_path(path),
-            });
-        }
-        intake.finish(before.modified().ok())
+        let content = clone.as_ref().map_or(&file, NamedTempFile::as_file);
+        let mut staged = intake.read(path, (&file, &before), content, cancel)?;
+        staged.copy = staged.copy.or(clone);
+        Ok(staged)
     }
 
     /// Like [`OriginalStore::stage_file`], for data that arrives over the network.
@@ -188,6 +191,19 @@ impl OriginalStore {
     }
 }
 
+fn open(path: &Path) -> Result<(File, Metadata), OriginalError> {
+    File::open(path)
+        .and_then(|file| file.metadata().map(|found| (file, found)))
+        .map_err(|source| unreadable(path, source))
+}
+
+fn unreadable(path: &Path, source: io::Error) -> OriginalError {
+    OriginalError::Read {
+        path: escaped_path(path),
+        source,
+    }
+}
+
 /// Whether a file has this content.
 fn is_same(path: &Path, bytes: &[u8]) -> io::Result<bool> {
     let mut file = File::open(path)?;
@@ -210,17 +226,52 @@ struct Intake {
 }
 
 enum Target {
+    Nowhere,
     Memory(Vec<u8>),
     Copy(NamedTempFile),
 }
 
 impl Intake {
-    fn memory(expected: u64) -> Self {
+    fn without_copy(expected: u64, keep_max: u64) -> Self {
         Self {
             hasher: Hash::default(),
             size: 0,
-            target: Target::Memory(Vec::with_capacity(expected as usize)),
+            target: match expected <= keep_max {
+                true => Target::Memory(Vec::with_capacity(expected as usize)),
+                false => Target::Nowhere,
+            },
         }
+    }
+
+    /// Takes all of `content`, which is the source or its clone. The source must not change meanwhile.
+    fn read(
+        mut self,
+        path: &Path,
+        (source, before): (&File, &Metadata),
+        mut content: &File,
+        cancel: &Cancel,
+    ) -> Result<Staged, OriginalError> {
+        let mut chunk = vec![0; CHUNK.min(before.len() as usize + 1)];
+        while self.size <= before.len() {
+            if cancel.is_cancelled() {
+                return Err(OriginalError::Cancelled);
+            }
+            match content.read(&mut chunk) {
+                Ok(0) => break,
+                Ok(n) => self.take(&chunk[..n])?,
+                Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
+                Err(error) => return Err(unreadable(path, error)),
+            }
+        }
+        let after = source.metadata().map_err(|error| unreadable(path, error))?;
+        let (path, modified) = (escaped_path(path), before.modified().ok());
+        if self.size != before.len() || modified != after.modified().ok() {
+            return Err(OriginalError::Changed { path });
+        }
+        if self.size == 0 {
+            return Err(OriginalError::Empty { path });
+        }
+        self.finish(modified)
     }
 
     fn copy(store: &OriginalStore) -> Result<Self, OriginalError> {
@@ -235,6 +286,7 @@ impl Intake {
         self.hasher.update(bytes);
         self.size += bytes.len() as u64;
         match &mut self.target {
+            Target::Nowhere => {}
             Target::Memory(kept) => kept.extend_from_slice(bytes),
             Target::Copy(copy) => copy
                 .write_all(bytes)
@@ -245,6 +297,7 @@ impl Intake {
 
     fn finish(self, modified: Option<SystemTime>) -> Result<Staged, OriginalError> {
         let (bytes, copy) = match self.target {
+            Target::Nowhere => (None, None),
             Target::Memory(kept) => (Some(Bytes::from(kept)), None),
             Target::Copy(copy) => (None, Some(copy)),
         };

@@ -1,5 +1,7 @@
 //! The threads of an import, and the queues between them.
 
+mod file;
+
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -13,15 +15,13 @@ use parking_lot::Mutex;
 use tokio::sync::mpsc;
 
 use super::archives::{self, Unpacked};
-use super::walk::{self, Found};
-use super::{ImportError, Outcome, Pipeline, Prepared, Progress, Summary, messages};
+use super::walk::Found;
+use super::{ImportError, Outcome, Pipeline, Prepared, Progress, Summary};
 use crate::Cancel;
 use crate::described::Described;
-use crate::described::sidecar_finder::DescribingFiles;
-use crate::metadata;
-use crate::names::{escaped, escaped_path, uploaded};
-use crate::original_store::{Held, OriginalError, Staged};
-use crate::source::Source;
+use crate::names::escaped_path;
+use crate::original_store::{FileInPlace, OriginalError, Staged};
+use file::Wanted;
 use kinfolio_metadata::{Metadata, PhotoId};
 
 /// Maximum number of paths found but not processed yet: about 10 MB, or three times as much if each photo has
@@ -139,11 +139,11 @@ impl Job<'_> {
 
     fn duplicate(
         &self,
-        path: &Path,
-        folder: String,
+        (path, folder): (&Path, String),
         (id, size): (PhotoId, u64),
         described: Described,
         repaired: bool,
+        in_place: Option<FileInPlace>,
     ) {
         self.counts.duplicate.fetch_add(1, Ordering::Relaxed);
         let is_silent = described == Described::default();
@@ -154,7 +154,13 @@ impl Job<'_> {
             size,
             described: (!is_silent).then(|| Box::new(described)),
             repaired,
+            in_place,
         });
+    }
+
+    fn ready(&self, prepared: Prepared) {
+        self.counts.ready.fetch_add(1, Ordering::Relaxed);
+        self.send(Outcome::Ready(Box::new(prepared)));
     }
 
     fn walk(&self, paths: Vec<PathBuf>, queue: &SyncSender<Queued>) {
@@ -213,136 +219,15 @@ impl Job<'_> {
                     if beside.album.is_none() {
                         beside.album = self.pipeline.earlier_album(&path, &folder);
                     }
-                    if let Err(error) = self.import(&path, shown(&path), folder, &beside, publisher)
-                    {
+                    let file = Wanted::new(&path, shown(&path), folder, &beside);
+                    let in_place = self.pipeline.in_place && unpacked.is_none();
+                    if let Err(error) = self.import(file, in_place, publisher) {
                         self.fail(error);
                     }
                 }
             }
             self.tick(false);
         }
-    }
-
-    /// Reads `source`, which people know as `path`.
-    fn import(
-        &self,
-        source: &Path,
-        path: PathBuf,
-        folder: String,
-        beside: &DescribingFiles,
-        publisher: &SyncSender<Finished>,
-    ) -> Result<(), ImportError> {
-        let known_as = beside
-            .entry
-            .as_ref()
-            .and_then(|entry| entry.name.as_deref())
-            .map(uploaded);
-        let name = known_as
-            .or_else(|| path.file_name().map(escaped))
-            .unwrap_or_default();
-        self.current.lock().clone_from(&name);
-        let mut photos = self.pipeline.described_photos(source, &folder).into_iter();
-        let first = photos.next();
-        // The JSON about an album is also kept, for the photos of archives that follow.
-        for (photo, described) in photos.chain(self.pipeline.album_photos(source, &folder)) {
-            self.send(Outcome::Described {
-                path: escaped_path(&path),
-                id: photo.id,
-                described: Box::new(described),
-            });
-        }
-        if let Some((photo, described)) = first {
-            self.duplicate(&path, folder, (photo.id, photo.size), described, false);
-            return Ok(());
-        }
-        let Pipeline {
-            originals,
-            known,
-            options,
-            ..
-        } = self.pipeline;
-        let mut staged = match originals.stage_file(source, options.keep_max, &self.stop) {
-            Ok(staged) => staged,
-            Err(error) => return self.not_staged(&path, error),
-        };
-        self.counts.bytes.fetch_add(staged.size, Ordering::Relaxed);
-        if self
-            .pipeline
-            .skipped
-            .as_ref()
-            .is_some_and(|skipped| skipped(&staged.id))
-        {
-            self.leave_out(escaped_path(&path), messages::DELETED_HERE.into());
-            return Ok(());
-        }
-        let copy = (staged.id, staged.size);
-        let duplicate_details = |staged: &Staged| {
-            if beside.is_empty() {
-                return Described::default();
-            }
-            let source = Source::new(source, staged.size, staged.bytes.clone());
-            let file = self.pipeline.dates(&name, staged.modified);
-            metadata::duplicate_details(source, &file, beside.read())
-        };
-        let (fresh, described) = if known(&staged.id) {
-            let described = duplicate_details(&staged);
-            if self.holds(&staged) {
-                self.duplicate(&path, folder, copy, described, false);
-                return Ok(());
-            }
-            (None, described)
-        } else if self.met.lock().insert(staged.id) {
-            let copy = staged.write_copy(originals)?.to_owned();
-            let content = Source::new(&copy, staged.size, staged.bytes.take());
-            let (metadata, mut described) = self.pipeline.inspect(
-                content,
-                &staged.id,
-                &name,
-                staged.modified,
-                beside.read(),
-            )?;
-            let advice = super::advice(source, &name, &folder, &metadata);
-            described.hidden |= advice.is_some() && crate::described::late_json::is_hidden(source);
-            described.hidden |= crate::described::late_json::is_locked_folder(&folder);
-            (Some((name, metadata, advice)), described)
-        } else {
-            self.duplicate(&path, folder, copy, duplicate_details(&staged), false);
-            return Ok(());
-        };
-        // The publisher outlives the workers, unless there is a bug.
-        publisher
-            .send(Finished {
-                path,
-                folder,
-                staged,
-                fresh,
-                described,
-            })
-            .map_err(|_| ImportError::Broken)
-    }
-
-    /// Whether the store has an intact copy of this file.
-    fn holds(&self, staged: &Staged) -> bool {
-        if self.whole.lock().contains(&staged.id) {
-            return true;
-        }
-        let is_whole = staged.held(&self.pipeline.originals) == Held::Whole;
-        if is_whole {
-            self.whole.lock().insert(staged.id);
-        }
-        is_whole
-    }
-
-    fn not_staged(&self, path: &Path, error: OriginalError) -> Result<(), ImportError> {
-        let reason = match error {
-            OriginalError::Cancelled => return Ok(()),
-            OriginalError::Read { source, .. } => walk::reason(&source),
-            OriginalError::Empty { .. } => messages::EMPTY.into(),
-            OriginalError::Changed { .. } => messages::CHANGED.into(),
-            other => return Err(other.into()),
-        };
-        self.reject(escaped_path(path), reason);
-        Ok(())
     }
 
     /// Syncs originals in groups and reports them.
@@ -381,8 +266,7 @@ impl Job<'_> {
         for ((path, folder, fresh, described), stored) in about.into_iter().zip(stored) {
             let (id, size, new) = (stored.id, stored.size, stored.new);
             if let Some((name, metadata, advice)) = fresh {
-                self.counts.ready.fetch_add(1, Ordering::Relaxed);
-                self.send(Outcome::Ready(Box::new(Prepared {
+                self.ready(Prepared {
                     path,
                     name,
                     folder,
@@ -392,13 +276,20 @@ impl Job<'_> {
                     metadata,
                     described,
                     advice,
-                })));
+                    in_place: None,
+                });
             } else {
                 if stored.repaired {
                     // They may show the damage.
                     self.pipeline.previews.remove(&id)?;
                 }
-                self.duplicate(&path, folder, (id, size), described, stored.repaired);
+                self.duplicate(
+                    (&path, folder),
+                    (id, size),
+                    described,
+                    stored.repaired,
+                    None,
+                );
             }
         }
         self.tick(false);

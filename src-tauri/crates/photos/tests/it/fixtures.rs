@@ -21,6 +21,7 @@ pub struct House {
     pub originals: OriginalStore,
     pub previews: PreviewStore,
     pub known: Arc<Mutex<HashSet<PhotoId>>>,
+    pub in_place: bool,
 }
 
 /// The results of one import, in order.
@@ -45,6 +46,7 @@ impl House {
             originals: OriginalStore::open(&root).unwrap(),
             previews: PreviewStore::open(&root).unwrap(),
             known: Arc::default(),
+            in_place: false,
             dir,
         }
     }
@@ -77,6 +79,7 @@ impl House {
                 ..PipelineOptions::default()
             },
         )
+        .leaving_in_place(self.in_place)
     }
 
     pub fn try_import(&self, paths: &[PathBuf]) -> (Import, Result<Summary, ImportError>) {

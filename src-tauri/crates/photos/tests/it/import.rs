@@ -208,7 +208,7 @@ fn the_library_does_not_import_itself() {
 
 #[test]
 fn a_file_that_is_written_to_is_not_imported() {
-    let house = House::new();
+    let mut house = House::new();
     let path = house.put("growing.jpg", &vec![7; 40 << 20]);
     let writing = path.clone();
     let stop = Cancel::new();
@@ -220,15 +220,20 @@ fn a_file_that_is_written_to_is_not_imported() {
             file.write_all(&[7; 64]).unwrap();
         }
     });
-    let import = house.import(&[path]);
+    let imports = [false, true].map(|in_place| {
+        house.in_place = in_place;
+        house.import(std::slice::from_ref(&path))
+    });
     stop.cancel();
     writer.join().unwrap();
-    assert!(
-        rejected(&import)[0]
-            .1
-            .starts_with("it changed while it was being read"),
-        "{import:?}"
-    );
+    for import in imports {
+        assert!(
+            rejected(&import)[0]
+                .1
+                .starts_with("it changed while it was being read"),
+            "{import:?}"
+        );
+    }
     assert!(files_below(house.originals.dir()).is_empty());
 }
 

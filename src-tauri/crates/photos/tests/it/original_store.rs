@@ -2,9 +2,11 @@
 
 use std::fs;
 use std::io;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
+use kinfolio_photos::original_store::{FileInPlace, FilesInPlace, Hashed};
 use kinfolio_photos::{
     Cancel, Expected, OriginalError, OriginalFault, OriginalStore, PhotoId, original_check,
 };
@@ -153,6 +155,27 @@ async fn originals_are_read_in_ranges() {
     ));
     let missing = house.originals.open_range(&id_of(b"missing"), None).await;
     assert!(matches!(missing, Err(OriginalError::NotFound { .. })));
+}
+
+struct OneFile(FileInPlace);
+
+impl FilesInPlace for OneFile {
+    fn unchanged(&self, _: &PhotoId) -> Option<FileInPlace> {
+        self.0.is_unchanged().then(|| self.0.clone())
+    }
+}
+
+#[tokio::test]
+async fn reading_a_file_in_place_fails_before_it_returns_a_changed_byte() {
+    let house = House::new();
+    let path = house.put("a.bin", &vec![1; 1 << 20]);
+    let Hashed { id, file, .. } = Hashed::read(&path, 0, &Cancel::new()).unwrap();
+    let originals = house.originals.with_files_in_place(Arc::new(OneFile(file)));
+    let mut stream = originals.open_range(&id, None).await.unwrap().stream;
+    assert_eq!(stream.next().await.unwrap().unwrap()[0], 1);
+    fs::write(&path, vec![2; 2 << 20]).unwrap();
+    let next = stream.next().await.unwrap();
+    assert!(matches!(next, Err(OriginalError::Damaged { .. })));
 }
 
 #[test]

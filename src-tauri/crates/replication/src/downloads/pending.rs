@@ -30,9 +30,8 @@ impl Downloads {
                 let copies = view.copy_locations(&ids, here)?.into_iter();
                 // A device that has the original makes the previews when they are needed.
                 let lacking = copies.filter(|(id, copies)| {
-                    copies.added_ms.is_none()
-                        && !copies.purged
-                        && !(copies.held && originals.path(id).is_file())
+                    let is_here = copies.in_place || copies.held && originals.holds(id);
+                    copies.added_ms.is_none() && !copies.purged && !is_here
                 });
                 Ok((
                     view.photos(&lacking.map(|(id, _)| id).collect::<Vec<_>>())?,
@@ -95,7 +94,7 @@ impl Downloads {
         if !self.pending_here.is_empty() && replication.may_record() {
             let _held = replication.state.copies_lock.lock().await;
             self.pending_here
-                .retain(|id| replication.originals().path(id).is_file());
+                .retain(|id| replication.originals().holds(id));
             records::record(replication, &self.pending_here, &[]).await?;
         }
         self.pending_here.clear();

@@ -82,11 +82,29 @@ impl Replay<'_> {
                 continue;
             }
             match bucket {
-                None => self.state.put_lost(device, id)?,
+                None => self.state.put_absent(device, id, false)?,
                 Some(bucket) => {
                     working.now.changed = place.author.stamp.height;
                     self.state.take_stored(bucket, id)?;
                 }
+            }
+        }
+        Ok(())
+    }
+
+    /// Records that the author reads originals from a person's own folders.
+    pub(super) fn in_place(
+        &mut self,
+        place: &EditOrigin,
+        originals: &[PhotoId],
+    ) -> Result<(), CatalogError> {
+        let device = place.author.stamp.edit().device;
+        for id in originals {
+            if self
+                .working(id)?
+                .is_some_and(|one| one.now.purged.is_none())
+            {
+                self.state.put_absent(device, id, true)?;
             }
         }
         Ok(())

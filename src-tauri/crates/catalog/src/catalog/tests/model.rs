@@ -85,6 +85,7 @@ impl Model {
             | LibraryEdit::Verified { .. }
             | LibraryEdit::Kept { .. }
             | LibraryEdit::Lost { .. }
+            | LibraryEdit::InPlace { .. }
             | LibraryEdit::Purged { .. }
             | LibraryEdit::LabelMade { .. }
             | LibraryEdit::LabelMoved(_)

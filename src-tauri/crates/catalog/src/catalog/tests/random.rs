@@ -175,6 +175,8 @@ pub(super) fn edit() -> impl Strategy<Value = LibraryEdit> {
         }),
         (ids.clone(), prop::option::of("[a-c]{1,2}"))
             .prop_map(|(originals, bucket)| LibraryEdit::Lost { originals, bucket }),
+        ids.clone()
+            .prop_map(|originals| LibraryEdit::InPlace { originals }),
         ("[a-c]", any::<bool>()).prop_map(|(address, is_on_own_disk)| LibraryEdit::BackupFound(
             crate::BackupFolder {
                 address,

@@ -88,7 +88,7 @@ impl Tables<'_> {
             copies.verified.insert((device, found.from), row)?;
         }
         for id in &found.missing {
-            copies.absent.insert((device, &id.0), ())?;
+            copies.absent.insert((device, &id.0), false)?;
         }
         Ok(())
     }
@@ -116,19 +116,20 @@ impl Tables<'_> {
         let bucket = read_settings(&self.settings)?.bucket;
         let bucket = bucket.as_deref();
         if self.copies.elsewhere(device, id, photo, &members, bucket)? {
-            self.put_lost(device, id)?;
+            self.put_absent(device, id, false)?;
         }
         Ok(())
     }
 
-    /// Records that a device's copy of an original is missing or damaged, whether or not there are others.
-    pub(in crate::catalog) fn put_lost(
+    /// Records that a device has no good copy of an original, whether or not there are others.
+    pub(in crate::catalog) fn put_absent(
         &mut self,
         device: DeviceId,
         id: &PhotoId,
+        is_in_place: bool,
     ) -> Result<(), CatalogError> {
         self.copies.held.remove((&device.0, &id.0))?;
-        self.copies.absent.insert((&device.0, &id.0), ())?;
+        self.copies.absent.insert((&device.0, &id.0), is_in_place)?;
         Ok(())
     }
 

@@ -33,10 +33,10 @@ pub(super) struct ApiArgs {
         value_name = "ADDR",
         default_value = "127.0.0.1:8787"
     )]
-    api: SocketAddr,
+    pub(super) api: SocketAddr,
     /// Accept the token in this file instead of the one in the library's api-token
     #[arg(long, env = "KINFOLIO_WEB_TOKEN_FILE", value_name = "F")]
-    web_token_file: Option<PathBuf>,
+    pub(super) web_token_file: Option<PathBuf>,
     /// Use the certificate chain in this PEM file for HTTPS instead of the household's own
     #[arg(
         long,
@@ -69,7 +69,7 @@ pub(super) struct ApiArgs {
         value_name = "ADDR",
         value_delimiter = ','
     )]
-    trusted_proxy: Vec<TrustedProxy>,
+    pub(super) trusted_proxy: Vec<TrustedProxy>,
     /// Write the log to stdout, too
     #[arg(long, env = "KINFOLIO_LOG_STDOUT", value_parser = BoolishValueParser::new())]
     log_stdout: bool,
@@ -118,10 +118,20 @@ pub(super) fn prepare(root: &Path, args: &ApiArgs) -> Result<Prepared> {
     })
 }
 
-/// Serves until SIGTERM or SIGINT.
+impl ApiArgs {
+    /// The certificate that the operator has given.
+    pub(super) fn own_tls(&self) -> Result<Option<Tls>> {
+        let files = self.tls_cert.clone().zip(self.tls_key.clone());
+        Ok(files
+            .map(|(certificate, key)| Tls::from_files(certificate, key))
+            .transpose()?)
+    }
+}
+
+/// Serves until SIGTERM or SIGINT. `bound` is the port if the welcome page has had it.
 pub(super) async fn until_told(
     library: &Library,
-    args: &ApiArgs,
+    (args, bound): (&ApiArgs, Option<TcpListener>),
     peer: SocketAddr,
     prepared: &Prepared,
     mut signals: StopSignals,
@@ -129,11 +139,13 @@ pub(super) async fn until_told(
     if let Some(path) = &args.web_token_file {
         access::use_admin_token(library.access(), path)?;
     }
-    let tls = match (&args.tls_cert, &args.tls_key) {
-        (Some(certificate), Some(key)) => Tls::from_files(certificate.clone(), key.clone())?,
-        _ => Tls::of_household(library.clone(), args.tls_name.clone()),
+    let of_household = || Tls::of_household(library.clone(), args.tls_name.clone());
+    let tls = args.own_tls()?.unwrap_or_else(of_household);
+    let listener = match bound {
+        Some(listener) => listener,
+        None => listen(args.api).await?,
     };
-    let (listener, address) = listen(args.api).await?;
+    let address = listener.local_addr().map_err(Failure::Runtime)?;
     let path = library.layout().socket();
     let local = socket::bind(&path).map_err(|source| Failure::Io {
         doing: "listen on",
@@ -220,19 +232,17 @@ impl Warnings {
     }
 }
 
-async fn listen(address: SocketAddr) -> Result<(TcpListener, SocketAddr)> {
+pub(super) async fn listen(address: SocketAddr) -> Result<TcpListener> {
     let failed = |source| Failure::CannotListen {
         address: address.to_string(),
         option: "--api",
         source,
     };
-    let listener = TcpListener::bind(address).await.map_err(failed)?;
-    let bound = listener.local_addr().map_err(failed)?;
-    Ok((listener, bound))
+    TcpListener::bind(address).await.map_err(failed)
 }
 
-/// Prints the only line on stdout that is not from the log.
-fn announce(line: &str) -> Result<()> {
+/// Prints a line on stdout that is not from the log.
+pub(super) fn announce(line: &str) -> Result<()> {
     let mut out = std::io::stdout().lock();
     writeln!(out, "{line}")
         .and_then(|()| out.flush())

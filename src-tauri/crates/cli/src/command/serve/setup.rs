@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
+use clap::builder::BoolishValueParser;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::{Invitation, JoinError, JoinRefused, NodeError};
 use kinfolio_library::{Founding, LibraryError, device_name, founding};
@@ -29,6 +30,9 @@ pub(super) struct SetupArgs {
     /// Join with the invitation in this file. Waits for the file, unless this device creates the household
     #[arg(long, value_name = "FILE", env = "KINFOLIO_JOIN_FILE")]
     join_file: Option<PathBuf>,
+    /// Offer a page on which you create, join or restore a household, and print the access code for it
+    #[arg(long, env = "KINFOLIO_WELCOME", value_parser = BoolishValueParser::new(), conflicts_with_all = ["found", "join_file"])]
+    pub(super) welcome: bool,
     /// Name of this device [default: the machine's name]
     #[arg(long, value_name = "NAME", env = "KINFOLIO_DEVICE")]
     device: Option<String>,

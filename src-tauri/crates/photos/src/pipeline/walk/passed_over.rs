@@ -87,7 +87,9 @@ const NAMES: [&str; 63] = [
 const SNAPSHOTS: [&str; 4] = [".snapshots", ".zfs", "#snapshot", "@Recently-Snapshot"];
 
 /// Beginnings of names.
-const BEGINNINGS: [&str; 10] = [
+const BEGINNINGS: [&str; 11] = [
+    // Kinfolio's own lists and unfinished files in a folder that it exports to.
+    ".kinfolio-",
     // macOS' metadata for the file of that name, on other file systems.
     "._",
     // The trash of a Linux user on another disk: `.Trash-1000`.
