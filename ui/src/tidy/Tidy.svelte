@@ -25,6 +25,11 @@
     <Empty testid="tidy-empty" icon="check" title={t('tidy.empty')}>
       <p>{t('tidy.empty.hint')}</p>
       <button class="button" onclick={() => app.show({ name: 'alike' })}>{t('tidy.alike')}</button>
+      {#if app.status.risks.some(({ tone }) => tone !== 'waiting')}
+        <button class="button primary" onclick={() => app.show({ name: 'household' })}
+          >{t('tidy.make-safe')}</button
+        >
+      {/if}
     </Empty>
   {:else}
     <p>{t('tidy.lead')}</p>

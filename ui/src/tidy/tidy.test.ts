@@ -44,6 +44,18 @@ it('accepts only the proposals that it has shown, and says so if they have chang
   await screen.findByText('Look again.');
 });
 
+it('leads to the backup when nothing is left to tidy up and photos are not safe', async () => {
+  const backend = scriptedBackend({ photos: 12 });
+  backend.proposals.mockResolvedValue([]);
+  backend.setStatus({ safety: { photos: 12, safe: 0, one_copy: 12, lost: 0 }, only_here: 12 });
+  app = new App(backend);
+  render(Root, { app });
+  await app.check();
+  app.show({ name: 'tidy' });
+  await fireEvent.click(await screen.findByText('Make your photos safe'));
+  await screen.findByTestId('household-settings');
+});
+
 it('leaves out the photos that were unticked', async () => {
   const { backend, ids } = await openTidyUp();
   await fireEvent.click(screen.getByTestId('proposal-look'));

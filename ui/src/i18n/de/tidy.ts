@@ -13,6 +13,7 @@ export const tidy: In<typeof english> = {
   'tidy.loading': 'Ihre Fotos werden durchgesehen …',
   'tidy.empty': 'Es gibt nichts mehr aufzuräumen',
   'tidy.empty.hint': 'Neue Vorschläge erscheinen hier, wenn Sie Fotos hinzufügen.',
+  'tidy.make-safe': 'Fotos sichern',
   'tidy.alike': 'Ähnliche Aufnahmen vergleichen',
   'tidy.accept': 'Annehmen',
   'tidy.accept.all': 'Alle annehmen',

@@ -10,6 +10,7 @@ export const tidy = {
   'tidy.loading': 'Looking through your photos…',
   'tidy.empty': 'There is nothing left to tidy up',
   'tidy.empty.hint': 'New proposals appear here when you add photos.',
+  'tidy.make-safe': 'Make your photos safe',
   'tidy.alike': 'Compare similar shots',
   'tidy.accept': 'Accept',
   'tidy.accept.all': 'Accept all',
