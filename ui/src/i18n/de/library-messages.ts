@@ -41,7 +41,7 @@ export const libraryMessages: Record<MessageText, string> = {
     'zwischen `field.` und `:` fehlt der Name des Feldes',
   '`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019':
     '`{given}` ist weder Zahl noch Tag; schreiben Sie >12, 3..5, <2019-07 oder 2018..2019',
-  'after `has:` stands date, gps, caption, conflict, tags, albums or people':
+  'after `has:` stands gps, caption, conflict, tags, albums or people':
     'nach `has:` ist möglich: date, gps, caption, conflict, tags, albums oder people',
   'after `is:` stands favorite, trashed, pending, video or duplicate':
     'nach `is:` ist möglich: favorite, trashed, hidden, archived, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',

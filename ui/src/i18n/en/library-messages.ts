@@ -9,7 +9,7 @@ export const libraryMessages: Partial<Record<MessageText, string>> = {
   '`-` must stand right before what it leaves out': 'write `-` directly before the word that it excludes',
   '`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019':
     '`{given}` is neither a number nor a day; write >12, 3..5, <2019-07 or 2018..2019',
-  'after `has:` stands date, gps, caption, conflict, tags, albums or people':
+  'after `has:` stands gps, caption, conflict, tags, albums or people':
     'after `has:`, write date, gps, caption, conflict, tags, albums or people',
   'after `is:` stands favorite, trashed, pending, video or duplicate':
     'after `is:`, write favorite, trashed, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square or panorama',

@@ -21,7 +21,7 @@ kinfolio_messages::messages! {
     TAG_EMPTY_PART = "the tag has an empty part beside a `/`";
     OWN_NAMELESS = "the field's name is missing between `field.` and `:`";
     OWN_NOT_COMPARED = "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019";
-    HAS = "after `has:` stands date, gps, caption, conflict, tags, albums or people";
+    HAS = "after `has:` stands gps, caption, conflict, tags, albums or people";
     IS = "after `is:` stands favorite, trashed, pending, video or duplicate";
     LIKE = "`like:` needs the id of a photo";
     OUT_OF_RANGE = "`{given}` is not between 0 and {max}";

@@ -209,11 +209,7 @@ fn query_errors_give_the_position_and_reason() {
     check("tag:a(b)", 5, "in quotes, as in tag:\"a (b)\"");
     check("tag:a\"b\"", 5, "whole value in quotes");
     check("camera:---", 7, "holds no letter or digit");
-    check(
-        "has:x",
-        4,
-        "date, gps, caption, conflict, tags, albums or people",
-    );
+    check("has:x", 4, "gps, caption, conflict, tags, albums or people");
     check(
         "is:odd",
         3,
