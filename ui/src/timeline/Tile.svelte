@@ -70,7 +70,7 @@
   ]);
   /** Further details, to distinguish photos from the same minute. */
   const marked = $derived.by(() => {
-    const marks: string[] = [];
+    const marks = row.kind === 'video' && row.duration_ms ? [length(row.duration_ms)] : [];
     for (const badge of row.badges ?? []) marks.push(t(`badge.${badge}`));
     if (row.favorite) marks.push(t('value.favorite'));
     if (row.rating > 0) marks.push(t('value.stars', { count: row.rating }));
