@@ -39,6 +39,8 @@ fn settings_changed_in_the_app_apply_on_the_other_device() -> Result<(), Failure
     page.picture("settings-1-no-address")?;
     page.clear(&field)?;
     page.type_into(&field, &place.to_string_lossy())?;
+    // This warning moves the button.
+    page.wait("[data-testid=location-same-disk]")?;
     page.click(&page.wait("[data-testid=bucket-save]")?)?;
     page.wait("[data-testid=bucket-after]:not([data-standing=looking])")?;
     page.picture("settings-2-bucket-in-use")?;

@@ -66,7 +66,7 @@ describe('a slow library', () => {
 describe('the first start', () => {
   it('asks for two names and opens an empty library', async () => {
     const backend = await open({ library: false });
-    const household = screen.getByLabelText('Household name');
+    const household = await screen.findByLabelText('Household name');
     expect(screen.getByLabelText('Device name')).toHaveProperty('value', 'Study PC');
     expect(await faults()).toEqual([]);
     await fireEvent.input(household, { target: { value: 'The Millers' } });
