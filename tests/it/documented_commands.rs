@@ -118,8 +118,7 @@ fn every_command_in_the_docs_works() {
         return;
     };
     let (mut here, mut there) = (Machine::new(0), Machine::new(1));
-    for folder in ["Pictures", "Takeout"] {
-        let seed = folder.len();
+    for (seed, folder) in [(8, "Pictures"), (7, "Takeout"), (6, "Archive")] {
         here.run(
             &switch,
             &format!("kinfolio sample --count 12 --seed {seed} --to {folder}"),
@@ -139,6 +138,7 @@ fn every_command_in_the_docs_works() {
             .replace("s3://photos/home", &format!("file://{}", cloud.display()))
             .replace("scripts/check-ledger.py", CHECK_LEDGER)
             .replace("/mnt/usb", &usb.to_string_lossy())
+            .replace("/media/disk", &usb.to_string_lossy())
             .replace("near:37.0,25.4,20km", "has:gps")
             .replace("kinfolio1…", &invitation);
         let word = line.split_whitespace().nth(1).unwrap_or_default();
@@ -174,6 +174,12 @@ fn every_command_in_the_docs_works() {
                 let key = here.run(&switch, "kinfolio recovery-key");
                 let other = Machine::new(1);
                 fs::write(other.path("key.txt"), key).unwrap();
+                other.run(&switch, &line);
+            }
+            // A library that is in use does not move.
+            "move" => {
+                let other = Machine::new(1);
+                other.run(&switch, "kinfolio init --name Other");
                 other.run(&switch, &line);
             }
             "purge" => {
