@@ -165,9 +165,13 @@ impl Cluster {
         Ok(states)
     }
 
-    /// Waits until all chains end in the same block and stay there.
+    /// Waits until all chains end in the same block, and no edit waits for a further one.
     pub(super) async fn agree(&mut self, within: Duration) -> Result<Vec<State>> {
-        let equal = |states: &[State]| states.windows(2).all(|pair| pair[0].tip == pair[1].tip);
+        let equal = |states: &[State]| {
+            states
+                .iter()
+                .all(|one| one.pending == 0 && one.tip == states[0].tip)
+        };
         self.wait(within, "reached the same tip", equal).await
     }
 

@@ -18,6 +18,8 @@ pub(super) struct State {
     pub(super) device: String,
     pub(super) height: u64,
     pub(super) tip: String,
+    /// Its edits that are in no block yet.
+    pub(super) pending: u64,
     pub(super) quorum: bool,
     pub(super) reachable: usize,
     pub(super) ballots: u64,
@@ -70,6 +72,7 @@ fn state(node: &Node) -> State {
         device: status.device.id.to_string(),
         height: status.tip.height,
         tip: status.tip.hash.to_string(),
+        pending: status.pending,
         quorum: status.quorum,
         reachable: status.members.iter().filter(|one| one.reachable).count(),
         ballots: status.counts.ballots,
