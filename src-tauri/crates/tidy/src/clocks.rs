@@ -55,7 +55,7 @@ pub(crate) fn propose(shots: &[&Shot], trips: &[Trip<'_>]) -> Vec<Proposal> {
                 suspects[0].ms(),
             );
             if during(own, ms - YEAR_MS..ms + YEAR_MS).is_empty() {
-                suspects.sort_by_key(|shot| shot.series());
+                suspects.sort_by_cached_key(|shot| shot.series());
                 // The clock begins again with each new battery.
                 let runs = suspects.chunk_by(|one, next| one.ms() <= next.ms());
                 proposals.extend(runs.filter_map(|run| {
@@ -111,15 +111,12 @@ fn after_reset(run: &[&Shot], beside: &[&Shot], others: &[&Shot]) -> Option<Prop
     }
     let aligned = |span: Range<i64>| best_shift(run, during(others, span), YEAR_MS..i64::MAX);
     let numbered = || {
-        let own = || beside.iter().filter(|shot| shot.camera == first.camera);
-        let before = own()
-            .filter(|shot| shot.series() < first.series())
-            .max_by_key(|shot| shot.series())
-            .map(|shot| shot.ms());
-        let after = own()
-            .filter(|shot| shot.series() > last.series())
-            .min_by_key(|shot| shot.series())
-            .map(|shot| shot.ms());
+        let own = beside.iter().filter(|shot| shot.camera == first.camera);
+        let own: Vec<_> = own.map(|shot| (shot.series(), shot.ms())).collect();
+        let (from, to) = (first.series(), last.series());
+        let before = own.iter().filter(|(series, _)| *series < from).max();
+        let after = own.iter().filter(|(series, _)| *series > to).min();
+        let (before, after) = (before.map(|(_, ms)| *ms), after.map(|(_, ms)| *ms));
         let start = before.or(after.map(|ms| ms - YEAR_MS))?;
         aligned(start..after.unwrap_or(start + YEAR_MS))
     };

@@ -93,6 +93,9 @@ fn is_copy(copy: &Shot, original: &Shot) -> bool {
         .likeness
         .zip(original.likeness)
         .map_or(u32::MAX, |(one, other)| distance(one, other));
+    if apart > DISTANCE_MAX {
+        return false;
+    }
     let is_same_time = copy.recorded_ms.is_none_or(|ms| {
         // Some programs drop the fraction of the second.
         original
@@ -102,7 +105,7 @@ fn is_copy(copy: &Shot, original: &Shot) -> bool {
     let is_same_shot = is_same_time && (copy.camera.is_empty() || copy.camera == original.camera);
     // Other formats can have several frames or pages.
     let is_plain = !copy.has_parts && matches!(copy.split_name().1, "jpg" | "jpeg");
-    if apart > DISTANCE_MAX || !is_same_shot || !is_plain {
+    if !is_same_shot || !is_plain {
         return false;
     }
     if copy.size == original.size {

@@ -27,8 +27,8 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
         let of_folder = speaks
             .then(|| common_period(dated[0], dated[dated.len() - 1]))
             .flatten();
-        dated.sort_by_key(|shot| shot.series());
-        undated.sort_by_key(|shot| shot.series());
+        dated.sort_by_cached_key(|shot| shot.series());
+        undated.sort_by_cached_key(|shot| shot.series());
         let steps = undated.into_iter().map(|shot| {
             let guess =
                 |reason, source, value| (reason, (shot, Step::Date(Guess { value, source })));

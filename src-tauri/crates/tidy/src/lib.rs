@@ -18,6 +18,7 @@ mod track;
 mod trips;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
+use std::panic::resume_unwind;
 use std::sync::Arc;
 
 use jiff::civil::Date;
@@ -173,16 +174,29 @@ fn propose(
         take(&mut shots, proposals);
     }
     shots.retain(|shot| shot.is_media());
-    let from_folders = folders::propose(&shots, &albums);
     let homes = homes::Homes::learn(&shots);
     let trips = trips::find(&shots, &homes);
-    let clocks = clocks::propose(&shots, &trips);
+    let (from_folders, clocks) = in_parallel(
+        || folders::propose(&shots, &albums),
+        || clocks::propose(&shots, &trips),
+    );
     take(&mut shots, clocks);
-    all.extend(dates::propose(&shots));
-    all.extend(places::propose(&shots, track));
-    all.extend(from_folders);
-    all.extend(events::propose(&shots, &trips, &homes, birthdays, &albums));
+    let (guesses, events) = in_parallel(
+        || [dates::propose(&shots), places::propose(&shots, track)],
+        || events::propose(&shots, &trips, &homes, birthdays, &albums),
+    );
+    all.extend(guesses.into_iter().chain([from_folders, events]).flatten());
     all
+}
+
+fn in_parallel<A: Send, B>(one: impl FnOnce() -> A + Send, other: impl FnOnce() -> B) -> (A, B) {
+    std::thread::scope(|scope| {
+        let (one, other) = (scope.spawn(one), other());
+        (
+            one.join().unwrap_or_else(|panic| resume_unwind(panic)),
+            other,
+        )
+    })
 }
 
 #[cfg(test)]
