@@ -2,7 +2,7 @@
 
 use harness::desktop::{ENTER, Failure, Page};
 use harness::library::Household;
-use harness::session::{Kind, Preferences, UiSession, resize};
+use harness::session::{Kind, Preferences, UiSession, resize, touch_screen};
 use harness::vision::{self, copy_faces, install_models, wait_for_job};
 use image::{RgbImage, imageops};
 
@@ -104,6 +104,26 @@ fn suggestions_are_confirmed_at_every_size() -> Result<(), Failure> {
         until_said(page, "person-note", "8 ")?;
     }
     Ok(())
+}
+
+#[test]
+fn a_long_press_begins_a_selection_of_faces() -> Result<(), Failure> {
+    let session = with_faces(Kind::Browser, Preferences::default())?;
+    let page = &session.page;
+    touch_screen(page, 390, 844)?;
+    page.wait(&named("more-pages"))?;
+    until_faces_drawn(page)?;
+    page.picture("people-touch")?;
+    let ticks = "return [...document.querySelectorAll('[data-testid=face-tick]')]
+        .filter((tick) => getComputedStyle(tick).visibility === 'visible').length";
+    assert_eq!(page.eval(ticks)?, 0);
+    let face = |photos| page.middle(&page.wait(&format!("{} .face", card_of(photos)))?);
+    page.touch(&[&[face(8)?; 16]])?;
+    until_said(page, "face-selection", "1")?;
+    assert_eq!(page.eval(ticks)?, 2);
+    page.touch(&[&[face(5)?]])?;
+    until_said(page, "face-selection", "2")?;
+    page.picture("people-touch-selected")
 }
 
 /// The People page of a library with seven photos of one person, four of another, and one of both.

@@ -1,6 +1,7 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onDestroy, type Snippet } from 'svelte';
   import Icon from '../design/Icon.svelte';
+  import { afterLongPress } from '../design/long-press';
 
   interface Props {
     /** The accessible name of the tick. */
@@ -13,10 +14,39 @@
   }
 
   const { label, selected, selecting, ontoggle, children }: Props = $props();
+
+  let stopWaiting: (() => void) | undefined;
+  /** Whether the next click only ends a long press. */
+  let wasHeld = false;
+
+  function onPointerDown(event: PointerEvent) {
+    wasHeld = false;
+    stopWaiting?.();
+    if (event.pointerType !== 'touch') return;
+    stopWaiting = afterLongPress(() => {
+      wasHeld = true;
+      ontoggle(event);
+    });
+  }
+
+  function onClick(event: MouseEvent) {
+    if (!wasHeld) return;
+    wasHeld = false;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  onDestroy(() => stopWaiting?.());
 </script>
 
 <!-- A face with a tick in its corner. -->
-<div class:selected class:selecting>
+<div
+  class:selected
+  class:selecting
+  role="presentation"
+  onpointerdown={onPointerDown}
+  onclickcapture={onClick}
+>
   {@render children()}
   <button
     role="checkbox"
@@ -59,9 +89,14 @@
     opacity: 1;
   }
 
-  @media (hover: none), (pointer: coarse) {
-    button {
-      opacity: 1;
+  /* A long press begins a selection there. */
+  @media (pointer: coarse) {
+    div {
+      -webkit-touch-callout: none;
+    }
+
+    div:not(.selecting) button {
+      visibility: hidden;
     }
   }
 

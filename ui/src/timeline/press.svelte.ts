@@ -4,6 +4,7 @@
  * its own. A finger that rests on a photo selects it.
  */
 import type { Row } from '../backend/types';
+import { afterLongPress } from '../design/long-press';
 import { DRAG_MIN, type DragState } from '../selection/drag.svelte';
 import type { SelectionState } from '../selection/selection.svelte';
 import type { GridState } from './grid-state.svelte';
@@ -12,7 +13,6 @@ import type { Rect } from './layout';
 /** The scroll speed while the mouse is outside the grid, in pixels per frame for each pixel outside. */
 const PULL = 0.25;
 const PULL_MAX = 40;
-const LONG_PRESS_MS = 450;
 
 /** The scrolling element and its content. */
 export interface Elements {
@@ -93,25 +93,12 @@ export class Press {
     };
   }
 
-  /** The browser cancels the pointer once the finger scrolls. */
   private hold(photo: string): void {
     this.stop?.();
-    const held = setTimeout(() => {
+    this.stop = afterLongPress(() => {
       this.dragged = true;
       this.selection.toggle(this.grid, this.grid.photosOf(photo));
-    }, LONG_PRESS_MS);
-    const listening = new AbortController();
-    const stop = () => {
-      clearTimeout(held);
-      listening.abort();
-      this.stop = null;
-    };
-    const { signal } = listening;
-    addEventListener('pointerup', stop, { signal });
-    addEventListener('pointercancel', stop, { signal });
-    // Otherwise the browser offers to save the preview.
-    addEventListener('contextmenu', (event) => event.preventDefault(), { signal });
-    this.stop = stop;
+    });
   }
 
   private carry(photo: string): void {
