@@ -41,6 +41,27 @@ fn picture(session: &UiSession, name: &str) -> Result<(), Failure> {
     session.picture(name)
 }
 
+/// The pictures of the cards begin with `name`.
+fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Failure> {
+    let page = &session.page;
+    loop {
+        let top = page.wait(
+            "[data-testid=tidy-card]:has(header .button:enabled), [data-testid=tidy-empty]",
+        )?;
+        if page.attribute(&top, "data-testid")? == "tidy-empty" {
+            return Ok(());
+        }
+        picture(
+            session,
+            &format!("{name}-{}", page.attribute(&top, "data-card")?),
+        )?;
+        // That is "Accept all", or "Dismiss all" where only a person can tell the date.
+        let card = format!("[data-version='{}']", page.attribute(&top, "data-version")?);
+        page.click(&page.wait(&format!("{card} header .button:last-child"))?)?;
+        page.wait(&format!("[data-testid=tidy]:not(:has({card}))"))?;
+    }
+}
+
 #[test]
 fn a_mess_is_sorted_and_safe_within_thirty_clicks() -> Result<(), Failure> {
     let (home, disk, patience) = (
@@ -59,22 +80,7 @@ fn a_mess_is_sorted_and_safe_within_thirty_clicks() -> Result<(), Failure> {
     until_drawn(page)?;
     picture(&session, "tidy-receipt")?;
     click(page, "import-tidy")?;
-    loop {
-        let top = page.wait(
-            "[data-testid=tidy-card]:has(header .button:enabled), [data-testid=tidy-empty]",
-        )?;
-        if page.attribute(&top, "data-testid")? == "tidy-empty" {
-            break;
-        }
-        picture(
-            &session,
-            &format!("tidy-{}", page.attribute(&top, "data-card")?),
-        )?;
-        // That is "Accept all", or "Dismiss all" where only a person can tell the date.
-        let card = format!("[data-version='{}']", page.attribute(&top, "data-version")?);
-        page.click(&page.wait(&format!("{card} header .button:last-child"))?)?;
-        page.wait(&format!("[data-testid=tidy]:not(:has({card}))"))?;
-    }
+    answer_all_cards(&session, "tidy")?;
     picture(&session, "tidy-empty")?;
     let clicks = page.eval("return window.clicks")?.as_u64().unwrap();
     println!("{clicks} clicks");
@@ -141,5 +147,12 @@ fn proposals_and_folders_fit_every_screen() -> Result<(), Failure> {
         page.click(&page.wait(&format!("[data-path='{path}']"))?)?;
     }
     until_said(page, "folders-note", "12")?;
-    look_at_all_sizes(page, "folders")
+    look_at_all_sizes(page, "folders")?;
+
+    // This household has no backup.
+    open_page(page, "tidy")?;
+    answer_all_cards(&session, "tidy-dark")?;
+    look_at_all_sizes(page, "tidy-not-safe")?;
+    click(page, "tidy-make-safe")?;
+    page.wait(&named("household")).map(drop)
 }

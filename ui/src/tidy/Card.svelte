@@ -3,7 +3,7 @@
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
   import Proposal from './Proposal.svelte';
-  import { STEP, type TidyState } from './tidy-state.svelte';
+  import { STEP, unitOf, type TidyState } from './tidy-state.svelte';
 
   interface Props {
     card: TidyCard;
@@ -35,7 +35,9 @@
 <section data-testid="tidy-card" data-card={name} data-version={card.version} aria-labelledby="tidy-{name}">
   <header>
     <div>
-      <h3 id="tidy-{name}">{t(`tidy.${name}`)} <span>{t('app.photos', { count: card.photos })}</span></h3>
+      <h3 id="tidy-{name}">
+        {t(`tidy.${name}`)} <span>{t(`app.${unitOf(name)}`, { count: card.photos })}</span>
+      </h3>
       {#if card.acceptable > 0}<p>{t(`tidy.${name}.effect`, { size: texts.bytes(card.bytes) })}</p>{/if}
     </div>
     {@render button('dismiss')}

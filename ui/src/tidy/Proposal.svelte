@@ -6,7 +6,7 @@
   import { periodName } from '../timeline/period';
   import ProposalPhotos from './ProposalPhotos.svelte';
   import Thumbnail from '../design/Thumbnail.svelte';
-  import type { TidyState } from './tidy-state.svelte';
+  import { unitOf, type TidyState } from './tidy-state.svelte';
 
   interface Props {
     card: CardName;
@@ -23,13 +23,18 @@
   const hours = $derived(texts.unit(Math.round(Math.abs(proposal.shift_seconds ?? 0) / 360) / 10, 'hour'));
   const reason = $derived(t(`tidy.reason.${proposal.reason}`, { hours }));
   const title = $derived(proposal.title || (card === 'dates' ? t('tidy.no.folder') : reason));
-  const period = $derived(
-    new Set([proposal.first, proposal.last].map((time) => periodName(time ?? '', 'short'))),
-  );
+  /** Both ends are only as exact as the less exact one. */
+  const period = $derived.by(() => {
+    const ends = [proposal.first ?? '', proposal.last ?? ''];
+    const length = Math.min(...ends.map((end) => end.length));
+    return new Set(ends.map((end) => periodName(end.slice(0, length), 'short')));
+  });
   const facts = $derived(
-    [title !== reason && reason, t('app.photos', { count: proposal.count }), [...period].join(' – ')].filter(
-      Boolean,
-    ),
+    [
+      title !== reason && reason,
+      t(`app.${unitOf(card)}`, { count: proposal.count }),
+      [...period].join(' – '),
+    ].filter(Boolean),
   );
 
   async function answer(answer: TidyAnswer, except: string[] = []) {

@@ -26,8 +26,10 @@
       <p>{t('tidy.empty.hint')}</p>
       <button class="button" onclick={() => app.show({ name: 'alike' })}>{t('tidy.alike')}</button>
       {#if app.status.risks.some(({ tone }) => tone !== 'waiting')}
-        <button class="button primary" onclick={() => app.show({ name: 'household' })}
-          >{t('tidy.make-safe')}</button
+        <button
+          class="button primary"
+          data-testid="tidy-make-safe"
+          onclick={() => app.show({ name: 'household' })}>{t('tidy.make-safe')}</button
         >
       {/if}
     </Empty>

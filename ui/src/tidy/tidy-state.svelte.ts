@@ -13,6 +13,11 @@ export const STEP = 30;
 /** Photos beside a proposal. */
 const PREVIEWS = 3;
 
+/** Clutter includes documents, so it is counted in files. */
+export function unitOf(card: CardName): 'files' | 'photos' {
+  return card === 'clutter' ? 'files' : 'photos';
+}
+
 export class TidyState {
   readonly cards: Live<TidyCard[]>;
   /** Set until the cards show the result of an answer, so that nobody answers what is already gone. */
@@ -59,7 +64,7 @@ export class TidyState {
       const { photos: count, state, stayed = [] } = await this.app.backend.answerProposals(body);
       if (count > 0)
         this.app.undoable(
-          t(body.answer === 'dismiss' ? 'tidy.done.dismiss' : 'tidy.done.accept', { count }),
+          t(`tidy.done.${body.answer === 'dismiss' ? 'dismiss' : 'accept'}.${unitOf(body.card)}`, { count }),
           state,
         );
       if (stayed.length > 0) this.app.notify(t('tidy.stayed', { count: stayed.length }));

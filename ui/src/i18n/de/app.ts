@@ -7,6 +7,8 @@ export const app: In<typeof english> = {
   'app.loading': 'Bibliothek wird geöffnet …',
   'app.close': 'Schließen',
   'app.photos': { one: '{count} Foto', other: '{count} Fotos' },
+  'app.files': { one: '{count} Datei', other: '{count} Dateien' },
+  'app.other.files': { one: '{count} andere Datei', other: '{count} andere Dateien' },
   'app.lazy.coming': 'Wird geladen …',
   'app.lazy.failed': 'Dieser Teil von Kinfolio konnte nicht geladen werden.',
   'app.lazy.unreachable':

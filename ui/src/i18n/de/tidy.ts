@@ -27,10 +27,15 @@ export const tidy: In<typeof english> = {
   'tidy.photo': 'Foto {number}',
   'tidy.kept': 'Dieses bleibt',
   'tidy.no.folder': 'Ohne Ordner',
-  'tidy.done.accept': { one: '{count} Foto aufgeräumt.', other: '{count} Fotos aufgeräumt.' },
-  'tidy.done.dismiss': {
+  'tidy.done.accept.photos': { one: '{count} Foto aufgeräumt.', other: '{count} Fotos aufgeräumt.' },
+  'tidy.done.dismiss.photos': {
     one: '{count} Foto bleibt, wie es ist.',
     other: '{count} Fotos bleiben, wie sie sind.',
+  },
+  'tidy.done.accept.files': { one: '{count} Datei aufgeräumt.', other: '{count} Dateien aufgeräumt.' },
+  'tidy.done.dismiss.files': {
+    one: '{count} Datei bleibt, wie sie ist.',
+    other: '{count} Dateien bleiben, wie sie sind.',
   },
   'tidy.stayed': {
     one: '{count} Kopie bleibt, weil das bessere Foto beschädigt ist oder sie nicht ersetzen kann.',

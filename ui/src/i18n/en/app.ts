@@ -4,6 +4,8 @@ export const app = {
   'app.loading': 'Opening the library…',
   'app.close': 'Close',
   'app.photos': { one: '{count} photo', other: '{count} photos' },
+  'app.files': { one: '{count} file', other: '{count} files' },
+  'app.other.files': { one: '{count} other file', other: '{count} other files' },
   'app.lazy.coming': 'Loading…',
   'app.lazy.failed': 'This part of Kinfolio could not be loaded.',
   'app.lazy.unreachable':

@@ -24,8 +24,13 @@ export const tidy = {
   'tidy.photo': 'Photo {number}',
   'tidy.kept': 'This one stays',
   'tidy.no.folder': 'Without a folder',
-  'tidy.done.accept': { one: 'Tidied up {count} photo.', other: 'Tidied up {count} photos.' },
-  'tidy.done.dismiss': { one: 'Left {count} photo as it is.', other: 'Left {count} photos as they are.' },
+  'tidy.done.accept.photos': { one: 'Tidied up {count} photo.', other: 'Tidied up {count} photos.' },
+  'tidy.done.dismiss.photos': {
+    one: 'Left {count} photo as it is.',
+    other: 'Left {count} photos as they are.',
+  },
+  'tidy.done.accept.files': { one: 'Tidied up {count} file.', other: 'Tidied up {count} files.' },
+  'tidy.done.dismiss.files': { one: 'Left {count} file as it is.', other: 'Left {count} files as they are.' },
   'tidy.stayed': {
     one: '{count} copy stays, because the better photo is damaged or cannot replace it.',
     other: '{count} copies stay, because the better photos are damaged or cannot replace them.',
