@@ -122,6 +122,29 @@ fn a_photo_and_its_video_are_one_item_when_grouped_and_two_files_otherwise() {
 }
 
 #[test]
+fn a_photo_and_its_video_count_once_and_are_only_as_safe_as_the_video() {
+    let home = Household::found();
+    let (_, folder) = imported(&home, |taken| vec![taken.to_owned()]);
+    fs::write(folder.join("tickets.txt"), "Two adults").unwrap();
+    home.json([OsStr::new("import"), folder.as_os_str()]);
+    let video = home.json(["search", "is:video"])["photos"][0]["id"].clone();
+    let video = video.as_str().unwrap();
+    let node = home.serve();
+    let client = node.client();
+    let counts = |one_copy: u64, lost: u64| {
+        let expected = json!({"photos": 2, "safe": 0, "one_copy": one_copy, "lost": lost});
+        eventually(&expected.to_string(), || {
+            let ledger = client.get("/api/v1/ledger").json();
+            (ledger["safety"] == expected && ledger["other_files"] == 1).then_some(())
+        });
+    };
+    counts(2, 0);
+    fs::remove_file(home.blob(video)).unwrap();
+    client.get(&format!("/api/v1/photos/{video}"));
+    counts(1, 1);
+}
+
+#[test]
 fn edits_of_an_iphone_and_small_copies_are_kept_with_their_photo_or_video() {
     let home = Household::found();
     let folder = home.folder("phone");

@@ -4007,6 +4007,16 @@ export interface components {
             only_here?: number | null;
             /**
              * Format: int64
+             * @description How many of `safety.one_copy` are no photos or videos, such as documents.
+             */
+            other_files?: number | null;
+            /**
+             * Format: int64
+             * @description How many of `other_files` were left in place.
+             */
+            other_files_in_place?: number | null;
+            /**
+             * Format: int64
              * @description Edits made on this device that are not in its chain yet.
              */
             pending: number;
@@ -5142,7 +5152,7 @@ export interface components {
             /** @description Set in the list of undated photos, where `taken_at` is only the time of the file. */
             undated?: boolean;
         };
-        /** @description How many of the photos outside the trash are safe. Each file counts. */
+        /** @description How many of the photos outside the trash are safe. Files that belong together count once, as the least safe of them. */
         SafetyBody: {
             /**
              * Format: int64

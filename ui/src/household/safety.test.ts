@@ -54,6 +54,28 @@ describe('photos that are not safe', () => {
     expect(text('household')).toContain(advice);
   });
 
+  it.each([
+    { other_files: 2, sentence: '5 photos and 2 other files are only on this PC' },
+    { other_files: 7, sentence: '7 files are only on this PC' },
+    {
+      other_files: 3,
+      other_files_in_place: 2,
+      in_place: 3,
+      only_here: 4,
+      sentence: '3 photos and 1 other file are',
+    },
+    {
+      other_files: 1,
+      other_files_in_place: 1,
+      in_place: 7,
+      sentence: '6 photos and 1 other file in your own',
+    },
+  ])('are counted apart from documents: $sentence', async ({ sentence, ...status }) => {
+    const backend = await open(counts(7));
+    backend.setStatus(status);
+    await waitFor(() => expect(text('ledger-line')).toContain(sentence));
+  });
+
   it('become safe in the status line without an event', async () => {
     const backend = await open(counts(7));
     await click('page-photos');

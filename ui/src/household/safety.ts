@@ -18,6 +18,9 @@ export interface Risk {
 
 type Remedy = Pick<Risk, 'tone' | 'advice' | 'action'>;
 
+/** What a sentence is about, such as "5 photos and 2 other files", and how many that are. */
+type Subject = { count: number; what: string };
+
 /** False until the photos are counted. */
 export function areAllSafe({ safety }: Ledger): boolean {
   return safety?.one_copy === 0 && safety.lost === 0;
@@ -38,10 +41,21 @@ export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
       remedy = { tone: 'warning', advice: words.t('safety.paused', { device: spoken(paused, words) }) };
     found.push({ ...remedy, sentence, query: 'is:only-copy' });
   };
-  if (one_copy > 0)
-    add(byDevice(ledger, words) ?? byBackup(ledger, words), sayWhere(ledger, one_copy, words, isRemote));
-  else if (inPlace > 0) add(forInPlace(ledger, words), words.t('safety.in.place', { count: inPlace }));
+  const filesInPlace = ledger.other_files_in_place ?? 0;
+  if (one_copy > 0) {
+    const subject = subjectOf(one_copy, (ledger.other_files ?? 0) - filesInPlace, words);
+    add(byDevice(ledger, words) ?? byBackup(ledger, words), sayWhere(ledger, subject, words, isRemote));
+  } else if (inPlace > 0)
+    add(forInPlace(ledger, words), words.t('safety.in.place', subjectOf(inPlace, filesInPlace, words)));
   return found;
+}
+
+/** `files` of them are no photos or videos. */
+function subjectOf(count: number, files: number, words: Texts): Subject {
+  if (files === count) return { count, what: words.t('app.files', { count }) };
+  const photos = words.t('app.photos', { count: count - files });
+  const others = files > 0 ? [words.t('app.other.files', { count: files })] : [];
+  return { count, what: words.list([photos, ...others], 'conjunction') };
 }
 
 /** Files in place are no copies, so these photos need the backup and another device. */
@@ -54,13 +68,15 @@ function forInPlace(ledger: Ledger, words: Texts): Remedy {
   return { tone: 'warning', advice: words.t(isAlone ? 'safety.in.place.alone' : 'safety.in.place.others') };
 }
 
-function sayWhere(ledger: Ledger, count: number, words: Texts, isRemote: boolean): string {
-  const on = (device: Pick<Member, 'name'>) => words.t('safety.on', { count, device: spoken(device, words) });
-  if (ledger.only_here === count) return isRemote ? on(ledger.device) : words.t('safety.here', { count });
+function sayWhere(ledger: Ledger, subject: Subject, words: Texts, isRemote: boolean): string {
+  const { count } = subject;
+  const on = (device: Pick<Member, 'name'>) =>
+    words.t('safety.on', { ...subject, device: spoken(device, words) });
+  if (ledger.only_here === count) return isRemote ? on(ledger.device) : words.t('safety.here', subject);
   const [holder, ...more] = holders(ledger);
   return !ledger.only_here && more.length === 0 && holder?.sole_originals === count
     ? on(holder)
-    : words.t('safety.once', { count });
+    : words.t('safety.once', subject);
 }
 
 /** The devices that have the only copy of a photo. This one's own photos are dealt with first. */

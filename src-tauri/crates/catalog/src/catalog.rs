@@ -42,7 +42,7 @@ use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
-pub use copies::{CopyLocations, Leftovers, RecordedCopies, Safety};
+pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use snapshot::Snapshot;
 pub use update::Update;
 pub use view::{Cursor, Naming, PlaceConsent, Revision, View};

@@ -11,7 +11,7 @@ use kinfolio_node::DeviceId;
 use crate::background::{Change, Errors, Next, Worker};
 use crate::backup_name::address_of;
 use crate::error::{IoContext, Result};
-use crate::safety::{Copies, Places, Safety, SafetyCounts};
+use crate::safety::{Copies, Places, Safety, SafetyCounter, SafetyCounts};
 use crate::{Core, settings};
 
 /// Time between measurements of the free disk space.
@@ -247,12 +247,12 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
             bucket: name.map(|name| (name, InBucket::default())),
             ..CopyCounts::default()
         };
-        places.visit(view, |_, is_trashed, copies| {
-            if !is_trashed {
-                counts.safety.add(&copies, status.device.id);
-            }
+        let mut safety = SafetyCounter::default();
+        places.visit(view, |original, copies| {
+            safety.add(original, &copies, status.device.id);
             counts.add(copies);
         })?;
+        counts.safety = safety.finish();
         counts
             .disks
             .retain(|name, _| address.starts_with("file:") && address_of(name) == address);

@@ -1,9 +1,9 @@
 //! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
 //! [`Places::copies`] for one original, or [`Places::visit`] for all.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
-use kinfolio_catalog::{BackupFolder, PhotoId, RecordedCopies, View};
+use kinfolio_catalog::{BackupFolder, ListedOriginal, PhotoId, RecordedCopies, View};
 use kinfolio_node::DeviceId;
 use kinfolio_photos::original_check;
 use kinfolio_search::Query;
@@ -42,7 +42,8 @@ pub struct Copies {
     pub safety: Safety,
 }
 
-/// How many of the photos outside the trash are safe. Each file counts.
+/// How many of the photos outside the trash are safe. Files that belong together, such as those of a Live Photo, count
+/// once, as the least safe of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SafetyCounts {
     /// See [`Safety::Safe`].
@@ -55,6 +56,28 @@ pub struct SafetyCounts {
     pub only_here: u64,
     /// See [`Safety::Lost`].
     pub lost: u64,
+    /// Those of `one_copy` that are no photos or videos.
+    pub other_files: u64,
+    /// Those of `other_files` that were left in place.
+    pub other_files_in_place: u64,
+}
+
+/// How safe an original is, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Risk {
+    None,
+    OnlyElsewhere,
+    OnlyHere,
+    InPlace,
+    Lost,
+}
+
+/// Adds up [`SafetyCounts`] from single originals.
+#[derive(Default)]
+pub(crate) struct SafetyCounter {
+    counts: SafetyCounts,
+    /// For files that belong together: the worst risk so far, and whether one is a photo or video.
+    items: HashMap<PhotoId, (Risk, bool)>,
 }
 
 impl Places {
@@ -133,13 +156,11 @@ impl Places {
         Ok(view.contains_unpurged(id)? && self.copies(view, id)?.count() == 0)
     }
 
-    /// Visits the copies of every original by the records alone, with whether its photo is in the trash.
-    pub fn visit(&self, view: &View, mut visit: impl FnMut(PhotoId, bool, Copies)) -> Result<()> {
-        Ok(
-            view.visit_copies(&self.devices, |id, is_trashed, recorded| {
-                visit(id, is_trashed, self.judge(&id, recorded));
-            })?,
-        )
+    /// Visits the copies of every original by the records alone.
+    pub fn visit(&self, view: &View, mut visit: impl FnMut(ListedOriginal, Copies)) -> Result<()> {
+        Ok(view.visit_copies(&self.devices, |original, recorded| {
+            visit(original, self.judge(&original.id, recorded));
+        })?)
     }
 
     /// Whether a backup is known not to be on a device's disk. `is_here` says whether it is on this device's.
@@ -213,18 +234,46 @@ impl SafetyCounts {
         self.safe + self.one_copy + self.lost
     }
 
-    pub(crate) fn add(&mut self, copies: &Copies, here: DeviceId) {
-        match copies.safety {
-            Safety::Safe => self.safe += 1,
-            Safety::Lost => self.lost += 1,
-            Safety::OneCopy => {
+    fn add(&mut self, risk: Risk, is_media: bool) {
+        match risk {
+            Risk::None => self.safe += 1,
+            Risk::Lost => self.lost += 1,
+            Risk::OnlyElsewhere | Risk::OnlyHere | Risk::InPlace => {
                 self.one_copy += 1;
-                match copies.in_place.is_empty() {
-                    true => self.only_here += u64::from(copies.is_on(here)),
-                    false => self.in_place += 1,
-                }
+                self.only_here += u64::from(risk == Risk::OnlyHere);
+                self.in_place += u64::from(risk == Risk::InPlace);
+                self.other_files += u64::from(!is_media);
+                self.other_files_in_place += u64::from(!is_media && risk == Risk::InPlace);
             }
         }
+    }
+}
+
+impl SafetyCounter {
+    pub(crate) fn add(&mut self, original: ListedOriginal, copies: &Copies, here: DeviceId) {
+        let risk = match copies.safety {
+            _ if original.is_trashed => return,
+            Safety::Safe => Risk::None,
+            Safety::Lost => Risk::Lost,
+            Safety::OneCopy if !copies.in_place.is_empty() => Risk::InPlace,
+            Safety::OneCopy if copies.is_on(here) => Risk::OnlyHere,
+            Safety::OneCopy => Risk::OnlyElsewhere,
+        };
+        match original.item {
+            Some(item) => {
+                let (worst, is_media) = self.items.entry(item).or_insert((risk, false));
+                *worst = risk.max(*worst);
+                *is_media |= original.is_media;
+            }
+            None => self.counts.add(risk, original.is_media),
+        }
+    }
+
+    pub(crate) fn finish(mut self) -> SafetyCounts {
+        for (risk, is_media) in self.items.into_values() {
+            self.counts.add(risk, is_media);
+        }
+        self.counts
     }
 }
 
@@ -244,7 +293,9 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
     let places = Places::of(core);
     let resolved = core.read(move |view| {
         let mut photos = Vec::new();
-        places.visit(view, |id, _, copies| photos.push((id, copies.safety)))?;
+        places.visit(view, |original, copies| {
+            photos.push((original.id, copies.safety));
+        })?;
         query.set_safety(&photos);
         Ok(query)
     });

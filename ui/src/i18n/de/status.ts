@@ -53,9 +53,9 @@ export const status: In<typeof english> = {
   'status.backup.looking': 'Backup wird geprüft …',
   'status.backup.trouble': 'Das Backup ist vielleicht nicht aktuell',
   'status.late.changes': 'Ein entferntes Gerät hat Änderungen hinterlassen',
-  'safety.here': { one: '{count} Foto ist nur auf diesem PC', other: '{count} Fotos sind nur auf diesem PC' },
-  'safety.on': { one: '{count} Foto ist nur auf {device}', other: '{count} Fotos sind nur auf {device}' },
-  'safety.once': { one: '{count} Foto gibt es nur einmal', other: '{count} Fotos gibt es nur einmal' },
+  'safety.here': { one: '{what} ist nur auf diesem PC', other: '{what} sind nur auf diesem PC' },
+  'safety.on': { one: '{what} ist nur auf {device}', other: '{what} sind nur auf {device}' },
+  'safety.once': { one: '{what} gibt es nur einmal', other: '{what} gibt es nur einmal' },
   'safety.set.up':
     'Ein Foto ist erst mit einer zweiten Kopie sicher. Richten Sie ein Backup auf einer anderen Festplatte oder in einer Cloud ein.',
   'safety.set.up.or':
@@ -74,8 +74,8 @@ export const status: In<typeof english> = {
   'safety.copying.backup':
     'Im Backup entsteht gerade eine zweite Kopie. Lassen Sie Kinfolio so lange laufen.',
   'safety.in.place': {
-    one: '{count} Foto in Ihren eigenen Ordnern ist noch nicht sicher',
-    other: '{count} Fotos in Ihren eigenen Ordnern sind noch nicht sicher',
+    one: '{what} in Ihren eigenen Ordnern ist noch nicht sicher',
+    other: '{what} in Ihren eigenen Ordnern sind noch nicht sicher',
   },
   'safety.in.place.set.up':
     'Ihre eigenen Ordner können sich jederzeit ändern und zählen deshalb nicht als Kopie. Richten Sie ein Backup ein.',

@@ -50,9 +50,9 @@ export const status = {
   'status.backup.looking': 'Checking the backup…',
   'status.backup.trouble': 'The backup may not be up to date',
   'status.late.changes': 'A removed device left changes',
-  'safety.here': { one: '{count} photo is only on this PC', other: '{count} photos are only on this PC' },
-  'safety.on': { one: '{count} photo is only on {device}', other: '{count} photos are only on {device}' },
-  'safety.once': { one: '{count} photo has only one copy', other: '{count} photos have only one copy' },
+  'safety.here': { one: '{what} is only on this PC', other: '{what} are only on this PC' },
+  'safety.on': { one: '{what} is only on {device}', other: '{what} are only on {device}' },
+  'safety.once': { one: '{what} has only one copy', other: '{what} have only one copy' },
   'safety.set.up':
     'A photo is safe once it has a second copy. Set up a backup on another disk or in a cloud.',
   'safety.set.up.or': 'A photo is safe once it has a second copy. Set up a backup, or turn on {device}.',
@@ -67,8 +67,8 @@ export const status = {
   'safety.copying.backup':
     'A second copy is being made in the backup. Keep Kinfolio running until it is done.',
   'safety.in.place': {
-    one: '{count} photo in your own folders is not safe yet',
-    other: '{count} photos in your own folders are not safe yet',
+    one: '{what} in your own folders is not safe yet',
+    other: '{what} in your own folders are not safe yet',
   },
   'safety.in.place.set.up':
     'Your own folders can change at any time, so they do not count as a copy. Set up a backup.',

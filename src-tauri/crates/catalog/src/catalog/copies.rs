@@ -5,15 +5,30 @@ use std::collections::BTreeMap;
 
 use kinfolio_chain::{DeviceId, Height};
 
+use super::items::ReadItems;
 use super::layers::{ReadTable, ReadableTable};
 use super::row::PhotoRow;
+use super::writing::parts;
 use super::{CatalogError, Snapshot, household, row, tables};
 use crate::photo::HistoryEvent;
 use crate::photo_id::PhotoId;
-use kinfolio_metadata::WallTime;
+use kinfolio_metadata::{Kind, WallTime};
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
+
+/// An original that is not purged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ListedOriginal {
+    /// Its id.
+    pub id: PhotoId,
+    /// Whether its photo is in the trash.
+    pub is_trashed: bool,
+    /// Whether it is a photo or a video.
+    pub is_media: bool,
+    /// The file that is shown for it, if it is one of several that belong together.
+    pub item: Option<PhotoId>,
+}
 
 /// The copies of an original that devices have verified, each with the time of that in Unix milliseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -240,14 +255,15 @@ impl Snapshot {
         }
     }
 
-    /// Visits every original that is not purged, with whether it is in the trash and with its
-    /// [`recorded_copies`](Self::recorded_copies).
+    /// Visits every original that is not purged, with its [`recorded_copies`](Self::recorded_copies).
     pub fn visit_copies(
         &self,
         devices: &[DeviceId],
-        mut visit: impl FnMut(PhotoId, bool, RecordedCopies),
+        mut visit: impl FnMut(ListedOriginal, RecordedCopies),
     ) -> Result<(), CatalogError> {
         let copies = self.copies()?;
+        let heads = self.transaction.open_table(tables::HEADS)?;
+        let all_parts = self.transaction.open_table(tables::PARTS)?;
         for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
             let (id, photo) = row?;
             let (id, photo) = (
@@ -255,11 +271,18 @@ impl Snapshot {
                 row::decode::<PhotoRow>(photo.value(), "photos")?,
             );
             if photo.purged.is_none() {
-                visit(
+                let is_alone = heads.get(&id.0)?.is_none() && parts(&all_parts, &id)?.is_empty();
+                let original = ListedOriginal {
                     id,
-                    photo.annotations.trashed(),
-                    copies.of(&id, &photo, devices)?,
-                );
+                    is_trashed: photo.annotations.trashed(),
+                    is_media: photo.kind() != Kind::File,
+                    item: if is_alone {
+                        None
+                    } else {
+                        Some(self.item(&id)?[0])
+                    },
+                };
+                visit(original, copies.of(&id, &photo, devices)?);
             }
         }
         Ok(())

@@ -63,6 +63,12 @@ pub struct LedgerStatus {
     /// How many of the other photos in `safety.one_copy` are on this device.
     #[serde(default)]
     pub only_here: Option<u64>,
+    /// How many of `safety.one_copy` are no photos or videos, such as documents.
+    #[serde(default)]
+    pub other_files: Option<u64>,
+    /// How many of `other_files` were left in place.
+    #[serde(default)]
+    pub other_files_in_place: Option<u64>,
     /// Progress or result of the latest scrub.
     pub scrub: ScrubBody,
     /// The state of the household's bucket, as this device sees it; `null` if none is set.
@@ -414,6 +420,8 @@ impl LedgerStatus {
             safety: status.safety.map(SafetyBody::from),
             in_place: status.safety.map(|safety| safety.in_place),
             only_here: status.safety.map(|safety| safety.only_here),
+            other_files: status.safety.map(|safety| safety.other_files),
+            other_files_in_place: status.safety.map(|safety| safety.other_files_in_place),
             proving: status.proving.map(|proving| ProvingBody {
                 height: proving.height,
                 of: proving.of,

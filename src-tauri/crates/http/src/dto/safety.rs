@@ -5,7 +5,7 @@ use kinfolio_library::safety::SafetyCounts;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-/// How many of the photos outside the trash are safe. Each file counts.
+/// How many of the photos outside the trash are safe. Files that belong together count once, as the least safe of them.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
 pub struct SafetyBody {
     /// The sum of `safe`, `one_copy` and `lost`.

@@ -30,7 +30,9 @@ fn counted_as_told(catalog: &Catalog, devices: &[DeviceId]) {
     let snapshot = catalog.snapshot().unwrap();
     let mut visited = Vec::new();
     snapshot
-        .visit_copies(devices, |id, _, copies| visited.push((id, copies)))
+        .visit_copies(devices, |original, copies| {
+            visited.push((original.id, copies));
+        })
         .unwrap();
     let known = (0..=u8::MAX)
         .map(id)
