@@ -28,6 +28,7 @@ pub mod adjustments;
 pub mod albums;
 pub mod alike;
 pub mod backup;
+pub mod blocks;
 pub mod change;
 pub mod check;
 pub mod export;

@@ -9,9 +9,10 @@ use kinfolio_library::{Library, ledger};
 use serde_json::Value;
 
 use crate::access::Caller;
-use crate::dto::ledger::{
-    BlockBody, BlockDetail, BlocksParams, EntryBody, EntryParams, LedgerStatus, ProofParams,
+use crate::dto::blocks::{
+    BlockBody, BlockDetail, BlocksParams, EntryBody, EntryParams, ProofParams,
 };
+use crate::dto::ledger::LedgerStatus;
 use crate::extract::{Query, Segment};
 use crate::problem::Problem;
 use crate::routes::search::bounded;
