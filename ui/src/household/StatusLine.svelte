@@ -88,4 +88,12 @@
   .trouble > :global(svg) {
     color: var(--danger);
   }
+
+  /* On a phone, a warning needs the whole line. */
+  @media (max-width: 699px) {
+    footer:has(.warning, .trouble) > span {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+  }
 </style>
