@@ -48,6 +48,8 @@ pub struct CopyCounts {
     /// Those, and the ones that are only in place.
     without_copy: u64,
     pub(crate) safety: SafetyCounts,
+    /// The files that `safety` is about. A photo can have several.
+    files: u64,
     /// What was counted, and how long that took.
     of: Subject,
     took: Duration,
@@ -96,6 +98,18 @@ impl CopyCounts {
         }
         for (name, _) in copies.backups {
             *self.disks.entry(name).or_default() += 1;
+        }
+    }
+
+    /// Takes the files that came after the count to have one copy. The library now has these numbers of files outside
+    /// and inside the trash.
+    fn add_newer(&mut self, files: u64, trashed: u64) {
+        self.safety.one_copy += files.saturating_sub(self.files);
+        self.files = self.files.max(files);
+        if let Some((_, bucket)) = &mut self.bucket {
+            bucket.waiting = bucket
+                .waiting
+                .max((files + trashed).saturating_sub(bucket.stored));
         }
     }
 
@@ -150,18 +164,12 @@ pub async fn refresh(core: &Core) -> Result<()> {
     if took.is_some_and(|took| took < QUICK) {
         return count(core).await.map(drop);
     }
-    let (photos, trashed) = core
+    let (files, trashed) = core
         .read(|view| Ok((view.count()?, view.count_trashed()?)))
         .await?;
     core.copy_counts().send_modify(|counts| {
-        let Some(CopyCounts { safety, bucket, .. }) = counts else {
-            return;
-        };
-        safety.one_copy += photos.saturating_sub(safety.photos());
-        if let Some((_, bucket)) = bucket {
-            bucket.waiting = bucket
-                .waiting
-                .max((photos + trashed).saturating_sub(bucket.stored));
+        if let Some(counts) = counts {
+            counts.add_newer(files, trashed);
         }
     });
     Ok(())
@@ -250,6 +258,7 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
         let mut safety = SafetyCounter::default();
         places.visit(view, |original, copies| {
             safety.add(original, &copies, status.device.id);
+            counts.files += u64::from(!original.is_trashed);
             counts.add(copies);
         })?;
         counts.safety = safety.finish();
@@ -268,4 +277,25 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
         }
     });
     Ok(Some(took))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_newer_files_make_a_safe_library_of_live_photos_unsafe() {
+        let mut counts = CopyCounts {
+            files: 6,
+            safety: SafetyCounts {
+                safe: 3,
+                ..SafetyCounts::default()
+            },
+            ..CopyCounts::default()
+        };
+        for (files, one_copy) in [(6, 0), (7, 1), (7, 1)] {
+            counts.add_newer(files, 0);
+            assert_eq!(counts.safety.one_copy, one_copy, "{files}");
+        }
+    }
 }
