@@ -49,40 +49,6 @@ def floats(name: str, shape: Shape) -> onnx.ValueInfoProto:
     return helper.make_tensor_value_info(name, TensorProto.FLOAT, shape)
 
 
-def dequantised(node: onnx.NodeProto, values: Array, scale: Array, zero: Array) -> Array:
-    """What a DequantizeLinear node with blocks computes."""
-    attributes = {one.name: helper.get_attribute_value(one) for one in node.attribute}
-    axis = attributes.get("axis", 1)
-    blocks = np.arange(values.shape[axis]) // attributes["block_size"]
-    return (values.astype(np.float32) - zero.take(blocks, axis)) * scale.take(blocks, axis)
-
-
-def without_quantisation(content: bytes, *, any_size: bool) -> bytes:
-    """Computes the block-quantised weights of a model from the OpenCV Zoo, which ONNX Runtime cannot load."""
-    old, new = onnx.load_from_string(content).graph, Graph()
-    constants = {one.name: numpy_helper.to_array(one) for one in old.initializer}
-    for node in old.node:
-        known = [constants[name] for name in node.input if name in constants]
-        if node.op_type == "DequantizeLinear":
-            constants[node.output[0]] = dequantised(node, *known)
-        elif node.op_type == "Reshape" and len(known) == 2:
-            constants[node.output[0]] = known[0].reshape(known[1])
-        elif node.op_type == "Dropout":
-            new.add("Identity", node.input[0], name=node.output[0])
-        else:
-            new.nodes.append(node)
-    used = {name for node in new.nodes for name in node.input}
-    new.constants = [numpy_helper.from_array(values, name) for name, values in constants.items() if name in used]
-
-    def shape(value: onnx.ValueInfoProto) -> Shape:
-        return [side.dim_value for side in value.type.tensor_type.shape.dim]
-
-    if not any_size:
-        return new.model(old.input[0], {output.name: shape(output) for output in old.output})
-    outputs: dict[str, Shape] = {one.name: [1, f"cells_{one.name}", shape(one)[2]] for one in old.output}
-    return new.model(floats(old.input[0].name, [1, 3, "height", "width"]), outputs)
-
-
 def resnet(content: bytes) -> bytes:
     """timm's ResNet-50 from its safetensors file, for pictures of any size."""
     tensors, graph = safetensors.numpy.load(content), Graph()

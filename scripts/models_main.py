@@ -1,6 +1,7 @@
 """Builds the folders of models, part by part. Start it with scripts/models, which installs its packages."""
 
 import hashlib
+import os
 import platform
 import shutil
 import sys
@@ -14,9 +15,9 @@ from models_sources import CACHE, Source, Unavailable
 
 SCRIPTS = Path(__file__).parent
 
-# The contents of files, by their paths in the folder.
-Files = dict[str, bytes]
-Fetch = Callable[[Source], bytes]
+# The contents of files, or the downloads that have them, by their paths in the folder.
+Files = dict[str, bytes | Path]
+Fetch = Callable[[Source], Path]
 
 
 def runtime(system: tuple[str, str] = (platform.system(), platform.machine())) -> Files:
@@ -39,30 +40,21 @@ def bundled(name: str) -> Files:
     return files
 
 
-def faces(fetch: Fetch) -> Files:
-    detector, embedder = fetch(sources.YUNET), fetch(sources.SFACE)
-    import models_convert as convert  # Only when needed: importing onnx takes a second.
-
-    return {
-        "faces/detect.onnx": convert.without_quantisation(detector, any_size=True),
-        "faces/embed.onnx": convert.without_quantisation(embedder, any_size=False),
-        "licences/faces.txt": licence(sources.YUNET) + licence(sources.SFACE),
-    }
+def as_published(name: str, files: dict[str, Source], fetch: Fetch) -> Files:
+    licences = dict.fromkeys(licence(source) for source in files.values())
+    return {path: fetch(source) for path, source in files.items()} | {f"licences/{name}.txt": b"".join(licences)}
 
 
 def things() -> Files:
-    weights = sources.RESNET.from_hub()
-    import models_convert as convert
+    weights = sources.RESNET.from_hub().read_bytes()
+    import models_convert as convert  # Only when needed: importing onnx takes a second.
 
     return {"things/classify.onnx": convert.resnet(weights), "licences/things.txt": licence(sources.RESNET)}
 
 
-def text(fetch: Fetch) -> Files:
-    return {
-        "text/detect.onnx": fetch(sources.TEXT_DETECTOR),
-        "text/read.onnx": fetch(sources.TEXT_RECOGNISER),
-        "licences/text.txt": licence(sources.TEXT_RECOGNISER),
-    }
+def siglip() -> Files:
+    print("Recognition: fetching the model that finds photos by description (1.5 GB, from Hugging Face)", flush=True)
+    return as_published("siglip2", sources.SIGLIP, Source.from_hub)
 
 
 def licence(source: Source) -> bytes:
@@ -78,9 +70,17 @@ def for_tests(name: str) -> Files:
     return {"pictures": models_for_tests.pictures, "scenes": models_for_tests.scenes}[name]()
 
 
+def link_or_copy(source: Path, target: Path) -> None:
+    try:
+        os.link(source, target)
+    except OSError:
+        shutil.copyfile(source, target)
+
+
 def build(folder: Path, name: str, make: Callable[[], Files]) -> bool:
     """Makes a part unless these scripts have made it before. Returns whether it is there now."""
-    version = hashlib.sha256(b"".join(path.read_bytes() for path in sorted(SCRIPTS.glob("models*")))).hexdigest()
+    recipes = [*sorted(SCRIPTS.glob("models*")), sources.PUBLISHED]
+    version = hashlib.sha256(b"".join(path.read_bytes() for path in recipes)).hexdigest()
     record = folder / ".made" / name
     made_by, *paths = record.read_text().split("\n") if record.exists() else [""]
     if made_by == version and all((folder / path).exists() for path in paths):
@@ -95,13 +95,20 @@ def build(folder: Path, name: str, make: Callable[[], Files]) -> bool:
     with tempfile.TemporaryDirectory(dir=CACHE) as work:
         for path, content in (files | {f".made/{name}": "\n".join([version, *files]).encode()}).items():
             (folder / path).parent.mkdir(parents=True, exist_ok=True)
-            Path(work, "file").write_bytes(content)
+            if isinstance(content, Path):
+                link_or_copy(content, Path(work, "file"))
+            else:
+                Path(work, "file").write_bytes(content)
             shutil.move(Path(work, "file"), folder / path)
+            # Renaming does nothing if both are links to the same file.
+            Path(work, "file").unlink(missing_ok=True)
     print(f"Recognition: '{name}' is in {folder}")
     return True
 
 
 def parts(fetch: Fetch) -> dict[str, Callable[[], Files]]:
+    """Those that packages carry."""
+    faces, text = partial(as_published, "faces", sources.FACES), partial(as_published, "text", sources.TEXT)
     return {"runtime": runtime, "faces": partial(faces, fetch), "things": things, "text": partial(text, fetch)}
 
 
@@ -109,14 +116,15 @@ def main(arguments: list[str]) -> int:
     if arguments == ["--for-tests"]:
         done = [build(CACHE / "test-models", name, make) for name, make in parts(Source.from_wheel).items()]
         done += [build(CACHE / f"test-{name}", name, partial(for_tests, name)) for name in ("pictures", "scenes")]
+        done += [build(CACHE / "test-siglip2", "siglip2", siglip)]
     elif len(arguments) == 3 and arguments[0] == "--bundled" and arguments[1] in sources.SYSTEMS:
         done = [build(Path(arguments[2]), "programs", partial(bundled, arguments[1]))]
     else:
-        known = parts(Source.from_hub)
+        known = parts(Source.from_hub) | {"siglip2": siglip}
         if not set(arguments) <= set(known):
             print(f"scripts/models: give --for-tests, or any of {', '.join(known)}", file=sys.stderr)
             return 2
-        done = [build(CACHE / "models", name, known[name]) for name in arguments or known]
+        done = [build(CACHE / "models", name, known[name]) for name in arguments or parts(Source.from_hub)]
     return 0 if all(done) else 1
 
 

@@ -7,6 +7,8 @@ pub mod emulator;
 pub mod gateway;
 pub mod generated;
 pub mod http;
+#[cfg(unix)]
+pub mod hub;
 pub mod ledger;
 pub mod library;
 pub mod network;

@@ -460,6 +460,19 @@ impl Node {
         &self.token
     }
 
+    /// The most memory that it has used.
+    ///
+    /// # Panics
+    /// This is not Linux.
+    #[must_use]
+    pub fn peak_bytes(&self) -> u64 {
+        let status =
+            std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).expect("a status");
+        let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+        let kibibytes = line.and_then(|line| line.split_whitespace().next()?.parse::<u64>().ok());
+        kibibytes.expect("a peak") * 1024
+    }
+
     /// Ends it as a service manager does.
     pub fn terminate(mut self) -> ExitStatus {
         self.signal(self.stop_signal);

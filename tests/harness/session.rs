@@ -135,8 +135,25 @@ impl UiSession {
     /// # Errors
     /// The window does not start.
     pub fn at_a_window(household: Household, preferences: Preferences) -> Result<Self, Failure> {
-        let desktop = Desktop::start()?;
-        let App { page, driver } = desktop.open_in(household.root(), &[], &window(preferences))?;
+        Self::at_a_window_with(household, preferences, &[])
+    }
+
+    /// The same with these variables in the program's environment.
+    ///
+    /// # Errors
+    /// The window does not start.
+    pub fn at_a_window_with(
+        household: Household,
+        preferences: Preferences,
+        variables: &[(String, String)],
+    ) -> Result<Self, Failure> {
+        let (desktop, mut all) = (Desktop::start()?, window(preferences));
+        all.extend(
+            variables
+                .iter()
+                .map(|(name, value)| (name.as_str(), value.clone())),
+        );
+        let App { page, driver } = desktop.open_in(household.root(), &[], &all)?;
         Ok(Self {
             page,
             household,

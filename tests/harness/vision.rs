@@ -46,14 +46,17 @@ pub fn install_models(home: &Household, jobs: &[&str]) {
     let folder = home.root().join("models");
     fs::create_dir_all(&folder).expect("a folder");
     for &name in jobs.iter().chain(&["libonnxruntime.so"]) {
-        let source = if name == "scenes" {
-            "test-scenes"
-        } else {
-            "test-models"
-        };
         if !folder.join(name).exists() {
-            symlink(installed(&format!("{source}/{name}")), folder.join(name)).expect("a link");
+            symlink(installed(&in_cache(name)), folder.join(name)).expect("a link");
         }
+    }
+}
+
+/// Where the cache has a file or folder of the models.
+pub(crate) fn in_cache(name: &str) -> String {
+    match name.split('/').next() {
+        Some(folder @ ("scenes" | "siglip2")) => format!("test-{folder}/{name}"),
+        _ => format!("test-models/{name}"),
     }
 }
 

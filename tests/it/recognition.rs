@@ -1,7 +1,9 @@
 //! Recognition with the real models. The faces are those of the ORL set; the names are arbitrary.
 
 mod decisions;
+mod descriptions;
 mod devices;
+mod downloads;
 mod models;
 
 use harness::http::Client;

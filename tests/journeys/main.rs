@@ -8,6 +8,7 @@ mod alone;
 mod backup;
 mod checking;
 mod clock;
+mod describing;
 mod editing;
 mod family_phone;
 mod first_day;

@@ -111,12 +111,13 @@ fn a_damaged_model_is_named_and_a_different_one_keeps_the_decisions() {
         &json!({ "action": "reject", "faces": [face(&node.client(), "p1n2")] }),
     );
 
-    install_models(&laptop, &[]);
     let models = laptop.root().join("models/faces");
     let [detect, embed] = ["detect", "embed"]
         .map(|name| fs::read(installed(&format!("test-models/faces/{name}.onnx"))).unwrap());
-    fs::create_dir(&models).unwrap();
+    fs::create_dir_all(&models).unwrap();
     fs::write(models.join("detect.onnx"), &detect).unwrap();
+    // With the runtime and no model, it would fetch the models from the other device.
+    install_models(&laptop, &[]);
     for wrong in [&embed[..embed.len() / 2], &detect] {
         fs::write(models.join("embed.onnx"), wrong).unwrap();
         let problem = job(&mobile.client(), "faces")["problem"].clone();
@@ -127,12 +128,10 @@ fn a_damaged_model_is_named_and_a_different_one_keeps_the_decisions() {
         );
         shows(&mobile.client(), "Anna:4");
     }
-    // A comment (field 6) makes it another model.
-    fs::write(
-        models.join("embed.onnx"),
-        [&embed[..], b"\x32\x03new"].concat(),
-    )
-    .unwrap();
+    // One other weight makes it another model.
+    let mut other = embed.clone();
+    other[embed.len() / 2] ^= 1;
+    fs::write(models.join("embed.onnx"), other).unwrap();
     wait_for_job(&mobile.client(), "faces", 5);
     assert_eq!(job(&mobile.client(), "faces")["processed_here"], 5);
     eventually("the other model is named", || {

@@ -130,9 +130,9 @@ export class HttpClient {
 
   search = async (
     q: string,
-    { limit, cursor, sort = 'newest', forms = false, signal }: SearchOptions,
+    { limit, cursor, sort = 'newest', forms = false, guesses, signal }: SearchOptions,
   ): Promise<SearchPage> => {
-    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms };
+    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms, guesses };
     return pageOf(await data(api.GET('/api/v1/search', { params: { query }, signal })));
   };
 

@@ -21,6 +21,10 @@ export const people = {
 
   recognition: () => data(api.GET('/api/v1/recognition')),
 
+  /** This is the consent to ask the publishers' servers. */
+  downloadModels: () => data(api.POST('/api/v1/recognition/download')),
+  stopModelDownload: () => data(api.DELETE('/api/v1/recognition/download')),
+
   /** Switching off deletes the findings on all devices. */
   switchRecognition: (what: Switch, on: boolean) =>
     state(api.PATCH('/api/v1/recognition', { body: { [what]: on } })),

@@ -12,6 +12,7 @@ import type {
   ImportJob,
   PhraseBody,
   Row,
+  ShorterQuery,
 } from '../generated/api';
 
 export type * from '../generated/api';
@@ -87,8 +88,10 @@ export type Bounds = [number, number, number, number];
 export type Sort = 'newest' | 'oldest' | 'relevance';
 
 export interface SearchOptions {
-  /** Whether plurals and parts of compound words count. Without it, a query means the same as in an edit. */
+  /** Whether plurals, parts of words and sentences count. Without it, a query means the same as in an edit. */
   forms?: boolean;
+  /** Asks for the further photos that a model takes for the query, in place of the matches. */
+  guesses?: boolean;
   limit: number;
   cursor?: string | null;
   /** The default is newest first. */
@@ -104,6 +107,10 @@ export interface SearchPage {
   facets: FacetsBody | null;
   phrases?: Phrase[];
   did_you_mean?: AlternativeBody[];
+  names?: Phrase[];
+  descriptions?: string[];
+  only_small_words?: boolean;
+  without?: ShorterQuery[];
 }
 
 export type Phrase = PhraseBody;

@@ -1775,6 +1775,27 @@ export interface paths {
         patch: operations["switch_recognition"];
         trace?: never;
     };
+    "/api/v1/recognition/download": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Downloads the models that this device lacks
+         * @description This is the consent to ask their publishers' servers. It holds across restarts until the models have arrived.
+         */
+        post: operations["download_models"];
+        /** Stops downloading models, also from other devices, and deletes what is incomplete */
+        delete: operations["stop_model_download"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/redo": {
         parameters: {
             query?: never;
@@ -3095,6 +3116,23 @@ export interface components {
             /** @description The path of the ZIP. */
             url: string;
         };
+        /** @description Why models have not arrived. */
+        DownloadProblemBody: {
+            /**
+             * Format: int64
+             * @description For `no_space`: how many bytes must be freed.
+             */
+            bytes?: number | null;
+            /** @description The kind of problem. */
+            code: components["schemas"]["DownloadProblemCode"];
+            /** @description What happened and what to do, in English. */
+            detail: string;
+        };
+        /**
+         * @description A kind of problem with a download.
+         * @enum {string}
+         */
+        DownloadProblemCode: "interrupted" | "altered" | "no_space" | "unwritable";
         /** @description An edit in the chain. */
         EditBody: {
             /** @description The device that made it. */
@@ -3918,7 +3956,7 @@ export interface components {
             processed_here: number;
             /**
              * Format: int64
-             * @description All pictures.
+             * @description All pictures. For faces and scenes, videos count too.
              */
             total: number;
         };
@@ -4224,6 +4262,28 @@ export interface components {
             tip?: string | null;
             /** @description Why the two devices cannot sync, and what to do. */
             trouble?: string | null;
+        };
+        /** @description Models that this device lacks and can get. */
+        ModelDownload: {
+            /**
+             * Format: int64
+             * @description Their size.
+             */
+            bytes: number;
+            /**
+             * Format: int64
+             * @description How much of that has arrived.
+             */
+            bytes_done: number;
+            /** @description The device of the household that sends them at the moment. */
+            device: string | null;
+            /** @description The servers that they would come from. */
+            hosts: string[];
+            /** @description The kinds of recognition that need them. */
+            jobs: components["schemas"]["JobName"][];
+            problem: null | components["schemas"]["DownloadProblemBody"];
+            /** @description Whether the download is running, or waits to continue. */
+            running: boolean;
         };
         /** @description Why a device cannot do a job. */
         ModelProblem: {
@@ -5005,6 +5065,7 @@ export interface components {
         };
         /** @description How far recognition is. */
         RecognitionStatus: {
+            download?: null | components["schemas"]["ModelDownload"];
             /** @description The folder for models that people add. */
             folder: string;
             /** @description Each kind of recognition. */
@@ -5228,6 +5289,8 @@ export interface components {
         };
         /** @description One page of results. */
         SearchResults: {
+            /** @description What its other words describe. Only then can `guesses=true` find photos. */
+            descriptions?: string[];
             /** @description Near misses of words that are exactly a person, a tag, an album or a country. */
             did_you_mean?: components["schemas"]["AlternativeBody"][];
             facets?: null | components["schemas"]["FacetsBody"];
@@ -5236,8 +5299,12 @@ export interface components {
              * @description The chain height of the results.
              */
             height: number;
+            /** @description The people and places that words of the query name. */
+            names?: components["schemas"]["PhraseBody"][];
             /** @description The cursor of the next page, if there is one. */
             next?: string | null;
+            /** @description Whether the query has nothing but words such as `of` and `the`. */
+            only_small_words?: boolean;
             /** @description The photos on this page. */
             photos: components["schemas"]["PhotoCard"][];
             /** @description Everyday words in the query that have a meaning, such as `june 2011` or `5 stars`. */
@@ -5252,6 +5319,8 @@ export interface components {
              * @description Number of matching photos on all pages.
              */
             total: number;
+            /** @description If nothing matches: the parts of the query without which something would. */
+            without?: components["schemas"]["ShorterQuery"][];
         };
         /** @description The household's saved searches. */
         Searches: {
@@ -5350,6 +5419,18 @@ export interface components {
              * @description What is added to the local time of each photo. Negative for earlier.
              */
             seconds: number;
+        };
+        /** @description A query without one of its parts. */
+        ShorterQuery: {
+            /** @description The part that is left out. */
+            part: string;
+            /** @description What remains. */
+            query: string;
+            /**
+             * Format: int64
+             * @description The number of photos that it finds.
+             */
+            total: number;
         };
         /** @description A code that signs in one browser. */
         SignInCode: {
@@ -5986,6 +6067,8 @@ export type DeviceRemoved = components['schemas']['DeviceRemoved'];
 export type DevicesEvent = components['schemas']['DevicesEvent'];
 export type DiskBody = components['schemas']['DiskBody'];
 export type DownloadBody = components['schemas']['DownloadBody'];
+export type DownloadProblemBody = components['schemas']['DownloadProblemBody'];
+export type DownloadProblemCode = components['schemas']['DownloadProblemCode'];
 export type EditBody = components['schemas']['EditBody'];
 export type EditsBody = components['schemas']['EditsBody'];
 export type EditsDone = components['schemas']['EditsDone'];
@@ -6049,6 +6132,7 @@ export type ListBody = components['schemas']['ListBody'];
 export type ListName = components['schemas']['ListName'];
 export type MapBody = components['schemas']['MapBody'];
 export type MemberBody = components['schemas']['MemberBody'];
+export type ModelDownload = components['schemas']['ModelDownload'];
 export type ModelProblem = components['schemas']['ModelProblem'];
 export type ModelProblemCode = components['schemas']['ModelProblemCode'];
 export type Month = components['schemas']['Month'];
@@ -6140,6 +6224,7 @@ export type SettingValue = components['schemas']['SettingValue'];
 export type SharedPage = components['schemas']['SharedPage'];
 export type SharedPhoto = components['schemas']['SharedPhoto'];
 export type ShiftBody = components['schemas']['ShiftBody'];
+export type ShorterQuery = components['schemas']['ShorterQuery'];
 export type SignInCode = components['schemas']['SignInCode'];
 export type SourceFolder = components['schemas']['SourceFolder'];
 export type SourceFolders = components['schemas']['SourceFolders'];
@@ -10544,6 +10629,60 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    download_models: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecognitionStatus"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    stop_model_download: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecognitionStatus"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     redo: {
         parameters: {
             query?: never;
@@ -10632,10 +10771,15 @@ export interface operations {
                  */
                 group?: boolean;
                 /**
-                 * @description `false`: plurals and parts of compound words count only if the query has `match:forms`, as in stored searches
-                 *     and in queries that edit, export or delete.
+                 * @description `false`: plurals, parts of compound words and sentences count only if the query has `match:forms`, as in
+                 *     stored searches and in queries that edit, export or delete.
                  */
                 forms?: boolean;
+                /**
+                 * @description `true`: in place of the matches, the further photos that a model takes for what the query describes, the best
+                 *     first.
+                 */
+                guesses?: boolean;
             };
             header?: never;
             path?: never;

@@ -5,6 +5,7 @@
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
   import JobState from './JobState.svelte';
+  import ModelDownload from './ModelDownload.svelte';
   import { Live } from '../backend/live.svelte';
 
   const app = getApp();
@@ -40,6 +41,9 @@
   <div data-testid="people-status">
     {#if job.problem}<h3>{t('recognition.problem')}</h3>{/if}
     <JobState {job} status={status.value} />
+    {#if status.value.download?.jobs.includes('faces')}
+      <ModelDownload download={status.value.download} reload={() => status.load()} />
+    {/if}
   </div>
 {/if}
 

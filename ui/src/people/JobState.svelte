@@ -2,6 +2,7 @@
   import type { JobStatus, RecognitionStatus } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import Progress from './Progress.svelte';
 
   interface Props {
     job: JobStatus;
@@ -13,14 +14,13 @@
   const { done, total, problem, other_models: others } = $derived(job);
   const folder = $derived(texts.isolated(status.folder));
   const progress = $derived(t('recognition.progress', { done, total }));
-  /** No package includes a model for scenes. */
-  const isOptional = $derived(job.job === 'scenes' && problem?.code === 'no_model');
+  const isOffered = $derived(status.download?.jobs.includes(job.job) ?? false);
 </script>
 
 <!-- How far one kind of recognition is, and what keeps it from working. -->
 <div class="state" data-testid="recognition-{job.job}-state" data-done={done} data-total={total}>
-  {#if isOptional}
-    <p>{t('recognition.scenes.how', { folder })}</p>
+  {#if isOffered}
+    <p data-testid="recognition-problem">{t('recognition.needs.download')}</p>
   {:else if problem}
     <p class:fault={problem.code === 'unusable'} data-testid="recognition-problem">
       {t(`recognition.${problem.code}`, { folder })}
@@ -34,16 +34,7 @@
     {/if}
   {/if}
   {#if done < total && (done > 0 || !problem)}
-    <p>{progress}</p>
-    <div
-      role="progressbar"
-      aria-label={progress}
-      aria-valuemin="0"
-      aria-valuemax={total}
-      aria-valuenow={done}
-    >
-      <div style:width="{(done / total) * 100}%"></div>
-    </div>
+    <Progress label={progress} {done} {total} />
     {#if status.waiting_for && !problem}
       <p data-testid="recognition-waits">{t(`recognition.waits.${status.waiting_for}`)}</p>
     {/if}
@@ -65,20 +56,6 @@
     font-variant-numeric: tabular-nums;
     overflow-wrap: anywhere;
     user-select: text;
-  }
-
-  [role='progressbar'] {
-    max-width: 420px;
-    height: 4px;
-    overflow: hidden;
-    border-radius: 2px;
-    background: var(--line);
-  }
-
-  [role='progressbar'] > div {
-    height: 100%;
-    background: var(--accent);
-    transition: width var(--calm);
   }
 
   summary {

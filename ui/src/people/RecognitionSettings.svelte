@@ -8,6 +8,7 @@
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
   import JobState from './JobState.svelte';
+  import ModelDownload from './ModelDownload.svelte';
   import { Live } from '../backend/live.svelte';
 
   const app = getApp();
@@ -53,6 +54,11 @@
         {#if job.enabled}<div class="state"><JobState {job} status={status.value} /></div>{/if}
       </div>
     {/each}
+    {#if status.value.download}
+      <div class="job download">
+        <ModelDownload download={status.value.download} reload={() => status.load()} />
+      </div>
+    {/if}
   </Section>
 {/if}
 {#if stopping}
@@ -73,6 +79,10 @@
 <style>
   .job + .job {
     border-top: 1px solid var(--line);
+  }
+
+  .download {
+    padding: var(--space-4);
   }
 
   /* A larger target for fingers. */

@@ -185,9 +185,9 @@ describe('the People page', () => {
     expect(await said('people-status')).toMatch(/10 of 30 photos.*on battery.*Laptop has another model/s);
   });
 
-  it('says where a missing model belongs, and still shows the groups', async () => {
+  it('says how to get a missing model, and still shows the groups', async () => {
     await open({ name: 'people' }, () => faceJob({ total: 30, problem: { code: 'no_model', detail: '' } }));
-    expect(await said('recognition-problem')).toContain('/home/anna/Kinfolio/models');
+    expect(await said('recognition-problem')).toContain('Install a Kinfolio package');
     await untilCount('group-card', 3);
   });
 

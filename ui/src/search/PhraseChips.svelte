@@ -7,11 +7,21 @@
   const { search } = getApp();
 
   const phrases = $derived(search.fault ? [] : search.found.phrases);
+  /** A name by itself needs no explanation. */
+  const names = $derived(
+    search.fault ? [] : search.found.names.filter(({ text }) => text !== search.found.answered?.trim()),
+  );
 </script>
 
-<!-- What everyday words in the search mean. A click switches between that meaning and plain text. -->
-{#if phrases.length > 0}
+<!-- What words in the search mean. A click switches everyday words between their meaning and plain text. -->
+{#if phrases.length + names.length > 0}
   <ul aria-label={t('phrase.list')}>
+    {#each names as { at, term } (at)}
+      {@const { icon, value, not } = chipOf(term ?? '', texts)}
+      <li class="name" data-testid="search-name" data-term={term}>
+        <Icon name={icon} size={14} /><span>{not ? `${t('chip.not')} ${value}` : value}</span>
+      </li>
+    {/each}
     {#each phrases as phrase (phrase.at)}
       {#if phrase.term}
         {@const { icon, value, not } = chipOf(phrase.term, texts)}
@@ -46,7 +56,8 @@
     min-width: 44px;
   }
 
-  button {
+  button,
+  .name {
     display: flex;
     align-items: center;
     gap: 6px;
@@ -63,7 +74,7 @@
     outline-offset: -2px;
   }
 
-  button :global(svg) {
+  li :global(svg) {
     flex: none;
     color: var(--accent);
   }
@@ -86,7 +97,8 @@
   }
 
   @media (pointer: coarse) {
-    button {
+    button,
+    .name {
       height: 42px;
       border-radius: 21px;
     }

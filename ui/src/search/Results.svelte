@@ -9,6 +9,7 @@
   import Grid from '../timeline/Grid.svelte';
   import Facets from './Facets.svelte';
   import { FiltersShown } from './filters.svelte';
+  import GuessState from './GuessState.svelte';
   import PhraseChips from './PhraseChips.svelte';
   import ShorterQueries from './ShorterQueries.svelte';
   import { hasWords, isRanked, normalised } from './tokens';
@@ -16,6 +17,7 @@
   const app = getApp();
   const { search } = app;
   const { found } = search;
+  const { guesses } = found;
 
   /** In a narrower window, the filters would leave too little space for the photos. */
   const NARROW = 900;
@@ -28,18 +30,27 @@
   let width = $state(NARROW);
   const narrow = $derived(width < NARROW);
   const waiting = $derived((app.ledger && sayIndexing(app.ledger, { t })) ?? t('search.busy'));
-  const summary = $derived(found.answered === null ? waiting : t('app.photos', { count: found.total }));
-  const nothing = $derived(found.answered !== null && found.total === 0 && !search.fault);
+  const summary = $derived(found.answered === null ? waiting : counted());
+  const unmatched = $derived(found.answered !== null && found.total === 0 && !search.fault);
+  const nothing = $derived(unmatched && guesses.total === 0);
   const impossible = $derived(found.phrases.find(({ term, quoted }) => !term && !quoted));
   /** The filters would be empty: the query was invalid from the start, or nothing was found and no filter is set. */
   const unasked = $derived(search.fault !== null && found.answered === null);
-  const empty = $derived(unasked || (nothing && search.chips.length === 0));
+  const empty = $derived(unasked || (unmatched && search.chips.length === 0));
   const faceted = $derived(filters.shown(narrow) && !empty);
 
   // After Enter in the search box, the focus moves to the first result.
   $effect(() => {
-    if (search.entered && !found.busy && found.answered === normalised(search.text)) void goToFirst();
+    const isBusy = found.busy || (found.total === 0 && guesses.busy);
+    if (search.entered && !isBusy && found.answered === normalised(search.text)) void goToFirst();
   });
+
+  function counted(): string {
+    const matches = t('app.photos', { count: found.total });
+    if (guesses.total === 0) return found.total === 0 && guesses.busy ? t('search.busy') : matches;
+    const count = guesses.total;
+    return found.total === 0 ? t('guesses.count', { count }) : t('guesses.count.more', { matches, count });
+  }
 
   async function goToFirst() {
     const first = await found.grid.outermost(-1);
@@ -68,6 +79,7 @@
       data-testid="search-summary"
       data-total={found.total}
       data-busy={found.busy}
+      data-guesses={guesses.busy ? 'busy' : guesses.total}
     >
       {#if !search.fault}{summary}{/if}
     </p>
@@ -79,6 +91,7 @@
         {/each}
       </p>
     {/if}
+    {#if found.describes && !nothing && !search.fault}<GuessState />{/if}
     {#if phone.current}<PhraseChips />{/if}
     {#if hasWords(search.text) && !isRanked(search.text) && found.total > 1 && !search.fault}
       <div class="order" role="group" aria-label={t('search.sort')}>
@@ -117,6 +130,8 @@
       <p>{t('search.failed', { reason: search.fault.message })}</p>
       <button class="button" onclick={() => void search.run()}>{t('app.retry')}</button>
     </div>
+  {:else if nothing && guesses.busy}
+    <div class="message" aria-busy="true"></div>
   {:else if nothing}
     <div class="message" data-testid="search-empty">
       <Icon name="search" size={36} />
@@ -125,6 +140,7 @@
         <p data-testid="search-no-day">{t('phrase.no.day', { words: impossible.text })}</p>
       {:else}
         <ShorterQueries />
+        {#if found.describes}<GuessState offers />{/if}
       {/if}
     </div>
   {:else}
@@ -147,7 +163,7 @@
 </div>
 
 <style>
-  .bar:has(.alternatives) {
+  .bar:has(:global(p + p)) {
     flex-wrap: wrap;
     row-gap: 0;
     padding-block: var(--space-2);
@@ -282,15 +298,16 @@
   .message {
     display: grid;
     justify-items: center;
-    align-content: center;
+    align-content: safe center;
     gap: var(--space-3);
     padding: 0 var(--space-5) 12vh;
+    overflow-y: auto;
     color: var(--ink-soft);
     text-align: center;
     text-wrap: balance;
   }
 
-  .message :global(.button) {
+  .message :global(.button:not(.primary)) {
     color: var(--ink);
   }
 

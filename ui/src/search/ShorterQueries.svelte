@@ -1,25 +1,16 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { ShorterQueries } from './shorter-queries.svelte';
   import { readable } from './suggest';
-  import { split } from './tokens';
 
-  const { search, backend } = getApp();
-  const loosening = new ShorterQueries(backend);
-
-  // Runs once for each search without results, not while the user types on.
-  $effect(() => {
-    const { chips, typed } = split(search.found.answered ?? '');
-    return loosening.ask(chips, typed);
-  });
+  const { search } = getApp();
 </script>
 
-{#if loosening.found.length > 0}
+{#if search.found.shorter.length > 0}
   <div class="loosen" data-testid="search-loosen">
     <p>{t('search.loosen')}</p>
     <ul>
-      {#each loosening.found as { part, query, total } (part)}
+      {#each search.found.shorter as { part, query, total }, at (at)}
         <li>
           <button
             class="button"
@@ -41,7 +32,7 @@
     </ul>
   </div>
 {:else}
-  <p>{t('search.empty.hint')}</p>
+  <p>{t(search.found.hasOnlySmallWords ? 'search.small.words' : 'search.empty.hint')}</p>
 {/if}
 
 <style>

@@ -1,7 +1,19 @@
 /** The results of a query: pages of rows in their own grid, and facets. Follows changes of the library. */
 import { isAbort, type Backend } from '../backend/backend';
-import type { AlternativeBody, BackendEvent, Facets, Phrase, Row, SearchPage, Sort } from '../backend/types';
+import type {
+  AlternativeBody,
+  BackendEvent,
+  Facets,
+  Phrase,
+  Row,
+  SearchPage,
+  ShorterQuery,
+  Sort,
+} from '../backend/types';
+import { t } from '../i18n/i18n';
 import { GridState } from '../timeline/grid-state.svelte';
+import type { Section } from '../timeline/section';
+import { Guesses } from './guesses.svelte';
 
 const PAGE = 300;
 /** Minimum time between updates. */
@@ -16,6 +28,13 @@ export class Found {
   phrases = $state.raw<readonly Phrase[]>([]);
   /** What people may have meant instead. */
   alternatives = $state.raw<readonly AlternativeBody[]>([]);
+  /** The people and places that its words name. */
+  names = $state.raw<readonly Phrase[]>([]);
+  /** Whether its other words describe a picture. */
+  describes = $state(false);
+  hasOnlySmallWords = $state(false);
+  /** If nothing matches: the parts without which something would. */
+  shorter = $state.raw<readonly ShorterQuery[]>([]);
   busy = $state(false);
   /** The error instead of results. */
   fault = $state.raw<{ error: unknown } | null>(null);
@@ -23,6 +42,7 @@ export class Found {
   /** Whether results in the order of time get a heading for each month. */
   hasHeadings = false;
   readonly grid: GridState;
+  readonly guesses: Guesses;
 
   private readonly backend: Pick<Backend, 'search'>;
   private readonly trouble: (error: unknown) => void;
@@ -41,6 +61,7 @@ export class Found {
   constructor(backend: Pick<Backend, 'search'>, trouble: (error: unknown) => void) {
     this.backend = backend;
     this.trouble = trouble;
+    this.guesses = new Guesses(backend, () => this.show());
     this.grid = new GridState({
       dated: false,
       onWant: () => void this.loadMore(),
@@ -76,6 +97,7 @@ export class Found {
     this.facets = null;
     this.phrases = [];
     this.alternatives = [];
+    this.understand(null, {});
     this.round += 1;
     this.rows = [];
     this.next = null;
@@ -123,14 +145,25 @@ export class Found {
     this.facets = page.facets;
     this.phrases = page.phrases ?? [];
     this.alternatives = page.did_you_mean ?? [];
+    this.understand(query, page);
     this.rows = page.photos;
     this.next = page.next;
     this.show();
   }
 
+  private understand(query: string | null, page: Partial<SearchPage>): void {
+    this.names = page.names ?? [];
+    this.describes = page.descriptions !== undefined;
+    this.hasOnlySmallWords = page.only_small_words ?? false;
+    this.shorter = page.without ?? [];
+    this.guesses.follow(this.describes ? query : null);
+  }
+
   private loadMore(): Promise<void> {
-    if (this.next === null || this.answered === null) return Promise.resolve();
-    this.more ??= this.fetchMore(this.answered, this.next).finally(() => {
+    const { answered, next, guesses } = this;
+    if (answered === null || (next === null && guesses.rows.length === guesses.total))
+      return Promise.resolve();
+    this.more ??= (next === null ? guesses.loadMore() : this.fetchMore(answered, next)).finally(() => {
       this.more = null;
     });
     return this.more;
@@ -153,6 +186,20 @@ export class Found {
     const key = 'results';
     const count = this.next === null ? this.rows.length : this.total;
     const byMonth = this.hasHeadings && this.order !== 'relevance';
-    this.grid.setSections(this.rows.length === 0 ? [] : [{ key, count, rows: this.rows, byMonth }]);
+    const sections: Section[] = [{ key, count, rows: this.rows, byMonth }];
+    // The guesses follow the last match.
+    if (this.next === null && this.guesses.total > 0) {
+      // A guess becomes a match when somebody tags it.
+      const matches = new Set(this.rows.map(({ id }) => id));
+      const rows = this.guesses.rows.filter(({ id }) => !matches.has(id));
+      const count = this.guesses.total - (this.guesses.rows.length - rows.length);
+      sections.push({
+        key: 'guesses',
+        count,
+        rows,
+        guessed: t(matches.size > 0 ? 'guesses.more' : 'guesses.only'),
+      });
+    }
+    this.grid.setSections(sections.filter(({ rows }) => rows?.length !== 0));
   }
 }

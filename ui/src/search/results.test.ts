@@ -122,25 +122,16 @@ describe('facets', () => {
 });
 
 describe('a search that finds nothing', () => {
-  it('says what would be found without each of its parts, with few questions', async () => {
+  it('says what would be found without each of its parts', async () => {
     const backend = await open();
-    const asked = backend.search.mockClear();
-    await search('tag:garden tag:school dsc');
-    const offer = await waitFor(() => {
-      const offers = screen.getAllByTestId('search-without');
-      expect(offers).toHaveLength(2);
-      return offers.find((one) => one.dataset['part'] === 'tag:school') as HTMLElement;
-    });
-    expect(offer.textContent).toMatch(/Without “.school.”: \d+ photos?/);
+    const without = [{ part: 'tag:school', query: 'tag:garden', total: 3 }];
+    backend.search.mockResolvedValueOnce({ total: 0, photos: [], next: null, facets: null, without });
+    await search('tag:garden tag:school');
+    const offer = await screen.findByTestId('search-without');
+    expect(offer.textContent).toMatch(/Without “.school.”: 3 photos/);
     expect(await faults()).toEqual([]);
-    asked.mockClear();
-    await search('tag:a tag:b tag:c tag:d tag:e tag:f');
-    await waitFor(() => expect(asked).toHaveBeenCalledTimes(5));
-    await search('tag:garden tag:school dsc');
-    const again = await waitFor(() => screen.getAllByTestId('search-without')[0] as HTMLElement);
-    const total = Number(again.dataset['total']);
-    await fireEvent.click(again);
-    await waitFor(() => expect(app.search.found.total).toBe(total));
+    await fireEvent.click(offer);
+    await waitFor(() => expect(app.search.found.answered?.trim()).toBe('tag:garden'));
   });
 });
 

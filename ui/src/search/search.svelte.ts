@@ -62,9 +62,9 @@ export class SearchState {
     const search = async (query: string, options: SearchOptions) => {
       const forms =
         !this.isStored(query) &&
-        tokenise(query).some(({ kind, text }) => kind === 'word' || /^place:[^"]/i.test(text));
+        tokenise(query).some(({ kind, text }) => kind === 'word' || /^(place:[^"]|thing:)/i.test(text));
       const page = await backend.search(query, { ...options, forms });
-      if (!options.signal?.aborted && !options.cursor) this.hasForms = forms;
+      if (!options.signal?.aborted && !options.cursor && !options.guesses) this.hasForms = forms;
       return page;
     };
     // The search box shows errors in the query.
@@ -207,8 +207,9 @@ export class SearchState {
   /** Adds the search to the recent ones if it had results. */
   remember(): void {
     const query = normalised(this.text);
-    const { answered, total } = this.found;
-    if (query !== '' && !(answered === query && total === 0) && !this.found.fault) this.recent.add(query);
+    const { answered, total, guesses } = this.found;
+    const isEmpty = answered === query && total + guesses.total === 0 && !guesses.busy;
+    if (query !== '' && !isEmpty && !this.found.fault) this.recent.add(query);
   }
 
   sort(by: Sort): void {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { Texts } from '../i18n/i18n';
-import { partsOf } from './shorter-queries.svelte';
 import { typedTermAt, fieldOffers, readable, suggestionOffers, valueOffers } from './suggest';
 
 const english = new Texts(['en-GB']);
@@ -88,16 +87,5 @@ describe('a search', () => {
     expect(readable('-tag:garden', german)).toBe('nicht garden');
     expect(readable('tag:a OR tag:b', english)).toBe('a OR b');
     expect(readable('red sand', english)).toBe('red sand');
-  });
-
-  it('is broadened by dropping each term, unless it is the only one', () => {
-    expect(partsOf(['tag:x', '-is:video'], 'sea sand')).toEqual([
-      { part: 'tag:x', query: '-is:video sea sand' },
-      { part: '-is:video', query: 'tag:x sea sand' },
-      { part: 'sea', query: 'tag:x -is:video sand' },
-      { part: 'sand', query: 'tag:x -is:video sea ' },
-    ]);
-    expect(partsOf(['tag:x'], '')).toEqual([]);
-    expect(partsOf([], 'sea')).toEqual([]);
   });
 });

@@ -1,16 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  begun,
-  hasWords,
-  joined,
-  normalised,
-  sameThing,
-  split,
-  termOf,
-  tokenise,
-  words,
-  written,
-} from './tokens';
+import { begun, hasWords, joined, normalised, sameThing, split, termOf, tokenise, written } from './tokens';
 
 describe('a tokenised query', () => {
   const cases: [string, string][] = [
@@ -230,13 +219,5 @@ describe('words', () => {
   it('make a query rankable', () => {
     for (const query of ['beach', 'tag:x -"a b"', '(is:video OR sea)']) expect(hasWords(query)).toBe(true);
     for (const query of ['', 'tag:x', '-(tag:x OR is:video)']) expect(hasWords(query)).toBe(false);
-  });
-
-  it('can be left out one by one', () => {
-    expect(words('tag:x sea -"red sand" (a b)')).toEqual([
-      { text: 'sea', rest: 'tag:x -"red sand" (a b)' },
-      { text: '-"red sand"', rest: 'tag:x sea (a b)' },
-    ]);
-    expect(words('a OR b')).toEqual([]);
   });
 });

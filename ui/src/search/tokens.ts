@@ -133,24 +133,6 @@ export function isRanked(query: string): boolean {
   );
 }
 
-/** The words outside parentheses, each with the remaining query. */
-export function words(query: string): { text: string; rest: string }[] {
-  const tokens = tokenise(query);
-  if (divides(tokens, true)) return [];
-  const found: { text: string; rest: string }[] = [];
-  let depth = 0;
-  tokens.forEach((token, i) => {
-    if (token.kind === 'open') depth += 1;
-    if (token.kind === 'close') depth -= 1;
-    if (depth > 0 || (token.kind !== 'word' && token.kind !== 'quoted')) return;
-    let from = i;
-    while (tokens[from - 1]?.kind === 'minus') from -= 1;
-    const rest = textOf(tokens.slice(0, from)) + textOf(tokens.slice(i + 1));
-    found.push({ text: textOf(tokens.slice(from, i + 1)), rest: normalised(rest) });
-  });
-  return found;
-}
-
 /** Returns null if the text is not exactly one term. */
 export function termOf(text: string): Term | null {
   const tokens = tokenise(text);

@@ -38,7 +38,7 @@ export class SelectionState {
   }
 
   has(id: string): boolean {
-    return this.all ? !this.all.except.has(id) : this.rows.has(id);
+    return this.all ? !this.all.except.has(id) && !this.grid?.guessed.has(id) : this.rows.has(id);
   }
 
   /** Whether all loaded photos of the selection are favourites. */
@@ -147,10 +147,11 @@ export class SelectionState {
     return this.grid === grid ? this.rows : NONE;
   }
 
+  /** Guesses are left out, unless there is nothing else. */
   selectAll(grid: GridState, query: string, total: number): void {
     this.enter(grid);
-    this.rows = NONE;
-    this.all = { query, total, except: NOBODY };
+    this.rows = total === 0 ? grid.guessed : NONE;
+    this.all = total === 0 ? null : { query, total, except: NOBODY };
     this.unpreview();
   }
 
@@ -166,6 +167,11 @@ export class SelectionState {
   }
 
   private set(photos: readonly Row[], wanted: boolean): void {
+    // No query finds a guess. Guesses are shown after the last match, so all matches are loaded.
+    if (this.all && photos.some(({ id }) => this.grid?.guessed.has(id))) {
+      this.rows = new Map(this.loaded().map((row) => [row.id, row]));
+      this.all = null;
+    }
     if (this.all) {
       const except = new Set(this.all.except);
       for (const { id } of photos) {

@@ -273,6 +273,8 @@ function collectionRequests({ outage }: Script) {
         birthdays: [],
         setBirthday: 'committed',
         recognition: sample.aRecognition,
+        downloadModels: sample.aRecognition,
+        stopModelDownload: sample.aRecognition,
         switchRecognition: 'committed',
       }),
     },

@@ -239,6 +239,8 @@
       <section style:top="{section.top}px" style:height="{section.height}px">
         {#if section.heading}
           <h2 data-testid="month-heading">{periodName(section.heading)}</h2>
+        {:else if section.guessed}
+          <h2 class="guessed" data-testid="guesses-heading">{section.guessed}</h2>
         {/if}
         {#if !section.loaded}
           <div class="unloaded" style:--row="{grid.measures.rowHeight}px" aria-busy="true"></div>
@@ -339,6 +341,11 @@
     font-weight: 600;
     letter-spacing: -0.015em;
     pointer-events: none;
+  }
+
+  h2.guessed {
+    font-size: var(--text-large);
+    white-space: nowrap;
   }
 
   .passing {

@@ -10,6 +10,7 @@ import {
   entryOf,
   firstBelow,
   forgotten,
+  guessedIn,
   successorOf,
   laid,
   photosFiledUnder,
@@ -71,6 +72,8 @@ export class GridState {
   focused = $state<string | null>(null);
   /** Counts how often the focused photo left the grid and another one took its place. */
   passedOn = $state(0);
+  /** The photos that the grid's query does not find. */
+  guessed = $state.raw<ReadonlyMap<string, Row>>(new Map());
   measures = $state.raw<Measures>(measuresFor(0, true, 1));
   viewport = $state(0);
 
@@ -134,6 +137,7 @@ export class GridState {
 
   /** Replaces the sections and keeps the scroll position. */
   setSections(sections: readonly Section[]): void {
+    this.guessed = guessedIn(sections);
     this.keepingPlace(() => {
       const known = new Map(this.sections.map((section) => [section.key, section]));
       this.sections = sections.map((section) => {
@@ -146,10 +150,7 @@ export class GridState {
   }
 
   setRows(key: string, rows: readonly Row[]): void {
-    this.change(key, (section) => {
-      const { of } = section;
-      return placed({ key, count: rows.length, rows, ...(of && { of }) }, section, this.measures);
-    });
+    this.change(key, (section) => placed({ ...section, count: rows.length, rows }, section, this.measures));
   }
 
   /** Removes the rows of a distant section. Its height is known and stays. */

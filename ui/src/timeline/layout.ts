@@ -312,10 +312,11 @@ export function measuresFor(width: number, dated: boolean, scale: number): Measu
     gap: 4,
     dayGap: 20,
     dayHeading: dated ? DAY_HEADING : 0,
-    sectionHeading: dated ? 48 : 8,
+    sectionHeading: dated ? SECTION_HEADING : 8,
     sectionGap: dated ? 20 : 32,
   };
 }
 
 /** The height of the heading of a day, in CSS pixels. */
 export const DAY_HEADING = 36;
+export const SECTION_HEADING = 48;

@@ -20,7 +20,7 @@ function column(ids: string): DrawnSection[] {
     box: { index, left: 0, top: index * 100, width: 100, height: 100 },
   }));
   const section = { key: 'm', heading: null, count: ids.length, top: 0, height: 0, loaded: true };
-  return [{ ...section, days: [day], tiles: tiles as unknown as DrawnSection['tiles'] }];
+  return [{ ...section, guessed: null, days: [day], tiles: tiles as unknown as DrawnSection['tiles'] }];
 }
 
 const budget = { top: 200, bottom: 400, more: 3, focused: null };

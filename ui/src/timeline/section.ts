@@ -7,6 +7,7 @@ import {
   DAY_HEADING,
   estimateHeight,
   layoutSection,
+  SECTION_HEADING,
   type Box,
   type Cell,
   type DayBox,
@@ -25,6 +26,8 @@ export interface Section {
   of?: { month: string; first: boolean; last: boolean };
   /** Whether search results have a heading for each month. */
   byMonth?: boolean;
+  /** The heading of search results that a model has guessed. The grid's query does not find them. */
+  guessed?: string;
 }
 
 export interface Placed extends Section {
@@ -47,6 +50,7 @@ export interface DrawnSection {
   key: string;
   /** The month that starts here. */
   heading: string | null;
+  guessed: string | null;
   count: number;
   /** The position in the scrolled element and the height, in CSS pixels. */
   top: number;
@@ -113,7 +117,8 @@ function periodOf(row: Row, previous: string, { byMonth }: Section): string {
 }
 
 /** A section has space for a heading only at the start of a month, and a gap only at its end. */
-function measuresOf({ of, byMonth }: Section, m: Measures): Measures {
+function measuresOf({ of, byMonth, guessed }: Section, m: Measures): Measures {
+  if (guessed) return { ...m, sectionHeading: SECTION_HEADING };
   if (!of) return byMonth ? { ...m, dayHeading: DAY_HEADING } : m;
   return {
     ...m,
@@ -126,6 +131,11 @@ function measuresOf({ of, byMonth }: Section, m: Measures): Measures {
 /** Removes the rows. The height is known and stays. */
 export function forgotten(section: Placed): Placed {
   return { ...section, rows: null, stacked: null, layout: null };
+}
+
+export function guessedIn(sections: readonly Section[]): ReadonlyMap<string, Row> {
+  const rows = sections.find(({ guessed }) => guessed)?.rows ?? [];
+  return new Map(rows.map((row) => [row.id, row]));
 }
 
 export function rowAt(section: Placed | undefined, walk: StepUnit, index: number): Row | null {
@@ -214,6 +224,7 @@ export function drawn(section: Placed, { start, base, from, to }: View): DrawnSe
   return {
     key: section.key,
     heading: section.of?.first ? section.of.month : null,
+    guessed: section.guessed ?? null,
     count: section.count,
     top: start - base,
     height: section.height,

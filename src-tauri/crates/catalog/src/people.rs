@@ -20,6 +20,17 @@ use crate::settings::SettingsError;
 /// Most decisions that one photo keeps. Beyond that the oldest are dropped.
 pub(crate) const MARKS_MAX: usize = 2_000;
 
+/// What recognition needs to know about a photo or video.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ShownPicture {
+    /// By how many quarters people have turned it clockwise.
+    pub turns: u8,
+    /// Whether it is a video.
+    pub is_video: bool,
+    /// Its local capture time.
+    pub taken_ms: i64,
+}
+
 /// What the devices recognise in photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recognition {

@@ -43,6 +43,9 @@ pub(crate) enum Failure {
     /// An argument looks like a file name, but no photo has it.
     #[error("{0}")]
     NoSuchName(String),
+    /// The models have not arrived. The text says why.
+    #[error("{0}")]
+    NoDownload(String),
     /// The user declined the confirmation.
     #[error("nothing was changed")]
     NotAgreed,

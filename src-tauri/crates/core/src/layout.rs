@@ -102,8 +102,10 @@ paths! {
     pub streets = "streets";
     /// What was recognised in photos.
     pub recognised = "recognised";
-    /// The models that people add.
+    /// The models that were downloaded, and those that people add.
     pub models = "models";
+    /// Whether people have agreed to download models.
+    pub model_consent = "model-download.json";
 }
 
 impl Layout {

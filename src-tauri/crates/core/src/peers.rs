@@ -33,6 +33,8 @@ pub enum FileKind {
     Bundle = 8,
     /// A version of a video that every browser plays.
     Video = 9,
+    /// The file of a model for recognition. The id is its hash.
+    Model = 10,
 }
 
 impl FileKind {
@@ -48,6 +50,7 @@ impl FileKind {
             Self::Findings,
             Self::BundleList,
             Self::Bundle,
+            Self::Model,
         ]
         .into_iter()
         .find(|kind| *kind as u32 == file.kind)

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kinfolio_catalog::{Adjustments, FieldType, Naming, Part, Photo, PhotoId};
+use kinfolio_catalog::{Adjustments, FieldType, Naming, Part, Photo, PhotoId, View};
 use kinfolio_search::{Named, Query, QueryError, folded};
 
 use crate::error::{LibraryError, Result};
@@ -12,7 +12,9 @@ use crate::settings::{self, settings};
 use crate::{Core, messages, safety};
 
 pub use kinfolio_search::map::ZOOM_MAX;
-pub use kinfolio_search::{Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, Sort};
+pub use kinfolio_search::{
+    Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, Sort, Understood,
+};
 
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
@@ -59,7 +61,7 @@ pub struct Wanted {
 }
 
 /// One page of results.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Found {
     /// The ledger height that the records show.
     pub height: u64,
@@ -77,6 +79,8 @@ pub struct Found {
     pub phrases: Vec<Phrase>,
     /// What people may have meant instead.
     pub alternatives: Vec<Alternative>,
+    /// How the query was read as a sentence. Empty unless forms count.
+    pub understood: Understood,
 }
 
 /// Searches for photos.
@@ -84,13 +88,65 @@ pub struct Found {
 /// # Errors
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
 pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
-    let query = prepare(searcher, &wanted.query, wanted.of_items, Naming::Current).await?;
+    let query = read_wanted(searcher, &wanted).await?;
+    let query = resolve(searcher, query, &wanted.query).await?;
+    page(searcher, query, wanted).await
+}
+
+/// The photos that a model takes for what the query describes, the best first. They fit its names, dates and fields,
+/// and [`search`] does not find them.
+///
+/// # Errors
+/// As [`search`], and there may be no model.
+pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
+    wanted.forms = true;
+    let (text, query) = (&wanted.query, read_wanted(searcher, &wanted).await?);
+    if query.understood().descriptions.is_empty() {
+        return Ok(Found::default());
+    }
+    let exact = every(searcher, resolve(searcher, query.clone(), text).await?).await?;
+    let Some(guesses) = query.guesses(text, exact) else {
+        return Ok(Found::default());
+    };
+    let guesses = resolve(searcher, guesses, text).await?;
+    wanted.sort.get_or_insert(Sort::Relevance);
+    page(searcher, guesses, wanted).await
+}
+
+/// For a search that finds nothing: the parts without which it would find photos, and how many.
+///
+/// # Errors
+/// As [`search`].
+pub async fn shorter(searcher: &Searcher, wanted: &Wanted) -> Result<Vec<(Alternative, u64)>> {
+    let mut helpful = Vec::new();
+    for shorter in read_wanted(searcher, wanted).await?.shorter(&wanted.query) {
+        let wanted = Wanted {
+            query: shorter.query.clone(),
+            limit: 1,
+            cursor: None,
+            ..*wanted
+        };
+        // What remains may be no valid query.
+        let total = search(searcher, wanted)
+            .await
+            .map_or(0, |found| found.total);
+        helpful.extend((total > 0).then_some((shorter, total)));
+    }
+    Ok(helpful)
+}
+
+async fn read_wanted(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
+    let query = parse(searcher, &wanted.query)?;
     let query = if wanted.forms {
         query.with_forms()
     } else {
         query
     };
     searcher.wait_for_initial_index().await?;
+    read(searcher, query, &wanted.query, wanted.of_items).await
+}
+
+async fn page(searcher: &Searcher, query: Query, wanted: Wanted) -> Result<Found> {
     let here = searcher.clone();
     searcher
         .blocking(move || {
@@ -113,6 +169,10 @@ pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
                 facets: page.facets,
                 phrases: query.phrases().to_vec(),
                 alternatives: index.alternatives(&view, &query, &wanted.query)?,
+                understood: match query.has_forms() {
+                    true => query.understood().clone(),
+                    false => Understood::default(),
+                },
             })
         })
         .await
@@ -223,22 +283,30 @@ async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
     core.blocking(read).await
 }
 
-/// Parses a query, and adds what the index does not know.
-async fn prepare(searcher: &Searcher, text: &str, of_items: bool, naming: Naming) -> Result<Query> {
-    let mut query = parse(searcher, text)?;
-    // Released versions took every word for a possible typo.
-    if naming == Naming::Current && query.has_words() {
-        let index = searcher.index().clone();
-        query = searcher
-            .read(move |view| Ok(index.know_words(view, &mut query).map(|()| query)?))
-            .await?;
-    }
+/// Notes what the words of a parsed query are in this library.
+async fn read(searcher: &Searcher, query: Query, text: &str, of_items: bool) -> Result<Query> {
     let query = if of_items { query.of_items() } else { query };
+    let (here, text) = (searcher.clone(), text.to_owned());
+    let know = move |view: &View| {
+        let is_thing = |word: &str| here.findings.is_thing(word);
+        Ok(here.index().know_words(view, query, &text, &is_thing)?)
+    };
+    searcher.read(know).await
+}
+
+/// Adds what the index does not know.
+async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query> {
     let query = safety::resolve(searcher, query).await?;
-    searcher
-        .findings
-        .add_to(query, text.trim_start_matches("match:forms "))
-        .await
+    let text = text.trim_start_matches("match:forms ");
+    searcher.findings.add_to(query, text).await
+}
+
+async fn prepare(searcher: &Searcher, text: &str, of_items: bool, naming: Naming) -> Result<Query> {
+    let mut query = read(searcher, parse(searcher, text)?, text, of_items).await?;
+    if naming != Naming::Current {
+        query.allow_all_typos();
+    }
+    resolve(searcher, query, text).await
 }
 
 /// Those of a few thousand photos that a query would find if these were their records.
@@ -273,8 +341,13 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
 /// All photos that match `query`, newest first, based on everything that is shown now. With `of_items`, files that
 /// belong together count as one.
 pub async fn all(searcher: &Searcher, text: &str, of_items: bool) -> Result<Vec<PhotoId>> {
-    let query = prepare(searcher, text, of_items, Naming::Current).await?;
+    // The places in the index decide what a sentence means.
     searcher.wait_until_indexed().await?;
+    let query = prepare(searcher, text, of_items, Naming::Current).await?;
+    every(searcher, query).await
+}
+
+async fn every(searcher: &Searcher, query: Query) -> Result<Vec<PhotoId>> {
     let here = searcher.clone();
     searcher
         .blocking(move || {

@@ -1,7 +1,7 @@
 //! What features offer each other. One feature implements each trait, and the crate `library` hands it to those that
 //! need it, so no feature depends on another one.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::ops::Range;
 
@@ -134,4 +134,22 @@ pub trait PhotoFiles: Send + Sync {
 pub trait Findings: Send + Sync {
     /// The query with the photos that findings add to it. `text` is the query as it was typed.
     async fn add_to(&self, query: Query, text: &str) -> Result<Query>;
+
+    /// Whether a normalised word is the name of something that photos show.
+    fn is_thing(&self, word: &str) -> bool;
+
+    /// The pictures that look like a document or a screenshot. It blocks.
+    ///
+    /// # Errors
+    /// The findings cannot be read.
+    fn looks(&self) -> Result<BTreeMap<PhotoId, Look>>;
+}
+
+/// What a picture looks like that is hardly a photo.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Look {
+    /// A printed page or a receipt.
+    Document,
+    /// A screenshot.
+    Screenshot,
 }

@@ -159,7 +159,9 @@ impl Details {
 }
 
 fn regions(view: &View, photo: &Photo) -> Result<FaceRegions> {
-    let (file, named) = (&photo.metadata, named_areas(&view.people_in(&photo.id)?));
+    let (file, mut named) = (&photo.metadata, named_areas(&view.people_in(&photo.id)?));
+    // The faces of a video are from several frames, and their rectangles mean nothing to other programs.
+    named.retain(|_| file.kind != kinfolio_catalog::Kind::Video);
     let is_turned = (5..=8).contains(&file.orientation);
     Ok(FaceRegions {
         pixels: if is_turned {

@@ -97,7 +97,7 @@ api! {
     links: list_links, create_link, revoke_link;
     visits: begin_visit, shared_photos, shared_photo, shared_download, guest_upload;
     recognition: set_birthday, birthdays, face_groups, face_group, decide_faces, face,
-        recognition_status, switch_recognition;
+        recognition_status, switch_recognition, download_models, stop_model_download;
     fields: fields, define_field, change_field, remove_field, searches, save_search, forget_search;
     ledger: status, blocks, block, append, proof;
     household: devices, settings, change_settings, choose_setting, change_device, remove_device,

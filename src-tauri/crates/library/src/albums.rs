@@ -266,9 +266,7 @@ pub(crate) async fn page_of(
                 .collect::<Result<_, _>>()?,
             photos,
             next: (end < all.len()).then(|| end.to_string()),
-            facets: None,
-            phrases: Vec::new(),
-            alternatives: Vec::new(),
+            ..Found::default()
         })
     };
     library.read(read).await

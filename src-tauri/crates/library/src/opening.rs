@@ -104,6 +104,12 @@ impl Opened {
                         Some(FileKind::Findings) => {
                             kinfolio_recognition::serve(findings.clone(), file.id, offset).boxed()
                         }
+                        Some(FileKind::Model) => kinfolio_recognition::download::serve_model(
+                            findings.clone(),
+                            file.id,
+                            offset,
+                        )
+                        .boxed(),
                         Some(FileKind::Secrets) => ready(Ok(secrets.serve())).boxed(),
                         _ => ready(Err(FileRefused::NotHere)).boxed(),
                     },
@@ -170,7 +176,7 @@ impl Opened {
             ingest,
             replication,
             events,
-            tidy: kinfolio_tidy::Tidy::new(&core),
+            tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone())),
             albums: Default::default(),
             conversions: Default::default(),
             phones: Default::default(),

@@ -151,6 +151,15 @@ impl Renderer {
         )
     }
 
+    /// The frame of a video at a time, as a large preview.
+    pub(crate) fn frame(&self, path: &std::path::Path, at_ms: u64) -> Option<Vec<u8>> {
+        let rendered = guarded(|| {
+            let pixels = video::frame_at(self.ffmpeg.as_deref(), path, at_ms, &self.budget)?;
+            pixels.map_or_else(|| Ok(Rendered::default()), |pixels| finish(pixels, 1))
+        });
+        Some(rendered.previews?.large)
+    }
+
     /// Draws a picture for the viewer or for a copy, as JPEG.
     pub(crate) fn whole(
         &self,

@@ -252,6 +252,15 @@ impl PreviewStore {
         Ok(sealed(&jpeg).into())
     }
 
+    /// Up to `count` frames from all over a video, as large previews. They are not stored. Blocks like
+    /// [`PreviewStore::ensure`].
+    pub fn frames(&self, video: &Path, duration_ms: u64, count: u64) -> Vec<Vec<u8>> {
+        let times = (0..count).map(|part| duration_ms / (2 * count) * (2 * part + 1));
+        times
+            .map_while(|at_ms| self.renderer.frame(video, at_ms))
+            .collect()
+    }
+
     /// Draws the previews again if they are missing, or if an earlier version drew them differently. Blocks like
     /// [`PreviewStore::ensure`].
     pub fn renew(

@@ -1,25 +1,26 @@
-//! Analyses this device's share of the photos, one at a time on one core.
+//! Analyses this device's share of the photos, the newest first, one at a time on one core.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use kinfolio_catalog::{Adjustments, PhotoId, View};
+use kinfolio_catalog::{Adjustments, Kind, Photo, PhotoId, View};
 use kinfolio_common::{now_ms, power};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result};
 use kinfolio_photos::{PreviewSize, preview};
 use kinfolio_search::Searchable;
-use kinfolio_vision::{Findings, Job, ModelId, VisionError};
+use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
-use crate::Recognizer;
 use crate::changed::Pictures;
 use crate::exchange::{Offer, Peers, Plan};
 use crate::status::Pause;
 use crate::store::Record;
 use crate::switches::{jobs, orientation};
+use crate::{Recognizer, videos};
 
 /// After this time the device passes its findings on, and looks for changes.
 const ROUND: Duration = Duration::from_secs(1);
@@ -29,6 +30,13 @@ const BATTERY_INTERVAL: Duration = Duration::from_secs(10);
 const IMPORT_INTERVAL: Duration = Duration::from_secs(2);
 /// After this time it tries photos again whose previews it could not get.
 const LONG_PAUSE: Duration = Duration::from_secs(600);
+/// It waits this long after a search by description, which needs the memory and the cores.
+const SEARCH_PAUSE: Duration = Duration::from_secs(10);
+/// After this time without such a search, the memory of its encoder is freed.
+const ENCODER_KEPT: Duration = Duration::from_secs(120);
+
+/// A photo with its capture time, so that the newest comes first.
+type Queued = (Reverse<i64>, PhotoId);
 
 #[derive(Default)]
 pub(crate) struct Analysing {
@@ -43,7 +51,7 @@ pub(crate) struct Analysing {
 #[derive(Default)]
 struct Backlog {
     /// Photos that other devices have done are removed when they are met.
-    open: BTreeMap<(Job, ModelId), BTreeSet<PhotoId>>,
+    open: BTreeMap<(Job, ModelId), BTreeSet<Queued>>,
     /// Photos that failed, with the time of the first failure and the devices at that time.
     failed: BTreeSet<(Job, PhotoId)>,
     failed_since: Option<(Instant, usize)>,
@@ -52,7 +60,7 @@ struct Backlog {
 
 impl Worker<Recognizer> for Analysing {
     const ERRORS: Errors<Recognizer> = Errors::Log("photos are not analysed at the moment");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::InPlace];
     const COLLECT: Duration = Duration::from_millis(300);
     /// The first photos are on the screen by then.
     const DELAY: Duration = Duration::from_secs(2);
@@ -86,10 +94,11 @@ impl Worker<Recognizer> for Analysing {
         state.activity.lock().pause = pause;
         if state.served.lock().plan.replace(plan.clone()).as_ref() != Some(&plan) {
             self.peers.announce();
+            state.downloads.news.send_replace(());
             recognizer.tell();
             return Ok(Next::Now);
         }
-        let wait = self.peers.wait_for(&plan);
+        let wait = self.peers.wait_for(&plan).max(search_pause(recognizer));
         if has_work
             && pause.is_none()
             && wait.is_zero()
@@ -99,12 +108,13 @@ impl Worker<Recognizer> for Analysing {
             return Ok(Next::Now);
         }
         self.load(recognizer, None).await?;
+        let encoder_kept = free_encoder(recognizer).await?;
         Ok(match pause {
             Some(Pause::Import) => Next::Within(IMPORT_INTERVAL),
             Some(Pause::Battery) => Next::Within(BATTERY_INTERVAL),
             None if has_work && !wait.is_zero() => Next::Within(wait.min(IMPORT_INTERVAL)),
             None if !is_complete => Next::Retry,
-            None => Next::Within(LONG_PAUSE),
+            None => Next::Within(encoder_kept.unwrap_or(LONG_PAUSE)),
         })
     }
 }
@@ -149,7 +159,10 @@ impl Analysing {
             .read(move |view| backlog.lock().share(&here, view, &jobs, &plan))
             .await?;
         let began = Instant::now();
-        for &(job, photo) in share.iter().take_while(|_| began.elapsed() < ROUND) {
+        for &(job, photo) in share
+            .iter()
+            .take_while(|_| began.elapsed() < ROUND && search_pause(recognizer).is_zero())
+        {
             self.load(recognizer, Some(job)).await?;
             if !analyse(recognizer, job, photo).await? {
                 let mut backlog = self.backlog.lock();
@@ -161,6 +174,27 @@ impl Analysing {
         }
         Ok(!share.is_empty())
     }
+}
+
+fn search_pause(recognizer: &Recognizer) -> Duration {
+    let idle = recognizer.state.models.text_encoder_idle();
+    idle.map_or(Duration::ZERO, |idle| SEARCH_PAUSE.saturating_sub(idle))
+}
+
+/// Unloads the text encoder if nobody uses it. Otherwise returns when to look again.
+async fn free_encoder(recognizer: &Recognizer) -> Result<Option<Duration>> {
+    let Some(idle) = recognizer.state.models.text_encoder_idle() else {
+        return Ok(None);
+    };
+    if idle < ENCODER_KEPT {
+        return Ok(Some(ENCODER_KEPT - idle));
+    }
+    let here = recognizer.clone();
+    let unload = move || {
+        here.state.models.unload_text_encoder();
+        Ok(None)
+    };
+    recognizer.blocking(unload).await
 }
 
 fn reachable(recognizer: &Recognizer) -> usize {
@@ -189,30 +223,27 @@ async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bo
     let here = recognizer.clone();
     let work = move || {
         let state = &here.state;
-        // Models find nothing in a scan that lies on its side.
-        let turns = here.shown().view().adjustments(&photo)?.turns;
-        let turned = Adjustments {
-            turns,
-            ..Adjustments::default()
+        let Some(record) = here.shown().view().photo(&photo)? else {
+            return Ok(false);
         };
-        let turned =
-            (turns > 0).then(|| preview::adjusted(&jpeg, turned, PreviewSize::Large.px()).ok());
-        let jpeg = turned.flatten().map_or(jpeg, Into::into);
-        let result = match state.models.analyse(job, &jpeg) {
+        let turns = record.adjustments.turns;
+        let result = match record.metadata.kind {
+            Kind::Video => videos::analyse(&state.models, job, &frames(&here, &record, &jpeg)),
+            _ => picture(&state.models, job, &jpeg, turns)
+                .map(|(model, findings)| (model, findings, Vec::new())),
+        };
+        let result = match result {
             Err(VisionError::Picture(_)) => state
                 .models
                 .model(job)
-                .map(|model| (model, Findings::default())),
+                .map(|model| (model, Findings::default(), Vec::new())),
             result => result,
         };
         let failed =
             |error: &VisionError| tracing::debug!(%photo, %error, "a photo was not analysed");
-        let Ok((model, mut findings)) = result.inspect_err(failed) else {
+        let Ok((model, findings, portraits)) = result.inspect_err(failed) else {
             return Ok(false);
         };
-        for face in &mut findings.faces {
-            face.area = face.area.stored(orientation(turns));
-        }
         let attempt = state
             .store
             .contents()?
@@ -228,11 +259,43 @@ async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bo
             made,
             findings,
             text,
+            portraits: portraits.into(),
         }])?;
         *state.activity.lock().processed.entry(job).or_default() += 1;
         Ok(true)
     };
     recognizer.blocking(work).await
+}
+
+fn picture(
+    models: &Models,
+    job: Job,
+    jpeg: &[u8],
+    turns: u8,
+) -> Result<(ModelId, Findings), VisionError> {
+    // Models find nothing in a scan that lies on its side.
+    let turned = Adjustments {
+        turns,
+        ..Adjustments::default()
+    };
+    let turned = (turns > 0).then(|| preview::adjusted(jpeg, turned, PreviewSize::Large.px()).ok());
+    let (model, mut findings) = models.analyse(job, turned.flatten().as_deref().unwrap_or(jpeg))?;
+    for face in &mut findings.faces {
+        face.area = face.area.stored(orientation(turns));
+    }
+    Ok((model, findings))
+}
+
+/// Some frames of a video, or else its preview.
+fn frames(recognizer: &Recognizer, video: &Photo, preview: &[u8]) -> Vec<Vec<u8>> {
+    let path = recognizer.originals().path(&video.id);
+    let frames = video
+        .metadata
+        .duration_ms
+        .map(|ms| recognizer.previews().frames(&path, ms, videos::FRAMES));
+    frames
+        .filter(|frames| !frames.is_empty())
+        .unwrap_or_else(|| vec![preview.to_vec()])
 }
 
 impl Backlog {
@@ -244,6 +307,9 @@ impl Backlog {
             .filter_map(|&job| Some((job, state.models.model(job).ok()?)))
             .collect();
         self.open.retain(|model, _| models.contains(model));
+        // What failed with one model may work with the next.
+        self.failed
+            .retain(|(job, _)| self.open.keys().any(|model| model.0 == *job));
         if models.is_empty() && state.store.contents()?.is_empty() {
             return state.store.keep_only(&jobs, &[]).map(|()| (jobs, false));
         }
@@ -251,7 +317,7 @@ impl Backlog {
         let mut purged = Vec::new();
         for photo in changed
             .iter()
-            .filter(|photo| !self.pictures.turns.contains_key(photo))
+            .filter(|photo| !self.pictures.all.contains_key(photo))
         {
             purged.extend((!view.contains_unpurged(photo)?).then_some(*photo));
         }
@@ -267,21 +333,19 @@ impl Backlog {
         }
         let contents = state.store.contents()?;
         for (job, model) in models {
-            let is_open = |photo: &PhotoId| {
-                self.pictures
-                    .is_open(photo, contents.get(job, model, photo))
+            let queued = |photo: &PhotoId| {
+                let picture = self
+                    .pictures
+                    .open(job, photo, contents.get(job, model, photo))?;
+                Some((Reverse(picture.taken_ms), *photo))
             };
-            let all = || {
-                self.pictures
-                    .turns
-                    .keys()
-                    .copied()
-                    .filter(is_open)
-                    .collect()
-            };
+            let all = || self.pictures.all.keys().filter_map(queued).collect();
             let open = self.open.entry((job, model)).or_insert_with(all);
-            open.extend(changed.iter().copied().filter(is_open));
-            while open.first().is_some_and(|photo| !is_open(photo)) {
+            open.extend(changed.iter().filter_map(queued));
+            while open
+                .first()
+                .is_some_and(|first| queued(&first.1) != Some(*first))
+            {
                 open.pop_first();
             }
         }
@@ -309,35 +373,43 @@ impl Backlog {
                 .filter(|(_, offer)| can(offer))
                 .map(|(device, _)| *device)
                 .collect();
-            let (mut share, mut done) = (Vec::new(), Vec::new());
-            for photo in open
+            let (mut share, mut done, mut videos) = (Vec::new(), Vec::new(), Vec::new());
+            for &(taken, photo) in open
                 .iter()
-                .filter(|photo| !self.failed.contains(&(job, **photo)))
+                .filter(|(_, photo)| !self.failed.contains(&(job, *photo)))
             {
+                let picture = self
+                    .pictures
+                    .open(job, &photo, contents.get(job, model, &photo));
+                // A photo whose date has changed is in the list twice.
+                let Some(picture) = picture.filter(|picture| picture.taken_ms == taken.0) else {
+                    done.push((taken, photo));
+                    continue;
+                };
+                if picture.is_video && !recognizer.originals().can_read(&photo) {
+                    continue;
+                }
                 let turn = usize::from(u16::from_be_bytes([photo.0[30], photo.0[31]]))
                     % devices.len().max(1);
                 // No other device knows a pending photo. With a majority it is not pending for long.
-                let is_mine = match view.is_pending_photo(photo)? {
+                let is_mine = match view.is_pending_photo(&photo)? {
                     true => !has_quorum,
                     false => devices.get(turn) == Some(&device),
                 };
-                if !is_mine {
-                    continue;
-                }
-                match self
-                    .pictures
-                    .is_open(photo, contents.get(job, model, photo))
-                {
-                    true => share.push((job, *photo)),
-                    false => done.push(*photo),
+                if is_mine {
+                    share.push((job, photo));
+                } else if picture.is_video {
+                    videos.push((job, photo));
                 }
                 if share.len() == ROUND_PHOTOS_MAX {
                     break;
                 }
             }
-            for photo in &done {
-                open.remove(photo);
+            for queued in &done {
+                open.remove(queued);
             }
+            // The device whose turn it is may lack the original. It begins with the newest, so take the oldest.
+            share.extend(videos.pop().filter(|_| share.is_empty()));
             if !share.is_empty() {
                 return Ok(share);
             }

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use kinfolio_catalog::people::ShownPicture;
 use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
 use kinfolio_core::error::Result;
+use kinfolio_vision::Job;
 
 use crate::store::Record;
 
@@ -45,20 +47,30 @@ impl Seen {
     }
 }
 
-/// The photos that are analysed: the pictures in the timeline.
+/// The photos that are analysed: the pictures and videos in the timeline.
 #[derive(Default)]
 pub(crate) struct Pictures {
-    /// Each with the quarter turns that people have given it.
-    pub(crate) turns: BTreeMap<PhotoId, u8>,
+    pub(crate) all: BTreeMap<PhotoId, ShownPicture>,
     seen: Seen,
 }
 
 impl Pictures {
-    /// Whether a photo is one of them, and has no record yet for the way that it is turned.
-    pub(crate) fn is_open(&self, photo: &PhotoId, record: Option<&Record>) -> bool {
-        self.turns
+    /// One of them, if the job looks at it.
+    pub(crate) fn get(&self, job: Job, photo: &PhotoId) -> Option<&ShownPicture> {
+        self.all
             .get(photo)
-            .is_some_and(|turns| record.is_none_or(|record| record.turns != *turns))
+            .filter(|picture| job.takes_videos() || !picture.is_video)
+    }
+
+    /// The same, if it has no record yet for the way that it is turned.
+    pub(crate) fn open(
+        &self,
+        job: Job,
+        photo: &PhotoId,
+        record: Option<&Record>,
+    ) -> Option<&ShownPicture> {
+        self.get(job, photo)
+            .filter(|picture| record.is_none_or(|record| record.turns != picture.turns))
     }
 
     /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.
@@ -68,9 +80,9 @@ impl Pictures {
         }
         let changed = self.seen.changed(view)?;
         for photo in &changed {
-            match view.turns_of_shown_picture(photo)? {
-                Some(turns) => self.turns.insert(*photo, turns),
-                None => self.turns.remove(photo),
+            match view.shown_picture(photo)? {
+                Some(picture) => self.all.insert(*photo, picture),
+                None => self.all.remove(photo),
             };
         }
         self.seen = Seen::at(view);

@@ -21,7 +21,7 @@ pub enum RecognitionError {
     NotCompared(PhotoId),
     /// A search by description has no model.
     #[error(
-        "`about:` needs an image and a text encoder in the library's folder `models/scenes`, but {0}"
+        "searching by description needs a model, but {0}: get it under Settings, or with `kinfolio recognition --download`"
     )]
     NoSceneModel(VisionError),
 }

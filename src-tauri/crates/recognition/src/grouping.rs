@@ -237,11 +237,11 @@ impl Shown {
 
 /// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
 fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>> {
-    if view.turns_of_shown_picture(photo)?.is_none() {
+    let Some(picture) = view.shown_picture(photo)? else {
         return Ok(None);
-    }
+    };
     let mut people = view.people_in(photo)?;
-    if people.names.is_empty() {
+    if people.names.is_empty() || picture.is_video {
         return Ok(Some(people));
     }
     let past = Past::of(view, photo)?;

@@ -6,6 +6,7 @@
 mod analysing;
 mod changed;
 pub mod decisions;
+pub mod download;
 mod error;
 mod exchange;
 mod grouping;
@@ -14,6 +15,7 @@ mod search;
 mod status;
 mod store;
 mod switches;
+mod videos;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -40,6 +42,7 @@ pub struct State {
     served: Mutex<exchange::Served>,
     activity: Mutex<status::Activity>,
     grouping: grouping::Grouping,
+    downloads: download::Downloads,
 }
 
 impl State {
@@ -52,6 +55,7 @@ impl State {
             served: Mutex::default(),
             activity: Mutex::default(),
             grouping: grouping::Grouping::default(),
+            downloads: download::Downloads::default(),
         }
     }
 }
@@ -110,6 +114,7 @@ impl Recognizer {
     pub fn start(&self) {
         background::start(self, analysing::Analysing::default());
         background::start(self, grouping::Regrouping);
+        download::start(self);
     }
 
     fn tell(&self) {

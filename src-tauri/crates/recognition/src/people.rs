@@ -13,9 +13,9 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::{CommitState, record_settings};
 use kinfolio_core::{features, labels, photo, settings};
 use kinfolio_photos::{PreviewSize, preview};
-use kinfolio_vision::Job;
 use kinfolio_vision::groups::{Group, GroupId, Groups, Member};
 use kinfolio_vision::things::{self, Thing};
+use kinfolio_vision::{Job, ModelId};
 
 use crate::error::RecognitionError;
 use crate::switches::orientation;
@@ -161,8 +161,12 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognis
         let contents = here.state.store.contents()?;
         let [seen, read] = [Job::Things, Job::Text]
             .map(|job| contents.record(job, &id).map(|record| &record.findings));
-        let is_seen =
-            |thing: &&Thing| seen.is_some_and(|seen| seen.things.iter().any(|id| id == thing.id));
+        let described = contents.get(Job::Scenes, ModelId::built_in(), &id);
+        let all = || {
+            seen.into_iter()
+                .chain(described.map(|record| &record.findings))
+        };
+        let is_seen = |thing: &&Thing| all().flat_map(|seen| &seen.things).any(|id| id == thing.id);
         Ok(Recognised {
             faces,
             things: things::all().iter().filter(is_seen).collect(),
@@ -180,12 +184,40 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognis
 /// The photo is unknown, or has no preview.
 pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result<Bytes> {
     let photo = photo::photo(recognizer, id).await?.value.what;
+    let here = recognizer.clone();
+    let of_video = move || {
+        let contents = here.state.store.contents()?;
+        let record = contents.record(Job::Faces, &id).into_iter();
+        let mut faces =
+            record.flat_map(|record| record.findings.faces.iter().zip(&record.portraits));
+        Ok(faces
+            .find(|(face, _)| face.area == area)
+            .map(|(_, jpeg)| jpeg.clone()))
+    };
+    if let Some(jpeg) = recognizer.blocking(of_video).await? {
+        return Ok(jpeg.into());
+    }
     let turned = Adjustments {
         turns: photo.adjustments.turns,
         ..Adjustments::default()
     };
-    let (width, height) = turned.size((photo.metadata.width, photo.metadata.height));
-    let area = area.upright(orientation(turned.turns));
+    let size = turned.size((photo.metadata.width, photo.metadata.height));
+    let square = Adjustments {
+        crop: square_around(area.upright(orientation(turned.turns)), size),
+        ..turned
+    };
+    let stored = recognizer.files.preview(id, PreviewSize::Large).await?;
+    let draw = move || {
+        preview::adjusted(&stored, square, FACE_PX).map_err(|why| LibraryError::NoPreview {
+            id,
+            reason: why.to_string(),
+        })
+    };
+    Ok(recognizer.blocking(draw).await?.into())
+}
+
+/// The square that shows a face in a picture of this size.
+pub(crate) fn square_around(area: Area, (width, height): (u32, u32)) -> Crop {
     let (width, height) = (width.max(1) as f32, height.max(1) as f32);
     let [left, top, right, bottom] = area.shares();
     let edge = (((right - left) * width).max((bottom - top) * height) * FACE_MARGIN)
@@ -202,23 +234,12 @@ pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result
     let [left, top, right, bottom] = Area::from_shares([across.0, down.0, across.1, down.1])
         .unwrap_or(area)
         .into();
-    let square = Adjustments {
-        crop: Crop {
-            left,
-            top,
-            right,
-            bottom,
-        },
-        ..turned
-    };
-    let stored = recognizer.files.preview(id, PreviewSize::Large).await?;
-    let draw = move || {
-        preview::adjusted(&stored, square, FACE_PX).map_err(|why| LibraryError::NoPreview {
-            id,
-            reason: why.to_string(),
-        })
-    };
-    Ok(recognizer.blocking(draw).await?.into())
+    Crop {
+        left,
+        top,
+        right,
+        bottom,
+    }
 }
 
 /// The known birthdays, by name.

@@ -1,15 +1,16 @@
 //! Answers what a search asks about faces, things, text and descriptions.
 
-use std::sync::Arc;
+use std::collections::{BTreeMap, HashSet};
+use std::sync::{Arc, LazyLock};
 
 use async_trait::async_trait;
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::Findings;
-use kinfolio_search::{Asked, Pattern, Query, Searchable};
+use kinfolio_core::services::{Findings, Look};
+use kinfolio_search::{Asked, Pattern, Query, Searchable, folded};
 use kinfolio_vision::groups::Groups;
 use kinfolio_vision::things::{self, Thing};
-use kinfolio_vision::{Embedding, Job};
+use kinfolio_vision::{Embedding, Job, ModelId};
 
 use crate::error::RecognitionError;
 use crate::store::{Record, Results};
@@ -39,10 +40,12 @@ impl Findings for Recognizer {
         };
         let (here, text) = (self.clone(), text.to_owned());
         let add = move || {
-            let state = &here.state;
+            let (state, has_forms) = (&here.state, query.has_forms());
             query.recognise(&mut |asked| match asked {
                 Asked::Person(pattern) => Ok(suggested(&groups, pattern)),
-                Asked::Thing(pattern) => of_things(state, pattern),
+                Asked::Thing(pattern) => of_things(state, pattern, false),
+                // What is stored or edited gets guesses of the built-in model only if it asks for them.
+                Asked::ThingField(pattern) => of_things(state, pattern, has_forms),
                 Asked::Text(pattern) => {
                     matching(state, Job::Text, |record| pattern.is_in(&record.text))
                 }
@@ -50,16 +53,53 @@ impl Findings for Recognizer {
                     Err(RecognitionError::NotCompared(photo).into())
                 }
                 Asked::Like(photo) => like(state, photo),
-                Asked::About(text) => about(state, text),
-                Asked::AboutAll if state.store.contents()?.current(Job::Scenes).is_none() => {
+                Asked::About(text) => about(state, text, has_forms),
+                Asked::AboutAll
+                    if state.store.contents()?.current(Job::Scenes).is_none()
+                        || !state.models.has_own_scenes() =>
+                {
                     Ok(Vec::new())
                 }
-                Asked::AboutAll => Ok(about(state, &text).unwrap_or_default()),
+                Asked::AboutAll => Ok(about(state, &text, false).unwrap_or_default()),
             })?;
             Ok(query)
         };
         self.blocking(add).await
     }
+
+    fn is_thing(&self, word: &str) -> bool {
+        static WORDS: LazyLock<HashSet<String>> =
+            LazyLock::new(|| things::all().iter().flat_map(names).map(folded).collect());
+        WORDS.contains(word)
+    }
+
+    fn looks(&self) -> Result<BTreeMap<PhotoId, Look>> {
+        let contents = self.state.store.contents()?;
+        let look = |record: &Record| {
+            let shows = |thing: &str| record.findings.things.iter().any(|id| id == thing);
+            let look = shows("screenshot").then_some(Look::Screenshot);
+            Some((
+                record.photo,
+                look.or(shows("document").then_some(Look::Document))?,
+            ))
+        };
+        Ok(records(contents.of(Job::Scenes, ModelId::built_in()))
+            .filter_map(look)
+            .collect())
+    }
+}
+
+fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {
+    [thing.id, thing.german]
+        .into_iter()
+        .chain(thing.words.iter().copied())
+}
+
+fn records(results: Option<&Results>) -> impl Iterator<Item = &Record> {
+    results
+        .into_iter()
+        .flat_map(|results| results.by_photo.values())
+        .map(Arc::as_ref)
 }
 
 fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {
@@ -77,16 +117,16 @@ fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {
         .collect()
 }
 
-fn of_things(state: &State, pattern: &Pattern<'_>) -> Result<Vec<PhotoId>> {
-    if state.store.contents()?.current(Job::Things).is_none() {
+fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Result<Vec<PhotoId>> {
+    let contents = state.store.contents()?;
+    let named = contents.current(Job::Things).map(|(_, results)| results);
+    let described = contents
+        .of(Job::Scenes, ModelId::built_in())
+        .filter(|_| with_built_in);
+    if named.or(described).is_none() {
         return Ok(Vec::new());
     }
-    let is_meant = |thing: &&Thing| {
-        [thing.id, thing.german]
-            .iter()
-            .chain(&thing.words)
-            .any(|name| pattern.means(name))
-    };
+    let is_meant = |thing: &&Thing| names(thing).any(|name| pattern.means(name));
     let meant: Vec<_> = things::all()
         .iter()
         .filter(is_meant)
@@ -95,22 +135,20 @@ fn of_things(state: &State, pattern: &Pattern<'_>) -> Result<Vec<PhotoId>> {
     if meant.is_empty() {
         return Ok(Vec::new());
     }
-    matching(state, Job::Things, |record| {
+    let shows = |record: &&Record| {
         record
             .findings
             .things
             .iter()
             .any(|id| meant.contains(&id.as_str()))
-    })
+    };
+    let all = records(named).chain(records(described));
+    Ok(all.filter(shows).map(|record| record.photo).collect())
 }
 
 fn matching(state: &State, job: Job, is_meant: impl Fn(&Record) -> bool) -> Result<Vec<PhotoId>> {
     let contents = state.store.contents()?;
-    let records = contents
-        .current(job)
-        .into_iter()
-        .flat_map(|(_, results)| results.by_photo.values());
-    Ok(records
+    Ok(records(contents.current(job).map(|(_, results)| results))
         .filter(|record| is_meant(record))
         .map(|record| record.photo)
         .collect())
@@ -129,23 +167,28 @@ fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
     ))
 }
 
-fn about(state: &State, text: &str) -> Result<Vec<PhotoId>> {
-    let (model, wanted, threshold) = state
+/// Without `is_unlimited`, a model that people have added finds as many photos as in released versions.
+fn about(state: &State, text: &str, is_unlimited: bool) -> Result<Vec<PhotoId>> {
+    let description = state
         .models
         .describe(text)
         .map_err(RecognitionError::NoSceneModel)?;
-    Ok(nearest(
-        state.store.contents()?.of(Job::Scenes, model),
-        &wanted,
-        threshold,
-    ))
+    // The analysis frees the encoder's memory later.
+    state.news.send_replace(());
+    let contents = state.store.contents()?;
+    let (photos, embeddings): (Vec<&PhotoId>, Vec<_>) =
+        records(contents.of(Job::Scenes, description.model))
+            .filter_map(|record| Some((&record.photo, record.findings.embedding.as_ref()?)))
+            .unzip();
+    let mut chosen = description.choose(&embeddings);
+    if !is_unlimited && description.model != ModelId::built_in() {
+        chosen.truncate(SIMILAR_MAX);
+    }
+    Ok(chosen.into_iter().map(|at| *photos[at]).collect())
 }
 
 fn nearest(results: Option<&Results>, wanted: &Embedding, threshold: f32) -> Vec<PhotoId> {
-    let records = results
-        .into_iter()
-        .flat_map(|results| results.by_photo.values());
-    let all = records.filter_map(|record| {
+    let all = records(results).filter_map(|record| {
         Some((
             record.findings.embedding.as_ref()?.similarity(wanted),
             record.photo,

@@ -10,6 +10,7 @@ use parking_lot::Mutex;
 
 use crate::Recognizer;
 use crate::changed::Pictures;
+use crate::download::{self, Download};
 use crate::switches::jobs;
 
 /// Why this device leaves its photos to the others, or for later.
@@ -36,6 +37,8 @@ pub struct Status {
     pub jobs: Vec<JobStatus>,
     /// Why this device waits.
     pub pause: Option<Pause>,
+    /// The models that this device lacks and can get.
+    pub download: Option<Download>,
 }
 
 /// The state of one job.
@@ -47,7 +50,7 @@ pub struct JobStatus {
     pub is_on: bool,
     /// Pictures that any device has analysed: with this device's model, or else with the one that counts.
     pub done: u64,
-    /// All pictures.
+    /// All pictures, with the videos if the job looks at them.
     pub total: u64,
     /// Pictures that this process has analysed.
     pub processed: u64,
@@ -111,13 +114,25 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
             job,
             is_on: on.contains(&job),
             done: done
-                .filter(|(photo, record)| pictures.turns.get(photo) == Some(&record.turns))
+                .filter(|(photo, record)| {
+                    pictures
+                        .get(job, photo)
+                        .is_some_and(|picture| picture.turns == record.turns)
+                })
                 .count() as u64,
-            total: pictures.turns.len() as u64,
+            total: pictures
+                .all
+                .values()
+                .filter(|one| job.takes_videos() || !one.is_video)
+                .count() as u64,
             processed: processed.get(&job).copied().unwrap_or(0),
             model,
             other_models,
         });
     }
-    Ok(Status { jobs: all, pause })
+    Ok(Status {
+        jobs: all,
+        pause,
+        download: download::status(recognizer, &on),
+    })
 }

@@ -30,6 +30,9 @@ pub(crate) struct Record {
     pub(crate) findings: Findings,
     #[serde(skip)]
     pub(crate) text: Searchable,
+    /// For a video, a JPEG of each face. They follow the record in the log, where released versions ignore them.
+    #[serde(skip)]
+    pub(crate) portraits: Box<[Vec<u8>]>,
 }
 
 /// The records of one model.
@@ -231,13 +234,18 @@ impl Store {
 }
 
 fn encode(record: &Record) -> Vec<u8> {
+    let encoded = match record.portraits.is_empty() {
+        true => postcard::to_stdvec(record),
+        false => postcard::to_stdvec(&(record, &record.portraits)),
+    };
     // Plain values can always be encoded.
-    postcard::to_stdvec(record).unwrap_or_default()
+    encoded.unwrap_or_default()
 }
 
 /// `None` for a job of a later version.
 fn decode_one(bytes: &[u8]) -> Option<Record> {
-    let mut record: Record = postcard::from_bytes(bytes).ok()?;
+    let (mut record, rest): (Record, _) = postcard::take_from_bytes(bytes).ok()?;
+    record.portraits = postcard::from_bytes(rest).unwrap_or_default();
     record.text = Searchable::new(&record.findings.text);
     Some(record)
 }
@@ -267,6 +275,7 @@ mod tests {
                 ..Findings::default()
             },
             text: Searchable::default(),
+            portraits: Box::default(),
         }
     }
 

@@ -62,7 +62,7 @@ impl Files for FileProvider {
             FileKind::BundleList | FileKind::Bundle => {
                 provider.served.bundles.serve(file, offset).boxed()
             }
-            FileKind::Findings | FileKind::Secrets => (self.others)(file, offset),
+            FileKind::Findings | FileKind::Secrets | FileKind::Model => (self.others)(file, offset),
         }
     }
 

@@ -7,7 +7,7 @@ mod text;
 
 use std::ops::Bound;
 
-use kinfolio_catalog::DeviceId;
+use kinfolio_catalog::{DeviceId, PhotoId};
 use tantivy::query::{EnableScoring, Query as _, RangeQuery, TermSetQuery};
 use tantivy::schema::Field;
 use tantivy::{Term, i64_to_u64};
@@ -24,6 +24,10 @@ use crate::query::{
 use crate::schema::{Fields, PART};
 use crate::vocabulary::Vocabulary;
 use text::SCORE_TYPO;
+
+/// Each rank takes a pass over the index, so photos after the best ones share theirs.
+const RANKED_ALONE: usize = 200;
+const RANKED_TOGETHER: usize = 50;
 
 /// The context for compiling a query.
 pub(crate) struct Compiler<'a> {
@@ -120,13 +124,13 @@ impl Compiler<'_> {
             }
             Node::Photos(photos) => self.any_term(photos.iter().map(|id| self.fields.id_term(id))),
             Node::Ranked(photos) => {
-                let tier = |(rank, id): (u16, _)| {
-                    (
-                        SCORE_TYPO / f32::from(rank),
-                        Filter::Term(self.fields.id_term(id)),
-                    )
+                let (best, rest) = photos.split_at(photos.len().min(RANKED_ALONE));
+                let tier = |(rank, ids): (u32, &[PhotoId])| {
+                    let terms = ids.iter().map(|id| self.fields.id_term(id));
+                    (SCORE_TYPO / rank as f32, Filter::Terms(terms.collect()))
                 };
-                Filter::Tiers((2..).zip(photos).map(tier).collect())
+                let ranks = best.chunks(1).chain(rest.chunks(RANKED_TOGETHER));
+                Filter::Tiers((2..).zip(ranks).map(tier).collect())
             }
             Node::Flag(Flag::Duplicate) => {
                 self.any_term(self.alike.photos().map(|id| self.fields.id_term(id)))

@@ -6,6 +6,7 @@
 //! the next process can find them.
 
 mod follow;
+mod naming;
 mod spelling;
 mod trial;
 

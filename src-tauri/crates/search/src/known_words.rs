@@ -80,6 +80,20 @@ impl LabelWords {
         }
     }
 
+    /// Whether a word is in the name of a person on a listed photo.
+    pub(crate) fn is_person(&self, word: &str) -> bool {
+        self.0
+            .get(word)
+            .is_some_and(|label| label.is_listed && label.is_person)
+    }
+
+    /// Whether a word is a listed label that begins with a capital letter.
+    pub(crate) fn is_proper_name(&self, word: &str) -> bool {
+        self.0
+            .get(word)
+            .is_some_and(|label| label.is_listed && label.written.starts_with(char::is_uppercase))
+    }
+
     pub(crate) fn know(&self, word: &str) -> Option<KnownWord> {
         let label = self.0.get(word);
         let is_name = kinfolio_places::is_country(word) || label?.is_person;

@@ -36,4 +36,6 @@ pub use map::Cluster;
 pub use names::Named;
 pub use page::{CursorError, Facets, Page};
 pub use place_terms::PlaceNode;
-pub use query::{Asked, Meaning, Pattern, Phrase, Query, QueryError, Searchable, Sort, messages};
+pub use query::{
+    Asked, Meaning, Pattern, Phrase, Query, QueryError, Searchable, Sort, Understood, messages,
+};

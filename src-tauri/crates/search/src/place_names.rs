@@ -11,6 +11,7 @@ use std::sync::Arc;
 use kinfolio_places::{Kind, is_well_known};
 
 use crate::forms::is_typo;
+use crate::query::{TypedWord, tokens_of};
 use crate::{fold, place_terms};
 
 /// Most words of a name.
@@ -118,6 +119,21 @@ impl PlaceNames {
         {
             insert(&mut self.words, word);
         }
+    }
+
+    /// The number of words in the longest whole name with which a row begins; 0 if there is none.
+    pub(crate) fn name_length(&self, row: &[TypedWord]) -> usize {
+        // `key` drops "the", which would then count as a word of the name.
+        let longest = if row[0].tokens == ["the"] {
+            0
+        } else {
+            row.len().min(NAME_WORDS_MAX)
+        };
+        let is_name = |length: &usize| {
+            self.names
+                .contains_key(key(&tokens_of(&row[..*length])).as_str())
+        };
+        (1..=longest).rev().find(is_name).unwrap_or(0)
     }
 
     /// Adds the areas that fit a word.

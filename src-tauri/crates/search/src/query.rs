@@ -9,7 +9,9 @@ mod parser;
 mod phrases;
 mod recognised;
 mod safety;
+mod sentence;
 mod taken;
+mod understanding;
 mod value;
 
 use std::ops::{Bound, Range};
@@ -25,6 +27,8 @@ use crate::own::Between;
 use crate::place_names::NAME_WORDS_MAX;
 pub use phrases::Meaning;
 pub use recognised::{Asked, Pattern, Searchable};
+pub use sentence::Understood;
+pub(crate) use sentence::{Name, Named, Names};
 
 /// A well-formed query.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -40,6 +44,10 @@ pub struct Query {
     pub(crate) known: Vec<KnownWord>,
     /// Whether other forms of words count, if that was asked for.
     pub(crate) forms: Option<bool>,
+    /// The day on which it was typed.
+    today: Option<Date>,
+    names: Names,
+    understood: Understood,
 }
 
 /// A word without quotes, or such a value of `place:`.
@@ -268,6 +276,16 @@ impl Query {
             forms: self.forms.or(Some(true)),
             ..self
         }
+    }
+
+    /// Takes every word for a possible typo, as released versions did.
+    pub fn allow_all_typos(&mut self) {
+        self.known.clear();
+    }
+
+    /// Whether other forms of words count, and small words connect the others.
+    pub fn has_forms(&self) -> bool {
+        self.forms == Some(true)
     }
 
     /// Whether it has words that can mean a place.

@@ -1,6 +1,7 @@
 //! Files that few people want between their photos. Whatever somebody has worked on is no clutter.
 
 use kinfolio_catalog::Kind;
+use kinfolio_core::services::Look;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
@@ -72,7 +73,9 @@ fn reason(shot: &Shot) -> Option<Reason> {
         Kind::File => DOCUMENTS.contains(&ending).then_some(Reason::Document),
         _ if begins(&PAPERS) => Some(Reason::Document),
         _ if shot.is_marked_as_screenshot || begins(&SCREENSHOTS) => Some(Reason::Screenshot),
+        Kind::Photo if shot.look == Some(Look::Document) => Some(Reason::Document),
         _ if !shot.camera.is_empty() => None,
+        Kind::Photo if shot.look == Some(Look::Screenshot) => Some(Reason::Screenshot),
         _ if is_of_iphone && shot.position.is_none() => Some(Reason::Screenshot),
         _ if is_of_whatsapp || MESSENGERS.iter().any(is_numbered) => Some(Reason::Forwarded),
         Kind::Photo if (1..TINY_BELOW_PX).contains(&shot.size.0.max(shot.size.1)) => {

@@ -26,6 +26,7 @@ use kinfolio_catalog::{PhotoId, View};
 use kinfolio_core::Core;
 use kinfolio_core::changed_photos::Position;
 use kinfolio_core::error::Result;
+use kinfolio_core::services::{Findings, Look};
 use parking_lot::Mutex;
 
 pub use folders::Folder;
@@ -41,6 +42,7 @@ const PHOTOS_PER_STEP: usize = 2_000;
 pub struct Tidy {
     #[deref]
     core: Core,
+    findings: Arc<dyn Findings>,
     state: Arc<Mutex<State>>,
 }
 
@@ -51,15 +53,17 @@ struct State {
     /// The GPX files. `None` until the original is on this device.
     tracks: BTreeMap<PhotoId, Option<Vec<Point>>>,
     birthdays: Vec<(String, Date)>,
+    looks: BTreeMap<PhotoId, Look>,
     /// `None` after any of the above has changed.
     proposals: Option<Arc<Vec<Proposal>>>,
 }
 
 impl Tidy {
     /// Nothing is read until somebody asks.
-    pub fn new(core: &Core) -> Self {
+    pub fn new(core: &Core, findings: Arc<dyn Findings>) -> Self {
         Self {
             core: core.showing_hidden(false),
+            findings,
             state: Arc::default(),
         }
     }
@@ -100,6 +104,7 @@ impl Tidy {
         self.blocking(move || {
             let mut state = here.state.lock();
             state.follow(&here, &here.view())?;
+            state.note_looks(here.findings.looks()?);
             Ok(read(&mut state))
         })
         .await
@@ -107,6 +112,16 @@ impl Tidy {
 }
 
 impl State {
+    fn note_looks(&mut self, looks: BTreeMap<PhotoId, Look>) {
+        for id in self.looks.keys().chain(looks.keys()) {
+            let look = looks.get(id).copied();
+            if let Some(shot) = self.shots.get_mut(id).filter(|shot| shot.look != look) {
+                (shot.look, self.proposals) = (look, None);
+            }
+        }
+        self.looks = looks;
+    }
+
     fn follow(&mut self, core: &Core, view: &View) -> Result<()> {
         let changed = self.position.changes(core, view)?;
         if changed.is_all {

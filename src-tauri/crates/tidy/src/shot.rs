@@ -7,6 +7,7 @@ use kinfolio_catalog::own_place::distance_m;
 use kinfolio_catalog::{
     Answer, GuessSource, Kind, Photo, PhotoId, Position, Precision, TakenSource, WallTime,
 };
+use kinfolio_core::services::Look;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -59,6 +60,8 @@ pub(crate) struct Shot {
     /// Whether it has more pixels than its camera has recorded.
     pub(crate) is_enlarged: bool,
     pub(crate) is_marked_as_screenshot: bool,
+    /// What a model takes it for.
+    pub(crate) look: Option<Look>,
     pub(crate) is_archived: bool,
     pub(crate) is_from_guest: bool,
 }
@@ -108,6 +111,7 @@ impl Shot {
                 .warnings
                 .iter()
                 .any(kinfolio_photos::messages::is_damage),
+            look: None,
             is_marked_as_screenshot: is_mark(&photo.caption)
                 || metadata.exif.iter().any(|(_, value)| is_mark(value)),
             is_archived: photo.archived,

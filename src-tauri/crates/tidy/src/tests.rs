@@ -60,6 +60,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         has_parts: false,
         is_damaged: false,
         is_marked_as_screenshot: false,
+        look: None,
         is_archived: false,
         is_from_guest: false,
     }

@@ -11,7 +11,7 @@ use kinfolio_metadata::PhotoId;
 use crate::embedding::{Embedding, Mean};
 
 /// The average similarity from which faces count as one person. `make bench` shows what other values do.
-pub(crate) const SAME_PERSON: f32 = 0.5;
+pub const SAME_PERSON: f32 = 0.5;
 
 /// A face is compared with this many faces that resemble no other, the latest ones. Most are passers-by.
 const SINGLES_COMPARED: usize = 5_000;

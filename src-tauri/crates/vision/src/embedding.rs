@@ -14,13 +14,18 @@ const ONE: f32 = 127.0;
 impl Embedding {
     /// The direction of a model's output.
     pub fn of(values: &[f32]) -> Embedding {
-        let length = values.iter().map(|value| value * value).sum::<f32>().sqrt();
-        Embedding(
-            values
-                .iter()
-                .map(|value| (value / length * ONE).round() as i8)
-                .collect(),
-        )
+        Embedding(unit(values).map(step).collect())
+    }
+
+    /// The same, but stretched to use all steps. Only a [`Description`](crate::Description) can be compared with it.
+    pub(crate) fn finely(values: &[f32]) -> Embedding {
+        let largest = values.iter().fold(0.0, |most, one| one.abs().max(most));
+        Embedding(values.iter().map(|one| step(one / largest)).collect())
+    }
+
+    /// Those of a video's frames, one after the other.
+    pub fn of_frames(frames: &[Embedding]) -> Embedding {
+        Embedding(frames.iter().flat_map(|one| &*one.0).copied().collect())
     }
 
     /// The cosine: 1 for the same direction, about 0 for unrelated ones.
@@ -32,6 +37,16 @@ impl Embedding {
             .map(|(&a, &b)| i32::from(i16::from(a) * i16::from(b)));
         products.fold(0, i32::wrapping_add) as f32 / (ONE * ONE)
     }
+}
+
+fn step(value: f32) -> i8 {
+    (value * ONE).round() as i8
+}
+
+/// The vector of length 1 in the same direction.
+pub(crate) fn unit(values: &[f32]) -> impl Iterator<Item = f32> {
+    let length = values.iter().map(|value| value * value).sum::<f32>().sqrt();
+    values.iter().map(move |value| value / length)
 }
 
 impl From<Vec<i8>> for Embedding {

@@ -3,7 +3,7 @@
 use kinfolio_metadata::Area;
 use serde::{Deserialize, Serialize};
 
-use crate::Embedding;
+use crate::{Embedding, published};
 
 /// Most faces of one photo. The largest are kept.
 pub const FACES_MAX: usize = 100;
@@ -17,7 +17,7 @@ pub enum Job {
     Things,
     /// Reads text.
     Text,
-    /// Compares pictures with descriptions. People add these models themselves.
+    /// Compares pictures with descriptions.
     Scenes,
 }
 
@@ -33,6 +33,11 @@ impl Job {
             Job::Text => "text",
             Job::Scenes => "scenes",
         }
+    }
+
+    /// Whether it also looks at videos.
+    pub fn takes_videos(self) -> bool {
+        matches!(self, Job::Faces | Job::Scenes)
     }
 }
 
@@ -53,6 +58,18 @@ impl Job {
 #[display("{:016x}", u64::from_be_bytes(*_0))]
 pub struct ModelId(pub [u8; 8]);
 
+impl ModelId {
+    /// That of the built-in model for [`Job::Scenes`]. A device knows it without having the model.
+    pub fn built_in() -> ModelId {
+        // Raise it when a change to the code makes earlier findings outdated.
+        const REVISION: u8 = 1;
+        let mix = |id: [u8; 8], file: &published::Published| {
+            std::array::from_fn(|at| id[at] ^ file.sha256[at])
+        };
+        ModelId(published::of(Job::Scenes).fold([REVISION; 8], mix))
+    }
+}
+
 /// A human face.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Face {
@@ -69,7 +86,7 @@ pub struct Face {
 pub struct Findings {
     /// [`Job::Faces`]: at most [`FACES_MAX`], the largest first.
     pub faces: Vec<Face>,
-    /// [`Job::Things`]: the ids of [`Thing`](crate::things::Thing)s.
+    /// [`Job::Things`] and the built-in model for [`Job::Scenes`]: the ids of [`Thing`](crate::things::Thing)s.
     pub things: Vec<String>,
     /// [`Job::Things`] and [`Job::Scenes`]: what the whole picture looks like.
     pub embedding: Option<Embedding>,

@@ -4,13 +4,18 @@ mod faces;
 mod files;
 mod labels;
 mod network;
+mod onnx;
 mod picture;
+mod quantised;
 mod scenes;
+mod siglip;
 mod text;
 
+use std::collections::VecDeque;
 use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
+use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
 use rayon_core::{ThreadPool, ThreadPoolBuilder};
@@ -20,9 +25,14 @@ use self::files::Files;
 use self::labels::Labeller;
 use self::network::Runtime;
 use self::picture::Picture;
-use self::scenes::{ImageEncoder, TextEncoder};
 use self::text::TextReader;
-use crate::{Embedding, Findings, Job, ModelId};
+use crate::published::Published;
+use crate::{Description, Embedding, Findings, Job, ModelId};
+
+/// The rest of a description is ignored.
+const DESCRIPTION_CHARS_MAX: usize = 1000;
+/// The meanings of this many descriptions are kept, so that further pages and smart albums need no encoder.
+const DESCRIPTIONS_KEPT: usize = 256;
 
 /// Why a job cannot be done.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -63,6 +73,12 @@ pub struct Models {
     /// For each job, its loaded models. Locked while they run.
     analysers: [Kept<Analyser>; Job::ALL.len()],
     text_encoder: Kept<TextEncoder>,
+    /// When the text encoder was last asked, while it may be loaded.
+    last_described: Mutex<Option<Instant>>,
+    /// The latest first.
+    described: Kept<VecDeque<(String, Description)>>,
+    /// Whether the files of the built-in model have their hashes, once that is known.
+    hashed: Mutex<Option<(Files, Result<(), VisionError>)>>,
     thread: OnceLock<Option<ThreadPool>>,
 }
 
@@ -74,6 +90,9 @@ impl Models {
             tried: Job::ALL.map(|_| Kept::empty()),
             analysers: Job::ALL.map(|_| Kept::empty()),
             text_encoder: Kept::empty(),
+            last_described: Mutex::default(),
+            described: Kept::empty(),
+            hashed: Mutex::default(),
             thread: OnceLock::new(),
         }
     }
@@ -83,10 +102,37 @@ impl Models {
         Ok(self.usable(job)?.id)
     }
 
+    /// Whether a download would bring a job's model: there is none, or the built-in one is damaged. Never without the
+    /// runtime, which only packages bring.
+    pub fn lacks(&self, job: Job) -> bool {
+        let lacks = match Files::locate(&self.folders, job) {
+            Some(files) => files.is_built_in && self.usable(job).is_err(),
+            None => true,
+        };
+        lacks && Runtime::path(&self.folders).is_some()
+    }
+
+    /// Whether people have added a model for descriptions of their own.
+    pub fn has_own_scenes(&self) -> bool {
+        Files::locate(&self.folders, Job::Scenes).is_some_and(|files| !files.is_built_in)
+    }
+
+    /// Where this device has a published file. Its hash is not checked.
+    pub fn path_of(&self, file: &Published) -> Option<PathBuf> {
+        let mut paths = self.folders.iter().map(|folder| folder.join(file.path));
+        paths.find(|path| file.has_size_of(path).unwrap_or(false))
+    }
+
     /// Does a job on an upright JPEG. Returns the model that did it.
     pub fn analyse(&self, job: Job, jpeg: &[u8]) -> Result<(ModelId, Findings), VisionError> {
         let Usable { id, files, runtime } = self.usable(job)?;
         let picture = Picture::decode(jpeg)?;
+        if files.is_built_in {
+            self.expect_hashes(&files)?;
+        }
+        if !self.has_own_scenes() {
+            self.unload_text_encoder();
+        }
         // Faces are checked with the model for things if there is one. The embeddings are the same without it, so it
         // is no part of the id.
         let things = (job == Job::Faces)
@@ -105,26 +151,72 @@ impl Models {
         Ok((id, findings))
     }
 
-    /// The embedding of a description, and the similarity from which a picture fits it.
-    pub fn describe(&self, text: &str) -> Result<(ModelId, Embedding, f32), VisionError> {
-        let usable = self
-            .usable(Job::Scenes)
-            .inspect_err(|_| self.text_encoder.clear());
-        let Usable { id, files, runtime } = usable?;
-        let load = || files.read(|folder| TextEncoder::load(&runtime, folder));
-        self.text_encoder
-            .with(vec![files.clone()], load, |encoder| {
-                Ok((
-                    id,
-                    Embedding::of(&encoder.encode(text)?),
-                    encoder.threshold(),
-                ))
-            })
+    /// What a text means to the model for [`Job::Scenes`].
+    pub fn describe(&self, text: &str) -> Result<Description, VisionError> {
+        let usable = self.usable(Job::Scenes);
+        let Usable { id, files, runtime } = usable.inspect_err(|_| self.unload_text_encoder())?;
+        let text: String = text.trim().chars().take(DESCRIPTION_CHARS_MAX).collect();
+        let encode = || {
+            *self.last_described.lock() = Some(Instant::now());
+            if files.is_built_in {
+                // Its encoders load quickly, so they take turns in memory with all other models.
+                self.unload();
+            }
+            let load = || files.read(|_| TextEncoder::load(&runtime, &files));
+            let described = self
+                .text_encoder
+                .with(vec![files.clone()], load, |encoder| match encoder {
+                    TextEncoder::BuiltIn(encoder) => encoder.describe(&text),
+                    TextEncoder::Own(encoder) => encoder.describe(id, &text),
+                });
+            *self.last_described.lock() = Some(Instant::now());
+            described
+        };
+        self.described.with(
+            vec![files.clone()],
+            || Ok(VecDeque::new()),
+            |kept| {
+                let at = kept.iter().position(|(known, _)| *known == text);
+                let known = at.and_then(|at| kept.remove(at));
+                let description = known.map_or_else(encode, |(_, description)| Ok(description))?;
+                kept.truncate(DESCRIPTIONS_KEPT - 1);
+                kept.push_front((text.clone(), description.clone()));
+                Ok(description)
+            },
+        )
+    }
+
+    /// For how long the text encoder has not been used. `None` if it is not loaded.
+    pub fn text_encoder_idle(&self) -> Option<Duration> {
+        self.last_described.lock().map(|time| time.elapsed())
+    }
+
+    /// Frees its memory. It is loaded again when needed.
+    pub fn unload_text_encoder(&self) {
+        *self.last_described.lock() = None;
+        self.text_encoder.clear();
     }
 
     /// Frees the memory of the models that analyse pictures. They are loaded again when needed.
     pub fn unload(&self) {
         self.analysers.iter().for_each(Kept::clear);
+    }
+
+    /// The id of the built-in model is a constant, and damaged weights would spoil the findings of the whole household.
+    /// Hashing them takes seconds, so it waits until a picture is analysed.
+    fn expect_hashes(&self, files: &Files) -> Result<(), VisionError> {
+        self.known_hashes(files).unwrap_or_else(|| {
+            let result = files.read(|_| files.expect_published(Published::has_hash_of));
+            *self.hashed.lock() = Some((files.clone(), result.clone()));
+            result
+        })
+    }
+
+    fn known_hashes(&self, files: &Files) -> Option<Result<(), VisionError>> {
+        let hashed = self.hashed.lock().clone();
+        hashed
+            .filter(|(of, _)| of == files)
+            .map(|(_, result)| result)
     }
 
     /// The C library keeps freed memory for each thread, so models that run on changing threads need it many times.
@@ -146,6 +238,12 @@ impl Models {
     fn usable(&self, job: Job) -> Result<Usable, VisionError> {
         let files = Files::find(&self.folders, job)?;
         let runtime = Runtime::find(&self.folders)?;
+        if files.is_built_in {
+            files.expect_published(Published::has_size_of)?;
+            self.known_hashes(&files).transpose()?;
+            let id = ModelId::built_in();
+            return Ok(Usable { id, files, runtime });
+        }
         let trial = || {
             Ok(files.read(|folder| {
                 match Analyser::load(&runtime, &files, None)? {
@@ -153,6 +251,7 @@ impl Models {
                     Analyser::Things(mut labeller) => labeller.try_out(),
                     Analyser::Text(mut reader) => reader.try_out(),
                     Analyser::Scenes(encoder) => encoder.try_out(&runtime, folder),
+                    Analyser::BuiltInScenes(_) => Ok(()),
                 }?;
                 files.id()
             }))
@@ -202,7 +301,8 @@ enum Analyser {
     Faces(Box<FaceFinder>),
     Things(Labeller),
     Text(Box<TextReader>),
-    Scenes(ImageEncoder),
+    Scenes(scenes::ImageEncoder),
+    BuiltInScenes(siglip::ImageEncoder),
 }
 
 impl Analyser {
@@ -223,7 +323,10 @@ impl Analyser {
             }
             Job::Things => Analyser::Things(Labeller::load(runtime, folder)?),
             Job::Text => Analyser::Text(Box::new(TextReader::load(runtime, folder)?)),
-            Job::Scenes => Analyser::Scenes(ImageEncoder::load(runtime, folder)?),
+            Job::Scenes if files.is_built_in => {
+                Analyser::BuiltInScenes(siglip::ImageEncoder::load(runtime, folder)?)
+            }
+            Job::Scenes => Analyser::Scenes(scenes::ImageEncoder::load(runtime, folder)?),
         })
     }
 
@@ -239,7 +342,33 @@ impl Analyser {
             Analyser::Scenes(encoder) => {
                 findings.embedding = Some(Embedding::of(&encoder.encode(picture)?));
             }
+            Analyser::BuiltInScenes(encoder) => findings = encoder.analyse(picture)?,
         }
         Ok(findings)
     }
+}
+
+enum TextEncoder {
+    BuiltIn(siglip::TextEncoder),
+    Own(scenes::TextEncoder),
+}
+
+impl TextEncoder {
+    fn load(runtime: &Runtime, files: &Files) -> Result<TextEncoder, VisionError> {
+        Ok(match files.is_built_in {
+            true => TextEncoder::BuiltIn(siglip::TextEncoder::load(runtime, &files.folder)?),
+            false => TextEncoder::Own(scenes::TextEncoder::load(runtime, &files.folder)?),
+        })
+    }
+}
+
+/// What `scripts/install test` has put into the cache.
+#[cfg(test)]
+fn cached(path: &str) -> PathBuf {
+    use std::env;
+
+    let home = || env::home_dir().unwrap().join(".cache");
+    let caches = env::var_os("XDG_CACHE_HOME").map_or_else(home, PathBuf::from);
+    let cache = env::var_os("KINFOLIO_CACHE").map_or(caches.join("kinfolio"), PathBuf::from);
+    cache.join(path)
 }

@@ -1,4 +1,5 @@
-//! The things that are named, with their words. `things.tsv` lists them, with their classes of ImageNet.
+//! The things that are named, with their words. `things.tsv` lists them, with their classes of ImageNet. Those
+//! without a class are named by the model for descriptions.
 //!
 //! Some classes are left out on purpose. The classifier takes some people for apes or monkeys, and most monuments for
 //! a palace, a mosque or a triumphal arch.
@@ -45,7 +46,10 @@ fn row(line: &'static str) -> Option<(Thing, Classes)> {
     let words = words.split(", ").collect();
     Some((
         Thing { id, german, words },
-        classes.split(' ').map(range).collect::<Option<_>>()?,
+        classes
+            .split_whitespace()
+            .map(range)
+            .collect::<Option<_>>()?,
     ))
 }
 

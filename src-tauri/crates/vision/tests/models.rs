@@ -10,7 +10,7 @@ use std::{env, fs, thread};
 
 use kinfolio_metadata::PhotoId;
 use kinfolio_resize::{FilterType, resize};
-use kinfolio_vision::{Clusters, FACES_MAX, Findings, Job, Models, VisionError};
+use kinfolio_vision::{Clusters, Embedding, FACES_MAX, Findings, Job, Models, VisionError};
 use tempfile::TempDir;
 use turbojpeg::{Image, PixelFormat, Subsamp};
 
@@ -245,9 +245,9 @@ fn a_description_fits_the_picture_of_its_colour() {
         .analyse(Job::Scenes, &drawn(90, 60, |_, _| [220, 30, 30]))
         .unwrap();
     let fits = |text: &str| {
-        let (by, description, threshold) = MODELS.describe(text).unwrap();
-        assert_eq!(by, model);
-        description.similarity(red.embedding.as_ref().unwrap()) >= threshold
+        let description = MODELS.describe(text).unwrap();
+        assert_eq!(description.model, model);
+        description.choose(&[red.embedding.as_ref().unwrap()]) == [0]
     };
     assert!(fits("something RED") && fits(&"red ".repeat(10_000)));
     assert!(!fits("blue") && !fits("a dog") && !fits(""));
@@ -287,12 +287,17 @@ fn added_changed_and_removed_model_files_are_detected() {
         )
         .unwrap();
     };
-    let first = models.describe("red").unwrap().0;
+    let first = models.describe("red").unwrap().model;
+    let reddish = Embedding::of(&[1.0, 0.0, 0.5]);
+    assert_eq!(models.describe("red").unwrap().choose(&[&reddish]), [0; 0]);
     assert_eq!(MODELS.model(Job::Scenes), Ok(first));
 
     settings("threshold = 0.25");
-    let (model, _, threshold) = models.describe("red").unwrap();
-    assert_eq!((model, threshold), (first, 0.25));
+    let description = models.describe("red").unwrap();
+    assert_eq!(
+        (description.model, description.choose(&[&reddish])),
+        (first, vec![0])
+    );
     settings("mean = [0.4, 0.4, 0.4]");
     let second = models.analyse(Job::Scenes, &picture("things/cat")).unwrap();
     assert_ne!(second.0, first);
@@ -371,7 +376,7 @@ fn a_model_for_another_job_is_refused() {
         &models,
         Job::Things,
         "classify.onnx",
-        "no output named logits",
+        "not a model for this job",
     );
     assert_unusable(
         &models,

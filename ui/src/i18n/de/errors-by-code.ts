@@ -241,7 +241,7 @@ export const errorsByCode: Partial<Record<string, string>> = {
   face_unknown: 'Dieses Gesicht gibt es nicht mehr. Wählen Sie es neu aus.',
   group_unknown: 'Diese Gruppe gibt es nicht mehr. Sie wurde inzwischen benannt oder zusammengeführt.',
   no_scene_model:
-    'Für die Suche nach Beschreibung fehlt ein Modell. In den Einstellungen steht unter „Erkennung“, wohin es gehört.',
+    'Für die Suche nach Beschreibung fehlt ein Modell. Sie bekommen es in den Einstellungen unter „Erkennung“.',
   not_compared:
     'Dieses Foto wurde noch nicht angesehen. Versuchen Sie es später, und prüfen Sie in den Einstellungen, ob Motive erkannt werden.',
 };

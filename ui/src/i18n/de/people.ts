@@ -111,9 +111,25 @@ export const people: In<typeof english> = {
   'recognition.text.lead':
     'Was auf Belegen, Schildern und Screenshots steht, lässt sich suchen und kopieren.',
   'recognition.scenes': 'Nach Beschreibung suchen',
-  'recognition.scenes.lead': 'Findet „ein Hund am Strand“ mit about: im Suchfeld.',
-  'recognition.scenes.how':
-    'Dafür ist ein Modell nötig, das Sie selbst hinzufügen. Legen Sie es in {folder} ab.',
+  'recognition.scenes.lead': 'Findet „ein Hund am Strand“ oder „Anna im Schnee“, auch in Videos.',
+  'recognition.needs.download': 'Dieses Gerät hat das Modell dafür noch nicht.',
+  'download.offer':
+    'Um {uses}, braucht Kinfolio einen Download von {size} von {hosts}. Ihre Fotos bleiben zu Hause, und Ihre anderen Geräte bekommen die Dateien von diesem.',
+  'download.for.faces': 'Gesichter zu erkennen',
+  'download.for.things': 'Dinge zu erkennen',
+  'download.for.text': 'Text zu lesen',
+  'download.for.scenes': 'Fotos nach Beschreibung zu finden',
+  'download.start': '{size} herunterladen',
+  'download.stop': 'Download abbrechen',
+  'download.progress': '{done} von {size}, Quelle: {from}',
+  'download.interrupted':
+    'Die Verbindung ist abgebrochen. Der Download geht von selbst weiter, sobald sie wieder besteht.',
+  'download.altered':
+    'Die empfangene Datei ist nicht die richtige und wurde gelöscht. Versuchen Sie es noch einmal oder in einem anderen Netzwerk.',
+  'download.no_space':
+    'Die Festplatte mit Ihrer Bibliothek ist zu voll. Geben Sie {size} frei, dann geht der Download von selbst weiter.',
+  'download.unwritable':
+    'Kinfolio kann die Dateien nicht im Ordner Ihrer Bibliothek speichern. Prüfen Sie, ob Sie dort schreiben dürfen.',
   'recognition.off': 'Die Gesichtserkennung ist ausgeschaltet',
   'recognition.off.lead':
     'Ist sie eingeschaltet, fassen Ihre eigenen Geräte die Fotos jeder Person zusammen. Nichts verlässt das Haus.',
@@ -134,7 +150,7 @@ export const people: In<typeof english> = {
     'Dieses Gerät wartet, solange es mit Akku läuft. Schließen Sie es an den Strom an, damit es weitergeht.',
   'recognition.waits.import': 'Dieses Gerät macht nach dem Import weiter.',
   'recognition.no_model':
-    'Das Modell dafür fehlt auf diesem Gerät. Installieren Sie ein Kinfolio-Paket, das es enthält, oder legen Sie es in {folder} ab.',
+    'Das Modell dafür fehlt auf diesem Gerät. Installieren Sie ein Kinfolio-Paket, das es enthält.',
   'recognition.no_runtime':
     'ONNX Runtime, das die Modelle ausführt, fehlt auf diesem Gerät. Installieren Sie ein Kinfolio-Paket, das es enthält.',
   'recognition.unusable':

@@ -11,6 +11,17 @@ export const search: In<typeof english> = {
   'search.empty': 'Keine Fotos gefunden',
   'search.empty.hint':
     'Versuchen Sie es mit weniger Wörtern, einem Tag, einer Kamera oder einem Jahr, etwa 2019.',
+  'search.small.words':
+    'Diese Wörter verbinden nur andere. Ergänzen Sie einen Namen, einen Ort, ein Datum oder was auf dem Foto ist.',
+  'guesses.only': 'Diese könnten passen',
+  'guesses.more': 'Diese könnten auch passen',
+  'guesses.count': { one: '{count} Foto, das passen könnte', other: '{count} Fotos, die passen könnten' },
+  'guesses.count.more': '{matches} und {count} weitere, die passen könnten',
+  'guesses.offer': 'Fotos nach ihrem Inhalt finden',
+  'guesses.progress': 'Kinfolio hat bisher {done} von {total} Fotos angesehen, die neuesten zuerst.',
+  'guesses.unusable':
+    'Beschreibungen finden nichts, weil ihr Modell unbrauchbar ist. Mehr steht in den Einstellungen.',
+  'guesses.failed': 'Beschreibungen finden gerade nichts: {reason}',
   'search.loosen': 'Mit weniger Wörtern suchen:',
   'search.loosen.one': 'Ohne „{part}“: {photos}',
   'search.did.you.mean': 'Meinten Sie:',

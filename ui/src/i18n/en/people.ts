@@ -102,8 +102,24 @@ export const people = {
   'recognition.text': 'Read text in pictures',
   'recognition.text.lead': 'Search and copy what receipts, signs and screenshots say.',
   'recognition.scenes': 'Search by description',
-  'recognition.scenes.lead': 'Finds “a dog on a beach” with about: in the search box.',
-  'recognition.scenes.how': 'This needs a model that you add yourself. Put it into {folder}.',
+  'recognition.scenes.lead': 'Finds “a dog on a beach” or “Anna in the snow”, also in videos.',
+  'recognition.needs.download': 'This device does not have the model for this yet.',
+  'download.offer':
+    'To {uses}, Kinfolio needs a download of {size} from {hosts}. Your photos stay at home, and your other devices get the files from this one.',
+  'download.for.faces': 'recognise faces',
+  'download.for.things': 'recognise things',
+  'download.for.text': 'read text',
+  'download.for.scenes': 'find photos by description',
+  'download.start': 'Download {size}',
+  'download.stop': 'Cancel the download',
+  'download.progress': '{done} of {size} from {from}',
+  'download.interrupted': 'The connection was lost. The download continues by itself when it is back.',
+  'download.altered':
+    'The file that arrived is not the right one, so it was deleted. Try again, or on another network.',
+  'download.no_space':
+    'The disk with your library is too full. Free {size}, and the download continues by itself.',
+  'download.unwritable':
+    'Kinfolio cannot save the files in the folder of your library. Check that you may write to it.',
   'recognition.off': 'Face recognition is off',
   'recognition.off.lead':
     'When it is on, your own devices group the photos of each person. Nothing leaves the house.',
@@ -123,7 +139,7 @@ export const people = {
   'recognition.waits.battery': 'This device waits while it runs on battery. Plug it in to continue.',
   'recognition.waits.import': 'This device continues after the import.',
   'recognition.no_model':
-    'The model for this is missing on this device. Install a Kinfolio package, which includes it, or put it into {folder}.',
+    'The model for this is missing on this device. Install a Kinfolio package, which includes it.',
   'recognition.no_runtime':
     'ONNX Runtime, which runs the models, is missing on this device. Install a Kinfolio package, which includes it.',
   'recognition.unusable':

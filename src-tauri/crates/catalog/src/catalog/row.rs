@@ -167,9 +167,13 @@ impl PhotoRow {
 
     /// Whether it is a picture with previews, and neither in the trash nor purged.
     pub(super) fn is_shown_picture(&self) -> bool {
-        let is_picture = matches!(self.sketch.kind, Kind::Photo | Kind::Raw)
+        let is_picture = matches!(self.sketch.kind, Kind::Photo | Kind::Raw | Kind::Video)
             && !self.sketch.thumbhash.is_empty();
         is_picture && self.purged.is_none() && !self.annotations.trashed()
+    }
+
+    pub(super) fn is_video(&self) -> bool {
+        self.sketch.kind == Kind::Video
     }
 
     pub(super) fn taken_at(&self) -> WallTime {

@@ -1,17 +1,22 @@
-//! `kinfolio recognition`: says how many photos are analysed, and switches faces, things and text on or off.
+//! `kinfolio recognition`: says how many photos are analysed, switches faces, things and text on or off, and
+//! downloads models.
+
+use std::time::Duration;
 
 use clap::Args;
 use kinfolio_http::dto::labels::Defined;
 use kinfolio_http::dto::recognition::{
-    JobName, ModelProblemCode, RecognitionChange, RecognitionStatus, WaitingFor,
+    JobName, ModelDownload, RecognitionChange, RecognitionStatus, WaitingFor,
 };
 
 use crate::api::Api;
-use crate::failure::Result;
-use crate::output::{Output, grouped, push_line, safe};
+use crate::failure::{Failure, Result};
+use crate::output::{Output, bytes, grouped, push_line, safe};
 use crate::usage::OnOff;
 
 const PATH: &str = "/api/v1/recognition";
+const DOWNLOAD: &str = "/api/v1/recognition/download";
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Args)]
 pub(crate) struct RecognitionArgs {
@@ -24,6 +29,12 @@ pub(crate) struct RecognitionArgs {
     /// Read the text in pictures
     #[arg(long, value_name = "on|off", hide_possible_values = true)]
     text: Option<OnOff>,
+    /// Download the models that this device lacks from their publishers, and wait for them
+    #[arg(long)]
+    download: bool,
+    /// Stop downloading models, also from other devices, and delete what is incomplete
+    #[arg(long, conflicts_with = "download")]
+    stop_download: bool,
 }
 
 pub(crate) async fn run(api: &Api, args: &RecognitionArgs, output: &Output) -> Result<()> {
@@ -36,25 +47,69 @@ pub(crate) async fn run(api: &Api, args: &RecognitionArgs, output: &Output) -> R
     if change != RecognitionChange::default() {
         let _: Defined = api.patch(PATH, &change).await?;
     }
+    if args.download {
+        download(api, output).await?;
+    } else if args.stop_download {
+        let _: RecognitionStatus = api.delete(DOWNLOAD).await?;
+    }
     output.print(&api.get(PATH).await?, |status| {
         describe(status, api.is_running_node())
     })
 }
 
+async fn download(api: &Api, output: &Output) -> Result<()> {
+    let mut status: RecognitionStatus = api.post(DOWNLOAD, &()).await?;
+    let bar = output.bar("{bar:30} {decimal_bytes} of {decimal_total_bytes}");
+    while let Some(download) = status.download {
+        if let Some(problem) = download.problem {
+            return Err(Failure::NoDownload(problem.detail));
+        } else if !download.running {
+            return Err(Failure::NoDownload(
+                "somebody has stopped the download".to_owned(),
+            ));
+        }
+        bar.set_length(download.bytes);
+        bar.set_position(download.bytes_done);
+        tokio::time::sleep(PROGRESS_INTERVAL).await;
+        status = api.get(PATH).await?;
+    }
+    bar.finish_and_clear();
+    Ok(())
+}
+
+fn name(job: JobName) -> &'static str {
+    match job {
+        JobName::Faces => "faces",
+        JobName::Things => "things",
+        JobName::Text => "text",
+        JobName::Scenes => "scenes",
+    }
+}
+
+fn describe_download(download: &ModelDownload) -> String {
+    let jobs = Vec::from_iter(download.jobs.iter().copied().map(name)).join(" and ");
+    let (hosts, size) = (download.hosts.join(" and "), bytes(download.bytes));
+    let state = match download.running {
+        true => {
+            let (done, from) = (
+                bytes(download.bytes_done),
+                download.device.as_ref().unwrap_or(&hosts),
+            );
+            format!("The models for {jobs} are coming from {from}: {done} of {size}.")
+        }
+        false => format!(
+            "`kinfolio recognition --download` gets the models for {jobs} from {hosts} ({size})."
+        ),
+    };
+    match &download.problem {
+        Some(problem) => format!("{state} Last problem: {}.", problem.detail),
+        None => state,
+    }
+}
+
 fn describe(status: &RecognitionStatus, is_running: bool) -> String {
     let mut text = String::new();
     for job in &status.jobs {
-        let is_missing = job
-            .problem
-            .as_ref()
-            .is_some_and(|problem| problem.code == ModelProblemCode::NoModel);
-        let name = match job.job {
-            JobName::Faces => "faces",
-            JobName::Things => "things",
-            JobName::Text => "text",
-            JobName::Scenes if is_missing => continue,
-            JobName::Scenes => "scenes",
-        };
         let mut parts = vec![format!(
             "{} of {} photos",
             grouped(job.done),
@@ -75,9 +130,12 @@ fn describe(status: &RecognitionStatus, is_running: bool) -> String {
         } else {
             "off".to_owned()
         };
-        push_line!(text, "{name:<7} {}", safe(&state));
+        push_line!(text, "{:<7} {}", name(job.job), safe(&state));
     }
     push_line!(text, "models  {}", safe(&status.folder));
+    if let Some(download) = &status.download {
+        push_line!(text, "{}", safe(&describe_download(download)));
+    }
     text + match status.waiting_for {
         Some(WaitingFor::Battery) => "This device waits until it is plugged in.\n",
         Some(WaitingFor::Import) => "This device waits until its import is done.\n",

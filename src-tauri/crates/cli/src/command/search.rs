@@ -27,6 +27,9 @@ pub(crate) struct SearchArgs {
     /// With --csv: write `1,5;2` instead of `1.5,2`, for Excel in countries with a decimal comma
     #[arg(long, requires = "csv")]
     pub(crate) decimal_comma: bool,
+    /// List the further photos that a model takes for what the query describes, in place of the matches
+    #[arg(long, conflicts_with = "csv")]
+    pub(crate) guesses: bool,
 }
 
 /// Default number of photos to list.
@@ -43,8 +46,26 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
             listed => listed,
         };
     }
-    let results = find(api, &query, args.limit.unwrap_or(LIMIT)).await;
-    output.print(&results?, describe)
+    let limit = args.limit.unwrap_or(LIMIT);
+    let results = find(api, &query, limit, args.guesses).await?;
+    output.print(&results, describe)?;
+    // A program would take guesses for matches.
+    if !args.guesses
+        && !output.is_json()
+        && io::stdout().is_terminal()
+        && !results.descriptions.is_empty()
+    {
+        output.flush()?;
+        // Without a model there are none.
+        if let Ok(guesses) = find(api, &query, limit, true).await
+            && guesses.total > 0
+        {
+            output.print(&guesses, |guesses| {
+                format!("\nThese may also fit:\n{}", describe(guesses))
+            })?;
+        }
+    }
+    Ok(())
 }
 
 /// Warns if a running node's search has not caught up with a large change or import.
@@ -76,9 +97,10 @@ async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
 }
 
 /// Fetches the first results. An error in the query is shown with its position.
-async fn find(api: &Api, query: &str, limit: u32) -> Result<SearchResults> {
+async fn find(api: &Api, query: &str, limit: u32, guesses: bool) -> Result<SearchResults> {
     let limit = limit.to_string();
-    let parameters = [("q", query), ("limit", limit.as_str())];
+    let mut parameters = vec![("q", query), ("limit", limit.as_str())];
+    parameters.extend(guesses.then_some(("guesses", "true")));
     let path = with_parameters("/api/v1/search", &parameters);
     progress::waiting(api, api.get(&path))
         .await
@@ -133,6 +155,20 @@ fn describe(results: &SearchResults) -> String {
                 "`{words}` is no day of the calendar, so only texts were searched."
             ),
         }
+    }
+    if results.only_small_words {
+        push_line!(
+            text,
+            "These words only connect others. Add a name, a place, a date, or what the photo shows."
+        );
+    }
+    for shorter in &results.without {
+        let found = counted(shorter.total, "photo", "photos");
+        push_line!(
+            text,
+            "Without `{}`, the search finds {found}.",
+            safe(&shorter.part)
+        );
     }
     let shown = results.photos.len() as u64;
     match results.total {

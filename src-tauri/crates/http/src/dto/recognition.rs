@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::catalog::people;
+use kinfolio_library::recognition::download::{Download, DownloadProblem};
 use kinfolio_library::recognition::people::Recognised;
 use kinfolio_library::recognition::{self, Pause};
 use kinfolio_library::vision::{Job, VisionError};
@@ -22,6 +23,83 @@ pub struct RecognitionStatus {
     pub waiting_for: Option<WaitingFor>,
     /// The folder for models that people add.
     pub folder: String,
+    /// The models that this device lacks and can get.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub download: Option<ModelDownload>,
+}
+
+/// Models that this device lacks and can get.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ModelDownload {
+    /// The kinds of recognition that need them.
+    pub jobs: Vec<JobName>,
+    /// Their size.
+    pub bytes: u64,
+    /// How much of that has arrived.
+    pub bytes_done: u64,
+    /// The servers that they would come from.
+    pub hosts: Vec<String>,
+    /// Whether the download is running, or waits to continue.
+    pub running: bool,
+    /// The device of the household that sends them at the moment.
+    #[schema(required = true)]
+    pub device: Option<String>,
+    /// What went wrong last.
+    #[schema(required = true)]
+    pub problem: Option<DownloadProblemBody>,
+}
+
+/// Why models have not arrived.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DownloadProblemBody {
+    /// The kind of problem.
+    pub code: DownloadProblemCode,
+    /// What happened and what to do, in English.
+    pub detail: String,
+    /// For `no_space`: how many bytes must be freed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bytes: Option<u64>,
+}
+
+/// A kind of problem with a download.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DownloadProblemCode {
+    /// The source cannot be reached, or the connection was cut. The download continues by itself.
+    Interrupted,
+    /// A file did not have its hash, and was deleted.
+    Altered,
+    /// The disk is too full.
+    NoSpace,
+    /// The folder for models cannot be written.
+    Unwritable,
+}
+
+impl From<Download> for ModelDownload {
+    fn from(download: Download) -> Self {
+        let problem = |problem: DownloadProblem| {
+            let (code, bytes) = match problem {
+                DownloadProblem::Interrupted { .. } => (DownloadProblemCode::Interrupted, None),
+                DownloadProblem::Altered { .. } => (DownloadProblemCode::Altered, None),
+                DownloadProblem::NoSpace { bytes } => (DownloadProblemCode::NoSpace, Some(bytes)),
+                DownloadProblem::Unwritable(_) => (DownloadProblemCode::Unwritable, None),
+            };
+            DownloadProblemBody {
+                code,
+                detail: problem.to_string(),
+                bytes,
+            }
+        };
+        Self {
+            jobs: super::bodies(download.jobs),
+            bytes: download.bytes,
+            bytes_done: download.bytes_done,
+            hosts: download.hosts,
+            running: download.is_running,
+            device: download.device,
+            problem: download.problem.map(problem),
+        }
+    }
 }
 
 /// Why a device waits.
@@ -53,8 +131,19 @@ pub enum JobName {
     Things,
     /// Text in pictures.
     Text,
-    /// Search by description, with models that people add. It is on while things are.
+    /// Search by description. It is on while things are.
     Scenes,
+}
+
+impl From<Job> for JobName {
+    fn from(job: Job) -> Self {
+        match job {
+            Job::Faces => Self::Faces,
+            Job::Things => Self::Things,
+            Job::Text => Self::Text,
+            Job::Scenes => Self::Scenes,
+        }
+    }
 }
 
 /// How far one kind of recognition is.
@@ -66,7 +155,7 @@ pub struct JobStatus {
     pub enabled: bool,
     /// Pictures that any device has analysed.
     pub done: u64,
-    /// All pictures.
+    /// All pictures. For faces and scenes, videos count too.
     pub total: u64,
     /// Pictures that this device has analysed since it started.
     pub processed_here: u64,
@@ -114,12 +203,7 @@ impl From<recognition::JobStatus> for JobStatus {
             detail: error.to_string(),
         };
         Self {
-            job: match status.job {
-                Job::Faces => JobName::Faces,
-                Job::Things => JobName::Things,
-                Job::Text => JobName::Text,
-                Job::Scenes => JobName::Scenes,
-            },
+            job: status.job.into(),
             enabled: status.is_on,
             done: status.done,
             total: status.total,

@@ -33,10 +33,14 @@ pub struct SearchParams {
     /// JPEG.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub group: bool,
-    /// `false`: plurals and parts of compound words count only if the query has `match:forms`, as in stored searches
-    /// and in queries that edit, export or delete.
+    /// `false`: plurals, parts of compound words and sentences count only if the query has `match:forms`, as in
+    /// stored searches and in queries that edit, export or delete.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub forms: Option<bool>,
+    /// `true`: in place of the matches, the further photos that a model takes for what the query describes, the best
+    /// first.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub guesses: bool,
 }
 
 /// The order of results.
@@ -72,6 +76,39 @@ pub struct SearchResults {
     /// Near misses of words that are exactly a person, a tag, an album or a country.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub did_you_mean: Vec<AlternativeBody>,
+    /// The people and places that words of the query name.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub names: Vec<PhraseBody>,
+    /// What its other words describe. Only then can `guesses=true` find photos.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub descriptions: Vec<String>,
+    /// Whether the query has nothing but words such as `of` and `the`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub only_small_words: bool,
+    /// If nothing matches: the parts of the query without which something would.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub without: Vec<ShorterQuery>,
+}
+
+/// A query without one of its parts.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ShorterQuery {
+    /// The part that is left out.
+    pub part: String,
+    /// What remains.
+    pub query: String,
+    /// The number of photos that it finds.
+    pub total: u64,
+}
+
+impl From<(Alternative, u64)> for ShorterQuery {
+    fn from((Alternative { word, query }, total): (Alternative, u64)) -> Self {
+        Self {
+            part: word,
+            query,
+            total,
+        }
+    }
 }
 
 /// Another query that people may have meant.
@@ -106,6 +143,10 @@ impl SearchResults {
             height: found.height,
             next: found.next,
             did_you_mean: super::bodies(found.alternatives),
+            names: super::bodies(found.understood.names),
+            descriptions: found.understood.descriptions,
+            only_small_words: found.understood.has_only_small_words,
+            without: Vec::new(),
             facets: found.facets.map(Into::into),
             phrases: found.phrases.into_iter().map(Into::into).collect(),
         }

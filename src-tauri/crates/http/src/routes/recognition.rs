@@ -6,7 +6,7 @@ use axum::response::Response;
 use kinfolio_library::Library;
 use kinfolio_library::catalog::{Area, PhotoId};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
-use kinfolio_library::recognition::{self, decisions, people};
+use kinfolio_library::recognition::{self, decisions, download, people};
 
 use super::photos::FOR_GOOD;
 use super::pictures::jpeg_response;
@@ -154,7 +154,38 @@ pub(crate) async fn recognition_status(
             .unwrap_or(folder)
             .display()
             .to_string(),
+        download: status.download.map(Into::into),
     }))
+}
+
+/// Downloads the models that this device lacks
+///
+/// This is the consent to ask their publishers' servers. It holds across restarts until the models have arrived.
+#[utoipa::path(
+    post,
+    path = "/api/v1/recognition/download",
+    tag = "organise",
+    responses((status = 200, body = RecognitionStatus))
+)]
+pub(crate) async fn download_models(
+    State(library): State<Library>,
+) -> Result<Json<RecognitionStatus>, Problem> {
+    download::agree(library.recognizer()).await?;
+    recognition_status(State(library)).await
+}
+
+/// Stops downloading models, also from other devices, and deletes what is incomplete
+#[utoipa::path(
+    delete,
+    path = "/api/v1/recognition/download",
+    tag = "organise",
+    responses((status = 200, body = RecognitionStatus))
+)]
+pub(crate) async fn stop_model_download(
+    State(library): State<Library>,
+) -> Result<Json<RecognitionStatus>, Problem> {
+    download::stop(library.recognizer()).await?;
+    recognition_status(State(library)).await
 }
 
 /// Switches the recognition of faces, things or text on or off for the household

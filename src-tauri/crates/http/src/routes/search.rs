@@ -41,8 +41,19 @@ pub(crate) async fn search(
             SortBy::Relevance => Sort::Relevance,
         }),
     };
-    let found = query::search(library.searcher(), wanted).await?;
-    Ok(Json(SearchResults::new(found, begun)))
+    let searcher = library.searcher();
+    let found = match params.guesses {
+        true => query::guesses(searcher, wanted.clone()).await?,
+        false => query::search(searcher, wanted.clone()).await?,
+    };
+    let without = match found.total == 0 && !params.guesses {
+        true => bodies(query::shorter(searcher, &wanted).await?),
+        false => Vec::new(),
+    };
+    Ok(Json(SearchResults {
+        without,
+        ..SearchResults::new(found, begun)
+    }))
 }
 
 /// Suggests searches for the start of a word

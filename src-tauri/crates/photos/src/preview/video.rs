@@ -31,6 +31,17 @@ pub(super) fn frame<'a>(
     Err(reason)
 }
 
+/// The frame at a time. `None` if the video has none there.
+pub(super) fn frame_at<'a>(
+    ffmpeg: Option<&Path>,
+    path: &Path,
+    at_ms: u64,
+    budget: &'a Budget,
+) -> Result<Option<Pixels<'a>>, Reason> {
+    let program = ffmpeg.ok_or(messages::NO_FFMPEG)?;
+    Ok(read(program, Input::File { path, at_ms }, budget)?.ok())
+}
+
 /// Decodes a frame. The inner error is that there is none at this time.
 fn read<'a>(
     program: &Path,

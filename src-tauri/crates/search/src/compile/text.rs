@@ -130,7 +130,7 @@ impl Compiler<'_> {
 
     /// Forms only ever add photos. So a search shows all that the same words would edit.
     pub(super) fn has_forms(&self) -> bool {
-        self.query.forms == Some(true) && !self.is_excluding
+        self.query.has_forms() && !self.is_excluding
     }
 
     fn other_forms(&self, word: &str, known: Option<&KnownWord>) -> Ways {

@@ -6,18 +6,25 @@ use super::{Index, IndexError};
 use crate::fold;
 use crate::forms::is_typo;
 use crate::known_words::{Alternative, LabelWords};
-use crate::query::Query;
+use crate::query::{Names, Query};
 
 const ALTERNATIVES_MAX: usize = 5;
 
 impl Index {
-    /// Notes which words are exactly a person, a tag, an album or a country, so that their near misses are not found.
+    /// Notes which words of a query's `text` are exactly a person, a tag, an album or a country, so that their near
+    /// misses are not found, and reads it as a sentence. `is_thing` knows words that describe even if they are a tag.
     ///
     /// # Errors
-    /// If the catalogue cannot be read.
-    pub fn know_words(&self, view: &View, query: &mut Query) -> Result<(), IndexError> {
+    /// If the catalogue or the index cannot be read.
+    pub fn know_words(
+        &self,
+        view: &View,
+        mut query: Query,
+        text: &str,
+        is_thing: &dyn Fn(&str) -> bool,
+    ) -> Result<Query, IndexError> {
         if query.rows.is_empty() {
-            return Ok(());
+            return Ok(query.understanding(text, Names::new()));
         }
         let cached = &mut self.inner.label_words.lock()[usize::from(view.shows_hidden())];
         let (_, labels) = match cached.take().filter(|(of, _)| *of == view.cursor()) {
@@ -31,7 +38,8 @@ impl Index {
             .flat_map(|word| fold::spellings(&word.text));
         let words = spellings.filter(|tokens| tokens.len() == 1).flatten();
         query.known = words.filter_map(|word| labels.know(&word)).collect();
-        Ok(())
+        let names = self.names_in(view, &query, labels, is_thing)?;
+        Ok(query.understanding(text, names))
     }
 
     /// The query's `text` with each near miss in the place of a word. Call it after the search.

@@ -6,6 +6,7 @@ mod library;
 mod pending;
 mod places;
 mod random;
+mod sentences;
 mod typed;
 mod words;
 

@@ -6,6 +6,7 @@
 use jiff::civil::Date;
 use kinfolio_messages::Message;
 
+use super::sentence::{Form, Reader, Term};
 use super::{
     Meaning, Node, Phrase, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError, Words,
 };
@@ -17,6 +18,15 @@ const SHOWN_CHARS: usize = 40;
 
 /// Parses a whole query. Everyday words have a meaning only if `today` is given.
 pub(super) fn parse(text: &str, today: Option<Date>) -> Result<Query, QueryError> {
+    parse_with(text, today, None)
+}
+
+/// The same. With a `reader`, terms that follow each other are a sentence, except after a minus.
+pub(super) fn parse_with(
+    text: &str,
+    today: Option<Date>,
+    reader: Option<Reader<'_>>,
+) -> Result<Query, QueryError> {
     let chars: Vec<char> = text.chars().collect();
     if chars.len() > QUERY_CHARS_MAX {
         let said = messages::TOO_LONG.with("length", chars.len());
@@ -28,7 +38,11 @@ pub(super) fn parse(text: &str, today: Option<Date>) -> Result<Query, QueryError
         terms: 0,
         depth: 0,
         today,
-        query: Query::default(),
+        reader,
+        query: Query {
+            today,
+            ..Query::default()
+        },
     };
     parser.skip_space();
     if parser.peek().is_none() {
@@ -38,6 +52,10 @@ pub(super) fn parse(text: &str, today: Option<Date>) -> Result<Query, QueryError
     match parser.peek() {
         None => Ok(Query {
             root: Some(root),
+            understood: parser
+                .reader
+                .map(|reader| reader.understood)
+                .unwrap_or_default(),
             ..parser.query
         }),
         Some(_) => Err(closes_nothing(parser.at)),
@@ -67,17 +85,18 @@ pub(super) struct Value {
     pub(super) quoted: bool,
 }
 
-struct Parser<'a> {
+struct Parser<'a, 'n> {
     chars: &'a [char],
     at: usize,
     terms: usize,
     depth: usize,
     today: Option<Date>,
+    reader: Option<Reader<'n>>,
     /// All that is noted beside the tree.
     query: Query,
 }
 
-impl Parser<'_> {
+impl Parser<'_, '_> {
     fn peek(&self) -> Option<char> {
         self.chars.get(self.at).copied()
     }
@@ -100,6 +119,10 @@ impl Parser<'_> {
             }
             nodes.push(self.every()?);
         }
+        if let Some(reader) = self.reader.as_mut().filter(|_| nodes.len() > 1) {
+            reader.understood.parts.clear();
+            reader.understood.has_only_small_words = false;
+        }
         Ok(joined(nodes, Node::Or))
     }
 
@@ -108,13 +131,38 @@ impl Parser<'_> {
         if self.at_or() {
             return Err(wrong(self.at, messages::OR_LEFT));
         }
-        let mut nodes = vec![self.one()?];
-        self.skip_space();
+        let mut terms = vec![self.term()?];
         while self.peek().is_some_and(|c| c != ')') && !self.at_or() {
-            nodes.push(self.one()?);
-            self.skip_space();
+            terms.push(self.term()?);
         }
-        Ok(joined(nodes, Node::And))
+        Ok(match &mut self.reader {
+            Some(reader) => reader.read(&terms, &mut self.query.phrases),
+            None => joined(terms.into_iter().map(|term| term.node).collect(), Node::And),
+        })
+    }
+
+    /// Reads [`Parser::one`] and the space after it.
+    fn term(&mut self) -> Result<Term, QueryError> {
+        let (start, phrases) = (self.at, self.query.phrases.len());
+        let node = self.one()?;
+        let (at, text) = (
+            start..self.at,
+            String::from_iter(&self.chars[start..self.at]),
+        );
+        let form = if text.starts_with(['-', '(']) || text.contains(|c| c == ':' || is_quote(c)) {
+            Form::Other
+        } else if self.query.phrases.len() > phrases {
+            Form::Phrase(phrases)
+        } else {
+            Form::Word
+        };
+        self.skip_space();
+        Ok(Term {
+            node,
+            at,
+            text,
+            form,
+        })
     }
 
     /// Whether the next word is `OR`.
@@ -180,7 +228,10 @@ impl Parser<'_> {
                 if parser.peek().is_none_or(|c| c.is_whitespace() || c == ')') {
                     return Err(wrong(start, messages::LONE_MINUS));
                 }
-                Ok(Node::Not(Box::new(parser.one()?)))
+                let reader = parser.reader.take();
+                let node = parser.one();
+                parser.reader = reader;
+                Ok(Node::Not(Box::new(node?)))
             }),
             Some(')') => Err(closes_nothing(start)),
             Some('(') => self.nested(start, |parser| parser.group(start)),
@@ -425,7 +476,7 @@ pub(super) fn in_each_spelling(text: &str, words: &Words, node: impl Fn(Words) -
     )
 }
 
-fn joined(mut nodes: Vec<Node>, join: fn(Vec<Node>) -> Node) -> Node {
+pub(super) fn joined(mut nodes: Vec<Node>, join: fn(Vec<Node>) -> Node) -> Node {
     if nodes.len() == 1 {
         nodes.remove(0)
     } else {

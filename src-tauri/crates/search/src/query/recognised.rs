@@ -80,13 +80,15 @@ pub enum Asked<'a> {
     Person(&'a Pattern<'a>),
     /// Photos of this thing.
     Thing(&'a Pattern<'a>),
+    /// The same for `thing:`, which may ask more models than a word does.
+    ThingField(&'a Pattern<'a>),
     /// Photos with these words in the picture.
     Text(&'a Pattern<'a>),
     /// The photos that look most like this one, the best first.
     Like(PhotoId),
     /// The photos that fit a description, the best first.
     About(&'a str),
-    /// The same for the whole query, which has only plain words. The answer may be empty if no model can tell.
+    /// The same for the whole query, which has only plain words. Only a model that people have added answers it.
     AboutAll,
 }
 
@@ -117,7 +119,7 @@ impl Query {
                     | Node::Words(Words { typos: true, .. })
             )
         };
-        let described = if root.any(&is_more) {
+        let described = if root.any(&is_more) || self.understood.descriptions.is_empty() {
             Vec::new()
         } else {
             find(Asked::AboutAll)?
@@ -154,7 +156,7 @@ impl Node {
                 self.or(photos, Node::Photos);
             }
             Node::Thing(words) => {
-                *self = Node::Photos(find(Asked::Thing(&Pattern::new(words, &[])))?);
+                *self = Node::Photos(find(Asked::ThingField(&Pattern::new(words, &[])))?);
             }
             Node::Text(words) => {
                 *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?);
@@ -182,7 +184,7 @@ mod tests {
         let mut asks = false;
         let found = Query::parse(text).unwrap().recognise::<()>(&mut |asked| {
             asks |= match asked {
-                Asked::Thing(pattern) => pattern.means("hot dog"),
+                Asked::Thing(pattern) | Asked::ThingField(pattern) => pattern.means("hot dog"),
                 Asked::Text(pattern) => pattern.is_in(&Searchable::new("Bäckerei\nMüller")),
                 _ => false,
             };

@@ -143,22 +143,18 @@ fn split_mix(state: &mut u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use std::path::PathBuf;
-    use std::{env, fs};
+    use std::fs;
 
     use super::{Labeller, Picture, Runtime};
+    use crate::models::cached;
 
     /// The detector does not take this cat for a face, so the tests of whole jobs do not reach this check.
     #[test]
     fn the_face_of_a_cat_is_not_that_of_a_person() {
-        let home = || env::home_dir().unwrap().join(".cache");
-        let caches = env::var_os("XDG_CACHE_HOME").map_or_else(home, PathBuf::from);
-        let cache = env::var_os("KINFOLIO_CACHE").map_or(caches.join("kinfolio"), PathBuf::from);
-        let runtime =
-            Runtime::find(&[cache.join("test-models")]).expect("run `scripts/install test`");
-        let mut labeller = Labeller::load(&runtime, &cache.join("test-models/things")).unwrap();
+        let runtime = Runtime::find(&[cached("test-models")]).expect("run `scripts/install test`");
+        let mut labeller = Labeller::load(&runtime, &cached("test-models/things")).unwrap();
         let mut may_be_person = |name: &str, centre, side| {
-            let jpeg = fs::read(cache.join("test-pictures").join(name)).unwrap();
+            let jpeg = fs::read(cached("test-pictures").join(name)).unwrap();
             labeller
                 .may_be_person(&Picture::decode(&jpeg).unwrap(), centre, side)
                 .unwrap()

@@ -8,10 +8,11 @@ use std::path::{Path, PathBuf};
 
 use ort::environment::Environment;
 use ort::logging::LogLevel;
+use ort::session::builder::SessionBuilder;
 use ort::session::{Session, SessionInputValue};
 use parking_lot::Mutex;
 
-use super::{VisionError, unusable};
+use super::{VisionError, quantised, unusable};
 
 /// The loaded library. A process can load only one, and keeps it until it ends.
 #[derive(Clone)]
@@ -20,12 +21,14 @@ pub(super) struct Runtime(Environment);
 static LOADED: Mutex<Option<Runtime>> = Mutex::new(None);
 
 impl Runtime {
-    pub(super) fn find(folders: &[PathBuf]) -> Result<Runtime, VisionError> {
+    pub(super) fn path(folders: &[PathBuf]) -> Option<PathBuf> {
         let name = format!("{DLL_PREFIX}onnxruntime{DLL_SUFFIX}");
         let mut paths = folders.iter().map(|folder| folder.join(&name));
-        let path = paths
-            .find(|path| path.is_file())
-            .ok_or(VisionError::NoRuntime)?;
+        paths.find(|path| path.is_file())
+    }
+
+    pub(super) fn find(folders: &[PathBuf]) -> Result<Runtime, VisionError> {
+        let path = Runtime::path(folders).ok_or(VisionError::NoRuntime)?;
         // `ort` would look for a relative path beside the program.
         let path = std::path::absolute(&path).map_err(|error| unusable(&path, error))?;
         if is_cut_off(&path).map_err(|error| unusable(&path, error))? {
@@ -45,30 +48,46 @@ impl Runtime {
     }
 
     pub(super) fn load(&self, path: PathBuf) -> Result<Network, VisionError> {
-        let load = || -> ort::Result<Session> {
-            // Pictures differ in size, so memory that is kept for the next run would mostly stay unused.
-            let processor = ort::ep::CPU::default().with_arena_allocator(false).build();
-            Session::builder(&self.0)?
-                .with_execution_providers([processor])?
-                .with_memory_pattern(false)?
-                .with_intra_threads(1)?
-                .with_inter_threads(1)?
-                .with_intra_op_spinning(false)?
-                .with_inter_op_spinning(false)?
-                .with_log_level(LogLevel::Fatal)?
-                .commit_from_file(&path)
+        let converted = quantised::converted(&path)?;
+        let session = self.builder(1).and_then(|mut builder| match converted {
+            Some(model) => builder.commit_from_memory(&model),
+            None => builder.commit_from_file(&path),
+        });
+        Network::new(session, path)
+    }
+
+    /// Loads a model whose constants are in the file `weights`. They are used where they are.
+    pub(super) fn load_mapped(
+        &self,
+        weights: PathBuf,
+        model: &[u8],
+        threads: usize,
+    ) -> Result<Network, VisionError> {
+        let folder = weights.parent().unwrap_or(&weights);
+        let folder = std::path::absolute(folder).map_err(|error| unusable(folder, error))?;
+        let load = || {
+            self.builder(threads)?
+                .with_prepacking(false)?
+                .with_config_entry(
+                    "session.model_external_initializers_file_folder_path",
+                    folder.to_string_lossy(),
+                )?
+                .commit_from_memory(model)
         };
-        match load() {
-            Ok(session) => Ok(Network { session, path }),
-            Err(error) => {
-                let detail = one_line(&error)
-                    .replace(&format!("Load model from {} failed:", path.display()), "");
-                Err(unusable(
-                    &path,
-                    format!("it is damaged or not an ONNX model ({})", detail.trim()),
-                ))
-            }
-        }
+        Network::new(load(), weights)
+    }
+
+    fn builder(&self, threads: usize) -> ort::Result<SessionBuilder> {
+        // Pictures differ in size, so memory that is kept for the next run would mostly stay unused.
+        let processor = ort::ep::CPU::default().with_arena_allocator(false).build();
+        Ok(Session::builder(&self.0)?
+            .with_execution_providers([processor])?
+            .with_memory_pattern(false)?
+            .with_intra_threads(threads)?
+            .with_inter_threads(1)?
+            .with_intra_op_spinning(false)?
+            .with_inter_op_spinning(false)?
+            .with_log_level(LogLevel::Fatal)?)
     }
 }
 
@@ -110,6 +129,18 @@ pub(super) struct Network {
 }
 
 impl Network {
+    fn new(loaded: ort::Result<Session>, path: PathBuf) -> Result<Network, VisionError> {
+        let session = loaded.map_err(|error| {
+            let detail = one_line(&error)
+                .replace(&format!("Load model from {} failed:", path.display()), "");
+            unusable(
+                &path,
+                format!("it is damaged or not an ONNX model ({})", detail.trim()),
+            )
+        })?;
+        Ok(Network { session, path })
+    }
+
     /// Runs a model with one input, and returns the outputs with these names.
     pub(super) fn run<const N: usize>(
         &mut self,
@@ -124,7 +155,7 @@ impl Network {
         self.run_all(vec![(name.name().to_owned().into(), input.into())], outputs)
     }
 
-    /// Runs a model for text. The first `used` tokens are the text, the others are padding.
+    /// Runs a model for text. If it takes a mask, it attends to the first `used` tokens.
     pub(super) fn run_tokens(
         &mut self,
         tokens: &[i64],

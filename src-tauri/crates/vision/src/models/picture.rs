@@ -81,11 +81,20 @@ impl Picture {
     }
 
     pub(super) fn resized(&self, width: usize, height: usize) -> Result<Picture, VisionError> {
+        self.resized_with(width, height, FilterType::CatmullRom)
+    }
+
+    pub(super) fn resized_with(
+        &self,
+        width: usize,
+        height: usize,
+        filter: FilterType,
+    ) -> Result<Picture, VisionError> {
         let (from, to) = (
             (self.width as u32, self.height as u32),
             (width as u32, height as u32),
         );
-        let rgb = kinfolio_resize::resize(&self.rgb, 3, from, to, FilterType::CatmullRom);
+        let rgb = kinfolio_resize::resize(&self.rgb, 3, from, to, filter);
         Ok(Picture {
             width,
             height,

@@ -1,4 +1,4 @@
-//! Embeds pictures and descriptions with a pair of encoders that people add themselves, such as SigLIP 2.
+//! Embeds pictures and descriptions with a pair of encoders that people add themselves.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io, panic};
@@ -9,14 +9,13 @@ use tokenizers::{Tokenizer, TruncationParams};
 use super::network::{Network, Runtime};
 use super::picture::{Channels, Picture};
 use super::{VisionError, unusable};
+use crate::embedding::unit;
+use crate::{Description, ModelId};
 
 pub(super) const IMAGE: &str = "image.onnx";
 pub(super) const TEXT: &str = "text.onnx";
 pub(super) const TOKENIZER: &str = "tokenizer.json";
 pub(super) const SETTINGS: &str = "model.toml";
-
-/// The rest of a description is ignored.
-const CHARACTERS_MAX: usize = 1000;
 
 /// The contents of `model.toml`. The file and each of its keys are optional.
 #[derive(Deserialize)]
@@ -28,6 +27,7 @@ pub(super) struct Settings {
     tokens: usize,
     lower_case: bool,
     pad_id: u32,
+    mask_padding: bool,
     threshold: f32,
 }
 
@@ -41,6 +41,7 @@ impl Default for Settings {
             tokens: 64,
             lower_case: true,
             pad_id: 0,
+            mask_padding: false,
             threshold: 0.1,
         }
     }
@@ -167,8 +168,17 @@ impl TextEncoder {
         })
     }
 
-    pub(super) fn encode(&mut self, text: &str) -> Result<Vec<f32>, VisionError> {
-        let mut text: String = text.trim().chars().take(CHARACTERS_MAX).collect();
+    pub(super) fn describe(
+        &mut self,
+        model: ModelId,
+        text: &str,
+    ) -> Result<Description, VisionError> {
+        let cut_off = (self.settings.threshold, 0.0);
+        Ok(Description::new(model, unit(&self.encode(text)?), cut_off))
+    }
+
+    fn encode(&mut self, text: &str) -> Result<Vec<f32>, VisionError> {
+        let mut text = text.to_owned();
         if self.settings.lower_case {
             text = text.to_lowercase();
         }
@@ -176,12 +186,12 @@ impl TextEncoder {
         let mut tokens: Vec<i64> = encoding.get_ids().iter().copied().map(i64::from).collect();
         tokens.resize(self.settings.tokens, self.settings.pad_id.into());
         let name = self.network.output(&["text_embeds", "pooler_output"]);
-        let output = self.network.run_tokens(&tokens, encoding.len(), &name)?;
+        let used = match self.settings.mask_padding {
+            true => encoding.len(),
+            false => tokens.len(),
+        };
+        let output = self.network.run_tokens(&tokens, used, &name)?;
         self.network.vector(output)
-    }
-
-    pub(super) fn threshold(&self) -> f32 {
-        self.settings.threshold
     }
 }
 

@@ -8,7 +8,7 @@ use super::View;
 use crate::catalog::CatalogError;
 use crate::catalog::row::PhotoRow;
 use crate::label::LabelKind;
-use crate::people::{Birthday, Recognition};
+use crate::people::{Birthday, Recognition, ShownPicture};
 use crate::photo_id::PhotoId;
 
 impl View {
@@ -22,18 +22,18 @@ impl View {
         Ok(self.settings()?.birthdays.birthdays(&self.renames()?))
     }
 
-    /// By how many quarters people have turned a picture clockwise; `None` for other files, and for one that is hidden,
-    /// in the trash or part of another.
-    pub fn turns_of_shown_picture(&self, id: &PhotoId) -> Result<Option<u8>, CatalogError> {
-        let row = self.row(id)?.filter(PhotoRow::is_shown_picture);
-        let turns = row.map(|row| row.annotations.adjustments().turns);
-        Ok(
-            if turns.is_some() && (self.is_part(id)? || self.is_hidden(id)?) {
-                None
-            } else {
-                turns
-            },
-        )
+    /// A photo or video of the timeline. `None` for other files, and for one that is hidden, in the trash or part of
+    /// another.
+    pub fn shown_picture(&self, id: &PhotoId) -> Result<Option<ShownPicture>, CatalogError> {
+        let Some(row) = self.row(id)?.filter(PhotoRow::is_shown_picture) else {
+            return Ok(None);
+        };
+        let picture = ShownPicture {
+            turns: row.annotations.adjustments().turns,
+            is_video: row.is_video(),
+            taken_ms: row.taken_at().wall_ms,
+        };
+        Ok((!self.is_part(id)? && !self.is_hidden(id)?).then_some(picture))
     }
 
     /// The people in a photo, and the decisions about its faces; empty if it is unknown.

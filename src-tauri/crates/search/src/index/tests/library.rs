@@ -156,11 +156,20 @@ impl Library {
 
     /// A query as the library prepares it.
     pub(super) fn query(&self, text: &str) -> Query {
-        let mut query = Query::typed(text, TODAY).unwrap();
+        self.understood(Query::typed(text, TODAY).unwrap(), text)
+    }
+
+    /// The same as in the search box.
+    pub(super) fn sentence(&self, text: &str) -> Query {
+        self.understood(Query::typed(text, TODAY).unwrap().with_forms(), text)
+    }
+
+    fn understood(&self, query: Query, text: &str) -> Query {
+        let is_thing = |word: &str| ["essen", "hund"].contains(&word);
+        let view = self.catalog.view().unwrap();
         self.index
-            .know_words(&self.catalog.view().unwrap(), &mut query)
-            .unwrap();
-        query
+            .know_words(&view, query, text, &is_thing)
+            .unwrap()
     }
 
     /// The matches of a query in the default order, as file names without extensions.

@@ -1,0 +1,384 @@
+//! Brings the models that this device lacks: from the household's other devices without asking, and from their
+//! publishers after somebody has agreed to that.
+
+mod partial;
+mod sources;
+
+use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
+
+use futures_util::StreamExt;
+use kinfolio_catalog::View;
+use kinfolio_common::files;
+use kinfolio_core::background::{self, Change, Errors, Next, Worker};
+use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::files::StateFile;
+use kinfolio_core::peers::{self, PIECE_TIME_MAX};
+use kinfolio_node::DeviceId;
+use kinfolio_vision::published;
+use kinfolio_vision::{Job, ModelId};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+
+use self::partial::Partial;
+use self::sources::Source;
+use crate::Recognizer;
+use crate::switches::jobs;
+
+pub use sources::serve_model;
+
+/// How often listeners hear of the progress.
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
+
+/// What people on this device have said about downloads.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Consent {
+    /// Nothing. Models come only from the household.
+    #[default]
+    Unasked,
+    /// The models for these jobs may come from their publishers.
+    Given(Vec<Job>),
+    /// Somebody has stopped a download, so nothing is fetched until they ask again.
+    Withdrawn,
+}
+
+/// Why a model has not arrived.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum DownloadProblem {
+    /// The source cannot be reached, or the connection was cut. The download continues by itself.
+    #[error(
+        "the download from {from} was interrupted ({reason}); it continues by itself as soon as that is possible"
+    )]
+    Interrupted {
+        /// The server or device.
+        from: String,
+        /// What happened.
+        reason: String,
+    },
+    /// The file does not have the pinned hash.
+    #[error(
+        "the file from {from} is not the one that Kinfolio expects, so it was deleted: try again, or on another network"
+    )]
+    Altered {
+        /// The server or device.
+        from: String,
+    },
+    /// The disk is too full.
+    #[error("the library's disk has too little space for the models: free {} MB", bytes.div_ceil(1_000_000))]
+    NoSpace {
+        /// How much is missing.
+        bytes: u64,
+    },
+    /// The folder cannot be written.
+    #[error("the models cannot be saved in the library's folder `models`: {0}")]
+    Unwritable(String),
+}
+
+/// The models that this device lacks and can get.
+#[derive(Clone, Debug)]
+pub struct Download {
+    /// The jobs that need them.
+    pub jobs: Vec<Job>,
+    /// Their size.
+    pub bytes: u64,
+    /// How much of that is here.
+    pub bytes_done: u64,
+    /// The servers of their publishers.
+    pub hosts: Vec<String>,
+    /// Whether it is running, or waits to continue.
+    pub is_running: bool,
+    /// The device that sends them at the moment.
+    pub device: Option<String>,
+    /// What went wrong last.
+    pub problem: Option<DownloadProblem>,
+}
+
+#[derive(Default)]
+pub(crate) struct Downloads {
+    is_started: AtomicBool,
+    /// Wakes the work.
+    pub(crate) news: watch::Sender<()>,
+    stops: watch::Sender<()>,
+    /// Held while files change.
+    working: tokio::sync::Mutex<()>,
+    source: Mutex<Option<Source>>,
+    problem: Mutex<Option<DownloadProblem>>,
+}
+
+fn consent_file(recognizer: &Recognizer) -> StateFile<Consent> {
+    StateFile::json(recognizer.layout().model_consent())
+}
+
+fn consent(recognizer: &Recognizer) -> Consent {
+    consent_file(recognizer).read_cache().unwrap_or_default()
+}
+
+fn end_consent(recognizer: &Recognizer, ended: &[Job]) -> Result<()> {
+    let Consent::Given(mut jobs) = consent(recognizer) else {
+        return Ok(());
+    };
+    jobs.retain(|job| !ended.contains(job));
+    consent_file(recognizer).write(&Consent::Given(jobs))
+}
+
+/// Those of the jobs that are switched `on` whose models a download would bring.
+fn lacking(recognizer: &Recognizer, on: &[Job]) -> Vec<Job> {
+    let lacks = |job: &Job| recognizer.state.models.lacks(*job);
+    on.iter().copied().filter(lacks).collect()
+}
+
+fn has_publisher(job: Job) -> bool {
+    published::of(job).all(|file| file.address.is_some())
+}
+
+/// `None` if there is nothing to download. It blocks.
+pub(crate) fn status(recognizer: &Recognizer, on: &[Job]) -> Option<Download> {
+    let downloads = &recognizer.state.downloads;
+    let mut jobs = lacking(recognizer, on);
+    jobs.retain(|job| has_publisher(*job));
+    let files = || jobs.iter().flat_map(|&job| published::of(job));
+    let hosts: BTreeSet<_> = files()
+        .filter_map(|file| Some(sources::host(file.address?)))
+        .collect();
+    let source = downloads.source.lock().clone();
+    let is_agreed = matches!(consent(recognizer), Consent::Given(given) if jobs.iter().any(|job| given.contains(job)));
+    let download = Download {
+        bytes: files().map(|file| file.bytes).sum(),
+        bytes_done: files()
+            .map(|file| Partial::of(recognizer, file).len())
+            .sum(),
+        hosts: hosts.into_iter().collect(),
+        is_running: is_agreed || source.is_some(),
+        device: source.and_then(Source::into_device_name),
+        problem: downloads.problem.lock().clone(),
+        jobs,
+    };
+    (!download.jobs.is_empty()).then_some(download)
+}
+
+/// Agrees to download the models that this device lacks now. That holds across restarts until they have arrived.
+///
+/// # Errors
+/// The consent cannot be saved.
+pub async fn agree(recognizer: &Recognizer) -> Result<()> {
+    let here = recognizer.clone();
+    let save = move |view: &View| {
+        let mut jobs = lacking(&here, &jobs(view.recognition()?));
+        jobs.retain(|job| has_publisher(*job));
+        consent_file(&here).write(&Consent::Given(jobs))
+    };
+    recognizer.read(save).await?;
+    *recognizer.state.downloads.problem.lock() = None;
+    start(recognizer);
+    recognizer.state.downloads.news.send_replace(());
+    recognizer.tell();
+    Ok(())
+}
+
+/// Stops all downloads of models, also from other devices, and deletes what is incomplete.
+///
+/// # Errors
+/// The files cannot be changed.
+pub async fn stop(recognizer: &Recognizer) -> Result<()> {
+    let (downloads, here) = (&recognizer.state.downloads, recognizer.clone());
+    recognizer
+        .blocking(move || consent_file(&here).write(&Consent::Withdrawn))
+        .await?;
+    downloads.stops.send_replace(());
+    let _working = downloads.working.lock().await;
+    *downloads.problem.lock() = None;
+    let folder = partial::folder(recognizer);
+    let remove =
+        move || files::ignore_missing(files::remove_dir_all(&folder)).doing("remove", &folder);
+    recognizer.blocking(remove).await?;
+    recognizer.tell();
+    Ok(())
+}
+
+/// Starts the work, unless it runs already.
+pub(crate) fn start(recognizer: &Recognizer) {
+    if !recognizer
+        .state
+        .downloads
+        .is_started
+        .swap(true, Ordering::Relaxed)
+    {
+        background::start(recognizer, Downloading::default());
+    }
+}
+
+#[derive(Default)]
+struct Downloading {
+    /// Devices that have sent a wrong file for a job.
+    unreliable: BTreeSet<(DeviceId, Job)>,
+}
+
+impl Worker<Recognizer> for Downloading {
+    const ERRORS: Errors<Recognizer> = Errors::Log("models are not downloaded at the moment");
+    const CHANGES: &'static [Change] = &[Change::Household];
+
+    fn own_changes(recognizer: &Recognizer) -> Option<watch::Receiver<()>> {
+        Some(recognizer.state.downloads.news.subscribe())
+    }
+
+    async fn round(&mut self, recognizer: &Recognizer) -> Result<Next> {
+        let downloads = &recognizer.state.downloads;
+        let mut stops = downloads.stops.subscribe();
+        let _working = downloads.working.lock().await;
+        let next = tokio::select! {
+            next = self.fetch_all(recognizer) => next,
+            _ = stops.changed() => Ok(Next::Change),
+        };
+        *downloads.source.lock() = None;
+        next
+    }
+}
+
+impl Downloading {
+    async fn fetch_all(&mut self, recognizer: &Recognizer) -> Result<Next> {
+        let (here, downloads) = (recognizer.clone(), &recognizer.state.downloads);
+        let read =
+            move |view: &View| Ok((consent(&here), lacking(&here, &jobs(view.recognition()?))));
+        let (agreed, lacking) = match recognizer.read(read).await? {
+            (Consent::Withdrawn, _) => return Ok(Next::Change),
+            (Consent::Unasked, lacking) => (Vec::new(), lacking),
+            (Consent::Given(agreed), lacking) => (agreed, lacking),
+        };
+        // A consent ends with its download, and when the job is switched off.
+        let mut ended: Vec<_> = agreed
+            .iter()
+            .copied()
+            .filter(|job| !lacking.contains(job))
+            .collect();
+        let (mut problem, mut has_news) = (None, false);
+        for job in lacking {
+            for source in self.sources(recognizer, job, agreed.contains(&job)) {
+                let result = fetch(recognizer, job, &source).await;
+                has_news |= downloads.source.lock().take().is_some() || result != Ok(false);
+                match (result, source) {
+                    (Ok(false), _) => {}
+                    (Ok(true), _) => {
+                        ended.push(job);
+                        recognizer.state.news.send_replace(());
+                        break;
+                    }
+                    (Err(altered @ DownloadProblem::Altered { .. }), source) => {
+                        match source {
+                            Source::Device(device, _) => self.unreliable.extend([(device, job)]),
+                            // Trying by itself could download the same gigabyte for ever.
+                            Source::Publisher => ended.push(job),
+                        }
+                        *downloads.problem.lock() = Some(altered);
+                    }
+                    (Err(other), _) => problem = Some(other),
+                }
+            }
+        }
+        if agreed.iter().any(|job| ended.contains(job)) {
+            let here = recognizer.clone();
+            recognizer
+                .blocking(move || end_consent(&here, &ended))
+                .await?;
+        }
+        let next = problem.as_ref().map_or(Next::Change, |_| Next::Retry);
+        let before = downloads.problem.lock().clone();
+        // Nothing is tried after a wrong file, so that problem stays until somebody acts.
+        let problem = problem.or(before
+            .clone()
+            .filter(|one| matches!(one, DownloadProblem::Altered { .. })));
+        if has_news || problem != before {
+            *downloads.problem.lock() = problem;
+            recognizer.tell();
+        }
+        Ok(next)
+    }
+
+    /// Where a job's model may come from, the household first.
+    fn sources(&self, recognizer: &Recognizer, job: Job, is_agreed: bool) -> Vec<Source> {
+        let plan = recognizer
+            .state
+            .served
+            .lock()
+            .plan
+            .clone()
+            .unwrap_or_default();
+        let has_model = |device: DeviceId| {
+            let model = plan.get(&device.0).and_then(|offer| offer.models.get(&job));
+            model.is_some_and(|model| job != Job::Scenes || *model == ModelId::built_in())
+        };
+        let devices = peers::others(recognizer).filter(|one| {
+            one.reachable && has_model(one.id) && !self.unreliable.contains(&(one.id, job))
+        });
+        let devices = devices.map(|one| Source::Device(one.id, one.name));
+        devices
+            .chain(is_agreed.then_some(Source::Publisher))
+            .collect()
+    }
+}
+
+/// Fetches and installs the files of a job. Returns whether the source had them.
+async fn fetch(
+    recognizer: &Recognizer,
+    job: Job,
+    source: &Source,
+) -> Result<bool, DownloadProblem> {
+    let files: Vec<_> = published::of(job)
+        .map(|file| Partial::of(recognizer, file))
+        .collect();
+    partial::expect_space(recognizer, &files)?;
+    for partial in &files {
+        if partial.len() < partial.file.bytes && !receive(recognizer, partial, source).await? {
+            return Ok(false);
+        }
+        if !partial.is_intact().await? {
+            return Err(DownloadProblem::Altered {
+                from: source.name(partial.file),
+            });
+        }
+    }
+    files.iter().try_for_each(Partial::install).map(|()| true)
+}
+
+/// Adds the rest of a file. Returns whether the source had it.
+async fn receive(
+    recognizer: &Recognizer,
+    partial: &Partial,
+    source: &Source,
+) -> Result<bool, DownloadProblem> {
+    let file = partial.file;
+    let interrupted = |reason: String| DownloadProblem::Interrupted {
+        from: source.name(file),
+        reason,
+    };
+    let silent = |_| interrupted("it does not answer".to_owned());
+    let opened = tokio::time::timeout(PIECE_TIME_MAX, source.open(recognizer, file, partial.len()));
+    let Some((mut length, mut pieces)) = opened.await.map_err(silent)?.map_err(interrupted)? else {
+        return Ok(false);
+    };
+    let mut writer = partial.writer(length)?;
+    *recognizer.state.downloads.source.lock() = Some(source.clone());
+    *recognizer.state.downloads.problem.lock() = None;
+    recognizer.tell();
+    let mut told = Instant::now();
+    while length < file.bytes {
+        let piece = tokio::time::timeout(PIECE_TIME_MAX, pieces.next())
+            .await
+            .map_err(silent)?;
+        let piece = piece.ok_or_else(|| interrupted("the file ended early".to_owned()))?;
+        let mut piece = piece.map_err(interrupted)?;
+        // A longer file is another one, and its hash will tell.
+        piece.truncate(usize::try_from(file.bytes - length).unwrap_or(usize::MAX));
+        length += piece.len() as u64;
+        writer.write(&piece)?;
+        if told.elapsed() >= PROGRESS_INTERVAL {
+            told = Instant::now();
+            // Imports may have taken the space meanwhile.
+            partial.leave_space()?;
+            recognizer.tell();
+        }
+    }
+    writer.finish().map(|()| true)
+}

@@ -1,0 +1,133 @@
+//! The file of a model while it arrives. It gets its real name only when all files of its job have their hashes.
+
+use std::fs::{self, File};
+use std::io::{self, Seek, Write};
+use std::path::{Path, PathBuf};
+
+use kinfolio_common::files;
+use kinfolio_vision::published::Published;
+use tokio::task::block_in_place;
+
+use super::DownloadProblem;
+use crate::Recognizer;
+
+/// Photos and edits come first, so a download leaves this much space free.
+const FREE_BYTES_MIN: u64 = 500_000_000;
+
+pub(super) fn folder(recognizer: &Recognizer) -> PathBuf {
+    recognizer.layout().models().join("incomplete")
+}
+
+pub(super) struct Partial {
+    pub(super) file: &'static Published,
+    path: PathBuf,
+    target: PathBuf,
+}
+
+/// Fails if the rest of these files would fill the disk.
+pub(super) fn expect_space(
+    recognizer: &Recognizer,
+    files: &[Partial],
+) -> Result<(), DownloadProblem> {
+    let rest: u64 = files.iter().map(|one| one.file.bytes - one.len()).sum();
+    // The folder for models can be a link to another disk.
+    let models = recognizer.layout().models();
+    let free =
+        fs4::available_space(&models).or_else(|_| fs4::available_space(recognizer.layout().root()));
+    match (rest + FREE_BYTES_MIN).saturating_sub(free.unwrap_or(u64::MAX)) {
+        bytes if bytes > 0 && rest > 0 => Err(DownloadProblem::NoSpace { bytes }),
+        _ => Ok(()),
+    }
+}
+
+impl Partial {
+    pub(super) fn of(recognizer: &Recognizer, file: &'static Published) -> Partial {
+        Partial {
+            file,
+            path: folder(recognizer).join(hex::encode(file.sha256)),
+            target: recognizer.layout().models().join(file.path),
+        }
+    }
+
+    /// How much has arrived.
+    pub(super) fn len(&self) -> u64 {
+        let length = self.path.metadata().map_or(0, |found| found.len());
+        length.min(self.file.bytes)
+    }
+
+    /// Continues the file after its first `length` bytes.
+    pub(super) fn writer(&self, length: u64) -> Result<Writer<'_>, DownloadProblem> {
+        let open = || {
+            fs::create_dir_all(parent(&self.path))?;
+            let mut file = File::options()
+                .create(true)
+                .write(true)
+                .truncate(false)
+                .open(&self.path)?;
+            file.set_len(length)?;
+            file.seek(io::SeekFrom::End(0))?;
+            Ok(Writer {
+                file,
+                partial: self,
+            })
+        };
+        open().map_err(|error| self.failed(&error))
+    }
+
+    /// Gives the space back if the disk is nearly full.
+    pub(super) fn leave_space(&self) -> Result<(), DownloadProblem> {
+        match fs4::available_space(parent(&self.path)) {
+            Ok(free) if free < FREE_BYTES_MIN / 2 => {
+                Err(self.failed(&io::ErrorKind::StorageFull.into()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Whether it has its hash. Otherwise it is deleted.
+    pub(super) async fn is_intact(&self) -> Result<bool, DownloadProblem> {
+        let (file, path) = (self.file, self.path.clone());
+        let check =
+            move || Ok(file.has_hash_of(&path)? || files::remove_file(&path).map(|()| false)?);
+        let checked = tokio::task::spawn_blocking(check).await;
+        checked
+            .unwrap_or_else(|error| Err(io::Error::other(error)))
+            .map_err(|error| self.failed(&error))
+    }
+
+    pub(super) fn install(&self) -> Result<(), DownloadProblem> {
+        fs::create_dir_all(parent(&self.target))
+            .and_then(|()| files::rename(&self.path, &self.target))
+            .map_err(|error| self.failed(&error))
+    }
+
+    fn failed(&self, error: &io::Error) -> DownloadProblem {
+        if !files::is_disk_full(error) {
+            return DownloadProblem::Unwritable(error.to_string());
+        }
+        // If this fails, stopping the download deletes it.
+        let _ = files::remove_file(&self.path);
+        DownloadProblem::NoSpace {
+            bytes: self.file.bytes,
+        }
+    }
+}
+
+fn parent(path: &Path) -> &Path {
+    path.parent().unwrap_or(path)
+}
+
+pub(super) struct Writer<'a> {
+    file: File,
+    partial: &'a Partial,
+}
+
+impl Writer<'_> {
+    pub(super) fn write(&mut self, piece: &[u8]) -> Result<(), DownloadProblem> {
+        block_in_place(|| self.file.write_all(piece)).map_err(|error| self.partial.failed(&error))
+    }
+
+    pub(super) fn finish(self) -> Result<(), DownloadProblem> {
+        block_in_place(|| self.file.sync_all()).map_err(|error| self.partial.failed(&error))
+    }
+}

@@ -1,0 +1,156 @@
+//! Where the files of models come from, and how this device gives them to others.
+
+use std::error::Error;
+use std::io::{self, SeekFrom};
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures_util::stream::{self, BoxStream};
+use futures_util::{StreamExt, TryStreamExt};
+use kinfolio_core::peers::FileKind;
+use kinfolio_node::{DeviceId, FetchError, FileRefused, OpenedFile, Priority};
+use kinfolio_vision::published::{self, Published};
+use reqwest::header::{CONTENT_RANGE, RANGE};
+use reqwest::{Client, StatusCode};
+use tokio::io::AsyncSeekExt;
+use tokio_util::io::ReaderStream;
+
+use crate::{Recognizer, State};
+
+/// The address of a server that has the publishers' files under the same paths.
+const MIRROR: &str = "KINFOLIO_MODEL_MIRROR";
+const PIECE_BYTES: usize = 256 << 10;
+
+/// The offset in the file at which some pieces begin, and these pieces.
+type Opened = (u64, BoxStream<'static, Result<Bytes, String>>);
+
+#[derive(Clone)]
+pub(super) enum Source {
+    /// Another device of the household, with its name.
+    Device(DeviceId, String),
+    Publisher,
+}
+
+impl Source {
+    pub(super) fn name(&self, file: &Published) -> String {
+        match self {
+            Source::Device(_, name) => name.clone(),
+            Source::Publisher => host(file.address.unwrap_or_default()),
+        }
+    }
+
+    pub(super) fn into_device_name(self) -> Option<String> {
+        match self {
+            Source::Device(_, name) => Some(name),
+            Source::Publisher => None,
+        }
+    }
+
+    /// Asks for a file from `offset` on. `None` if the source does not have it.
+    pub(super) async fn open(
+        &self,
+        recognizer: &Recognizer,
+        file: &Published,
+        offset: u64,
+    ) -> Result<Option<Opened>, String> {
+        match (self, file.address) {
+            (Source::Publisher, None) => Ok(None),
+            (Source::Publisher, Some(address)) => {
+                from_server(&mirrored(address), offset).await.map(Some)
+            }
+            (Source::Device(device, _), _) => {
+                let wanted = FileKind::Model.file(file.sha256);
+                match recognizer
+                    .node()
+                    .fetch_with(*device, wanted, offset, Priority::Background)
+                    .await
+                {
+                    Ok(opened) => Ok(Some((
+                        offset,
+                        opened.pieces.map_err(|error| error.to_string()).boxed(),
+                    ))),
+                    // A released version does not know this kind of file.
+                    Err(FetchError::NotThere | FetchError::Broken(_)) => Ok(None),
+                    Err(error) => Err(error.to_string()),
+                }
+            }
+        }
+    }
+}
+
+fn mirrored(address: &str) -> String {
+    let path = address.splitn(4, '/').nth(3).unwrap_or_default();
+    match std::env::var(MIRROR)
+        .ok()
+        .filter(|mirror| !mirror.is_empty())
+    {
+        Some(mirror) => format!("{}/{path}", mirror.trim_end_matches('/')),
+        None => address.to_owned(),
+    }
+}
+
+/// The server that is asked for the file with this address.
+pub(super) fn host(address: &str) -> String {
+    let address = reqwest::Url::parse(&mirrored(address)).ok();
+    address
+        .and_then(|address| address.host_str().map(str::to_owned))
+        .unwrap_or_else(|| MIRROR.to_owned())
+}
+
+async fn from_server(address: &str, offset: u64) -> Result<Opened, String> {
+    // It fails if one is installed already.
+    let _ = rustls::crypto::ring::default_provider().install_default();
+    let client = Client::builder().user_agent(concat!("kinfolio/", env!("CARGO_PKG_VERSION")));
+    let mut request = client.build().map_err(reason)?.get(address);
+    if offset > 0 {
+        request = request.header(RANGE, format!("bytes={offset}-"));
+    }
+    let response = request.send().await.map_err(reason)?;
+    let range = response.headers().get(CONTENT_RANGE);
+    let continues = range.is_some_and(|range| {
+        range
+            .as_bytes()
+            .starts_with(format!("bytes {offset}-").as_bytes())
+    });
+    let start = match response.status() {
+        StatusCode::OK => 0,
+        StatusCode::PARTIAL_CONTENT if continues => offset,
+        status => return Err(format!("it answered {status}")),
+    };
+    let pieces = stream::try_unfold(response, |mut response| async {
+        Ok(response
+            .chunk()
+            .await
+            .map_err(reason)?
+            .map(|piece| (piece, response)))
+    });
+    Ok((start, pieces.boxed()))
+}
+
+/// The first cause.
+fn reason(error: reqwest::Error) -> String {
+    let error = error.without_url();
+    let causes = std::iter::successors(Some(&error as &dyn Error), |error| (*error).source());
+    causes.last().map(ToString::to_string).unwrap_or_default()
+}
+
+/// Sends another device the published file with this hash. That device checks the hash.
+pub async fn serve_model(
+    state: Arc<State>,
+    sha256: [u8; 32],
+    offset: u64,
+) -> Result<OpenedFile, FileRefused> {
+    let file = published::all().iter().find(|file| file.sha256 == sha256);
+    let file = file.ok_or(FileRefused::NotHere)?;
+    let path = state.models.path_of(file).ok_or(FileRefused::NotHere)?;
+    let unreadable = |error: io::Error| FileRefused::Unreadable(error.to_string());
+    let mut opened = tokio::fs::File::open(path).await.map_err(unreadable)?;
+    opened
+        .seek(SeekFrom::Start(offset))
+        .await
+        .map_err(unreadable)?;
+    Ok(OpenedFile {
+        size: file.bytes,
+        pieces: ReaderStream::with_capacity(opened, PIECE_BYTES).boxed(),
+    })
+}

@@ -1,0 +1,436 @@
+//! Reads words as a sentence, in English and German. In `Anna on the beach without Ben`, names and dates filter, small
+//! words connect them, and the rest describes the picture.
+
+mod small_words;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use super::parser::joined;
+use super::{Meaning, Node, Phrase};
+use small_words::Small;
+
+/// `or` between descriptions makes several of them, and each takes a run of the model.
+const DESCRIPTIONS_MAX: usize = 4;
+
+/// What a word is the name of in this library.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Named {
+    Person,
+    Place,
+    Camera,
+    /// A tag or an album.
+    Label,
+}
+
+/// Words that name something.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Name {
+    pub(crate) of: Named,
+    /// The name without an ending such as `'s`.
+    pub(crate) text: String,
+    /// Where its last word ends in the query.
+    pub(crate) end: usize,
+}
+
+/// The names in a query, by the position of their first word.
+pub(crate) type Names = BTreeMap<usize, Name>;
+
+/// How a query was understood as a sentence.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Understood {
+    /// The people and places in it.
+    pub names: Vec<Phrase>,
+    /// What its other words describe.
+    pub descriptions: Vec<String>,
+    /// Whether it has nothing but words such as `of` and `the`.
+    pub has_only_small_words: bool,
+    /// The parts that it could do without: each with the small words before it, and by itself.
+    pub(crate) parts: Vec<(Range<usize>, Range<usize>)>,
+}
+
+/// One term of the grammar.
+#[derive(Clone)]
+pub(super) struct Term {
+    pub(super) node: Node,
+    pub(super) at: Range<usize>,
+    pub(super) text: String,
+    pub(super) form: Form,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    Word,
+    /// The everyday words with this number in the query.
+    Phrase(usize),
+    Other,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Name(Named),
+    Date,
+    Describing,
+    Filter,
+}
+
+/// Terms of one role without small words between them.
+struct Unit {
+    role: Role,
+    terms: Vec<Term>,
+    /// The small words before it.
+    lead: Vec<(Small, Term)>,
+    is_excluded: bool,
+}
+
+impl Unit {
+    fn follows(&self, small: Small) -> bool {
+        self.lead.iter().any(|(kind, _)| *kind == small)
+    }
+
+    /// `without Ben, Carl and Dora`.
+    fn lists_exclusions(&self) -> bool {
+        self.is_excluded
+            && self
+                .terms
+                .last()
+                .is_some_and(|last| last.text.ends_with(','))
+    }
+
+    fn node(&self) -> Node {
+        joined(
+            self.terms.iter().map(|term| term.node.clone()).collect(),
+            Node::And,
+        )
+    }
+
+    /// Its words, after `before` and the small words that connect them.
+    fn after(&self, before: &str, lead: &[(Small, Term)]) -> String {
+        let connects = |(kind, _): &&(Small, Term)| !before.is_empty() && *kind != Small::Filler;
+        let terms = lead
+            .iter()
+            .filter(connects)
+            .map(|(_, term)| term)
+            .chain(&self.terms);
+        let words = [before]
+            .into_iter()
+            .chain(terms.map(|term| term.text.as_str()));
+        words.collect::<Vec<_>>().join(" ").trim().to_owned()
+    }
+}
+
+/// Reads the sentences of one query.
+pub(super) struct Reader<'a> {
+    pub(super) names: &'a Names,
+    /// Whether descriptions become `about:`, in place of words that must be in a text.
+    pub(super) guesses: bool,
+    pub(super) understood: Understood,
+}
+
+impl Reader<'_> {
+    /// What terms that follow each other mean. A photo that has all of them in its texts is always found.
+    pub(super) fn read(&mut self, terms: &[Term], phrases: &mut [Phrase]) -> Node {
+        let literal = joined(
+            terms.iter().map(|term| term.node.clone()).collect(),
+            Node::And,
+        );
+        let units = self.units(terms, phrases);
+        self.understood.has_only_small_words = units.is_empty();
+        self.note(&units, phrases);
+        let groups = grouped(&units);
+        let is_described = |group: &&Vec<&Unit>| {
+            group
+                .iter()
+                .all(|unit| unit.role == Role::Describing && !unit.is_excluded)
+        };
+        let (described, filters): (Vec<_>, Vec<_>) = groups.iter().partition(is_described);
+        let descriptions = descriptions(&described);
+        self.understood.descriptions.extend(descriptions.clone());
+        if self.guesses && !descriptions.is_empty() {
+            // Matches have no score after two negations, so only the model decides the order.
+            let unscored = |group: &&Vec<&Unit>| not(not(group_node(group)));
+            let about = joined(
+                descriptions.into_iter().map(Node::About).collect(),
+                Node::Or,
+            );
+            return joined(
+                filters.iter().map(unscored).chain([about]).collect(),
+                Node::And,
+            );
+        }
+        let sentence = joined(
+            groups.iter().map(|group| group_node(group)).collect(),
+            Node::And,
+        );
+        let has_small_words = terms.len() > units.iter().map(|unit| unit.terms.len()).sum();
+        let has_endings = units
+            .iter()
+            .flat_map(|unit| &unit.terms)
+            .zip(terms)
+            .any(|(own, typed)| own.node != typed.node);
+        match !units.is_empty() && (has_small_words || has_endings) {
+            true => Node::Or(vec![literal, sentence]),
+            false => literal,
+        }
+    }
+
+    fn units(&self, terms: &[Term], phrases: &[Phrase]) -> Vec<Unit> {
+        let (mut units, mut lead) = (Vec::<Unit>::new(), Vec::new());
+        for (at, term) in terms.iter().enumerate() {
+            let next = terms.get(at + 1);
+            let next_describes = next.is_some_and(|next| self.describes(next));
+            // "Portland, OR" and "Gary, IN" end with the code of a state.
+            let is_code = term.text == "OR"
+                || at > 0
+                    && terms[at - 1].text.ends_with(',')
+                    && term.text.len() == 2
+                    && term.text.bytes().all(|byte| byte.is_ascii_uppercase());
+            // "No parking" is on a sign, and "a beach with no people" leaves something out.
+            let small = self
+                .small(term)
+                .filter(|_| !is_code)
+                .filter(|small| *small != Small::No || !units.is_empty() || !next_describes);
+            if let Some(small) = small {
+                lead.push((
+                    if small == Small::No {
+                        Small::Without
+                    } else {
+                        small
+                    },
+                    term.clone(),
+                ));
+                continue;
+            }
+            let continues_description = units
+                .last()
+                .is_some_and(|last| last.role == Role::Describing);
+            let role = match self.role(term, phrases, next_describes) {
+                // Cameras are called Air, Mini and Note.
+                Role::Name(Named::Camera) if continues_description && lead.is_empty() => {
+                    Role::Describing
+                }
+                Role::Describing if is_code => Role::Filter,
+                role => role,
+            };
+            let term = self.without_ending(term);
+            match units.last_mut() {
+                Some(last)
+                    if lead.is_empty()
+                        && last.role == role
+                        && role != Role::Filter
+                        && !last.lists_exclusions() =>
+                {
+                    last.terms.push(term);
+                }
+                last => {
+                    let mut unit = Unit {
+                        role,
+                        terms: vec![term],
+                        lead: std::mem::take(&mut lead),
+                        is_excluded: false,
+                    };
+                    let continues = unit.follows(Small::And)
+                        || unit.follows(Small::Or)
+                        || unit.lead.is_empty() && role != Role::Filter;
+                    unit.is_excluded = unit.follows(Small::Without)
+                        || continues
+                            && !unit.follows(Small::With)
+                            && last.is_some_and(|last| last.is_excluded && last.role == role);
+                    units.push(unit);
+                }
+            }
+        }
+        units
+    }
+
+    fn name(&self, term: &Term) -> Option<(usize, &Name)> {
+        let (&start, name) = self.names.range(..=term.at.start).next_back()?;
+        (term.form == Form::Word && term.at.start < name.end).then_some((start, name))
+    }
+
+    fn small(&self, term: &Term) -> Option<Small> {
+        // Will and An can be people, and the "am" in Frankfurt am Main belongs to the name.
+        let is_name = self.name(term).is_some_and(|(start, name)| {
+            (start..name.end) != term.at
+                || name.of == Named::Person && term.text.starts_with(char::is_uppercase)
+        });
+        small_words::of(&term.text).filter(|_| term.form == Form::Word && !is_name)
+    }
+
+    fn describes(&self, term: &Term) -> bool {
+        term.form == Form::Word
+            && self.name(term).is_none()
+            && self.small(term).is_none()
+            && is_ordinary(&term.text)
+    }
+
+    fn role(&self, term: &Term, phrases: &[Phrase], next_describes: bool) -> Role {
+        if let Some((_, name)) = self.name(term) {
+            return Role::Name(name.of);
+        }
+        let is_count = term.text.len() <= 2 && term.text.bytes().all(|byte| byte.is_ascii_digit());
+        match term.form {
+            Form::Word if is_ordinary(&term.text) || is_count && next_describes => Role::Describing,
+            Form::Phrase(number) => match &phrases[number].meaning {
+                // A Christmas tree is one on any day.
+                Meaning::Term(day) if next_describes && is_season_or_holiday(&term.text, day) => {
+                    Role::Describing
+                }
+                Meaning::Term(day) if day.starts_with("day:") || day.starts_with("taken:") => {
+                    Role::Date
+                }
+                _ => Role::Filter,
+            },
+            _ => Role::Filter,
+        }
+    }
+
+    /// `Anna's` and `Omas` also find the person.
+    fn without_ending(&self, term: &Term) -> Term {
+        let person = self.name(term).filter(|(_, name)| {
+            name.of == Named::Person
+                && name.text != term.text.trim_end_matches(|c: char| !c.is_alphanumeric())
+        });
+        let field = person.and_then(|(_, name)| super::Query::parse(&name_term(name)?).ok()?.root);
+        Term {
+            node: joined(
+                [term.node.clone()].into_iter().chain(field).collect(),
+                Node::Or,
+            ),
+            ..term.clone()
+        }
+    }
+
+    fn note(&mut self, units: &[Unit], phrases: &mut [Phrase]) {
+        // The outermost sentence is read last.
+        self.understood.parts.clear();
+        for unit in units {
+            let signed = |term: &str| match (unit.is_excluded, term.strip_prefix('-')) {
+                (false, _) => term.to_owned(),
+                (true, Some(positive)) => positive.to_owned(),
+                (true, None) => format!("-{term}"),
+            };
+            for (number, term) in unit.terms.iter().enumerate() {
+                if let Form::Phrase(phrase) = term.form
+                    && let Meaning::Term(meaning) = &mut phrases[phrase].meaning
+                {
+                    *meaning = signed(meaning);
+                }
+                let name = self
+                    .names
+                    .get(&term.at.start)
+                    .filter(|_| matches!(unit.role, Role::Name(_)));
+                if name.is_none() && matches!(unit.role, Role::Name(_)) {
+                    continue;
+                }
+                let at = term.at.start..name.map_or(term.at.end, |name| name.end);
+                // Otherwise "without" would pass to the next word.
+                let lead = unit.lead.first().filter(|_| {
+                    number == 0 && unit.terms.last().is_some_and(|last| last.at.end == at.end)
+                });
+                let start = lead.map_or(at.start, |(_, first)| first.at.start);
+                self.understood.parts.push((start..at.end, at.clone()));
+                self.understood.names.extend(name.and_then(|name| {
+                    Some(Phrase {
+                        at: at.start,
+                        text: name.text.clone(),
+                        meaning: Meaning::Term(signed(&name_term(name)?)),
+                        is_quoted: false,
+                    })
+                }));
+            }
+        }
+    }
+}
+
+/// Units that are alternatives to each other stand in one group.
+fn grouped(units: &[Unit]) -> Vec<Vec<&Unit>> {
+    let mut groups: Vec<Vec<&Unit>> = Vec::new();
+    for unit in units {
+        let is_alternative = |last: &&Unit| {
+            // No photo is from two times or places.
+            let has_one = matches!(unit.role, Role::Date | Role::Name(Named::Place))
+                && last.role == unit.role;
+            (unit.follows(Small::Or) || unit.follows(Small::And) && has_one)
+                && !unit.is_excluded
+                && !last.is_excluded
+        };
+        match groups.last_mut() {
+            Some(group) if group.last().is_some_and(is_alternative) => group.push(unit),
+            _ => groups.push(vec![unit]),
+        }
+    }
+    groups
+}
+
+fn group_node(group: &[&Unit]) -> Node {
+    let node = |unit: &&Unit| match unit.is_excluded {
+        true => not(unit.node()),
+        false => unit.node(),
+    };
+    joined(group.iter().map(node).collect(), Node::Or)
+}
+
+/// One text for each way to choose among the alternatives.
+fn descriptions(groups: &[&Vec<&Unit>]) -> Vec<String> {
+    let mut texts = vec![String::new()];
+    for group in groups {
+        let longer = texts
+            .iter()
+            .flat_map(|text| group.iter().map(|unit| unit.after(text, &group[0].lead)));
+        texts = longer.take(DESCRIPTIONS_MAX).collect();
+    }
+    texts.retain(|text| !text.is_empty());
+    texts
+}
+
+fn not(node: Node) -> Node {
+    Node::Not(Box::new(node))
+}
+
+fn name_term(name: &Name) -> Option<String> {
+    let field = match name.of {
+        Named::Person => "person",
+        Named::Place => "place",
+        Named::Camera | Named::Label => return None,
+    };
+    Some(format!("{field}:\"{}\"", name.text.replace('\\', "\\\\")))
+}
+
+/// Whether a word can describe a picture: it is no number, no file name, and more than a first letter.
+fn is_ordinary(word: &str) -> bool {
+    let word = word.trim_end_matches([',', '.', '!', '?', ';']);
+    let is_part = |letter: char| !letter.is_numeric() && !"_./\\".contains(letter);
+    word.chars().all(is_part) && word.len() >= 2 && !small_words::is_of_file_names(word)
+}
+
+fn is_season_or_holiday(words: &str, term: &str) -> bool {
+    !words.contains(' ') && term.starts_with("day:") && term.len() > "day:06".len()
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::{prop_assert, proptest, sample};
+
+    use super::Names;
+    use crate::query::Query;
+
+    proptest! {
+        #[test]
+        fn any_query_can_be_read_as_a_sentence(
+            words in proptest::collection::vec(
+                sample::select(Vec::from_iter("dog or and without no the of 2019 june photos ( ) OR -cat \"a\" tag:x 2 é".split(' '))),
+                1..9,
+            ),
+        ) {
+            let text = words.join(" ");
+            if let Ok(query) = Query::typed(&text, jiff::civil::date(2026, 6, 17)) {
+                let query = query.with_forms().understanding(&text, Names::new());
+                prop_assert!(query.guesses(&text, Vec::new()).is_some() != query.understood().descriptions.is_empty());
+                for shorter in query.shorter(&text) {
+                    prop_assert!(Query::parse(&shorter.query).is_ok(), "{}: {:?}", text, shorter);
+                }
+            }
+        }
+    }
+}
