@@ -74,9 +74,11 @@ export class SelectionState {
     return count;
   }
 
-  /** "Select all" still includes all photos after some were added or removed. */
-  recount(grid: GridState, total: number): void {
-    if (this.all && this.grid === grid && this.all.total !== total) this.all = { ...this.all, total };
+  /** "Select all" still includes all photos after some were added or removed. Another query ends it. */
+  recount(grid: GridState, query: string, total: number): void {
+    if (!this.all || this.grid !== grid) return;
+    if (this.all.query !== query) this.clear();
+    else if (this.all.total !== total) this.all = { ...this.all, total };
   }
 
   /** The selection as the API expects it. */

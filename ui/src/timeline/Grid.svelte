@@ -40,7 +40,7 @@
   // svelte-ignore state_referenced_locally
   const press = new Press(grid, selection, drag, () => carries);
 
-  $effect(() => selection.recount(grid, total));
+  $effect(() => selection.recount(grid, query, total));
 
   onMount(() => {
     // The rows are as wide as the space between the margins. The scroller defines the visible height.
