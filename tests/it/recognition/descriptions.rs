@@ -192,6 +192,11 @@ fn a_person_is_found_late_in_a_video() {
         &json!({ "action": "name", "faces": [face(&client, "p1n1")], "name": "Anna" }),
     );
     finds(&client, "videos of Anna", &["v1.mp4"]);
+    // A link to her smart album shows no video on a suggestion.
+    assert_eq!(
+        search(&client, "person:Anna is:video", "&forms=false")["total"],
+        0
+    );
 
     let id = search(&client, "is:video", "")["photos"][0]["id"].clone();
     let path = format!("/api/v1/photos/{}", id.as_str().unwrap());

@@ -48,3 +48,11 @@ it('selects the guesses if there is nothing else', async () => {
   selection.selectAll(grid, 'dog', 0);
   expect(selection.which()).toEqual({ ids: [guess.id] });
 });
+
+it('ends "select all" when a filter changes the query', async () => {
+  const { grid } = await searched([match, other], () => []);
+  const selection = new SelectionState();
+  selection.selectAll(grid, 'dog', 2);
+  selection.recount(grid, 'person:Ben dog', 1);
+  expect(selection.which()).toEqual({ ids: [] });
+});

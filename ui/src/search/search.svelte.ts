@@ -62,7 +62,9 @@ export class SearchState {
     const search = async (query: string, options: SearchOptions) => {
       const forms =
         !this.isStored(query) &&
-        tokenise(query).some(({ kind, text }) => kind === 'word' || /^(place:[^"]|thing:)/i.test(text));
+        tokenise(query).some(
+          ({ kind, text }) => kind === 'word' || /^(place:[^"]|thing:|person:)/i.test(text),
+        );
       const page = await backend.search(query, { ...options, forms });
       if (!options.signal?.aborted && !options.cursor && !options.guesses) this.hasForms = forms;
       return page;

@@ -20,10 +20,18 @@ pub enum RecognitionError {
     #[error("photo {0} cannot be compared: switch things on, and wait until it is analysed")]
     NotCompared(PhotoId),
     /// A search by description has no model.
-    #[error(
-        "searching by description needs a model, but {0}: get it under Settings, or with `kinfolio recognition --download`"
-    )]
+    #[error("searching by description needs a model, but {}: {}", .0, advice(.0))]
     NoSceneModel(VisionError),
+}
+
+fn advice(error: &VisionError) -> &'static str {
+    match error {
+        VisionError::NoModel => "get it under Settings, or with `kinfolio recognition --download`",
+        VisionError::NoRuntime => "install a package of Kinfolio, which includes it",
+        VisionError::Unusable { .. } | VisionError::Picture(_) => {
+            "remove its folder, and get the model under Settings"
+        }
+    }
 }
 
 impl FeatureError for RecognitionError {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, LazyLock};
 
 use async_trait::async_trait;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::{PhotoId, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{Findings, Look};
 use kinfolio_search::{Asked, Pattern, Query, Searchable, folded};
@@ -27,7 +27,7 @@ impl Findings for Recognizer {
         let (mut is_asked, mut needs_groups) = (false, false);
         query.clone().recognise::<LibraryError>(&mut |asked| {
             is_asked = true;
-            needs_groups |= matches!(asked, Asked::Person(_));
+            needs_groups |= matches!(asked, Asked::Person(..));
             Ok(Vec::new())
         })?;
         if !is_asked {
@@ -40,12 +40,13 @@ impl Findings for Recognizer {
         };
         let (here, text) = (self.clone(), text.to_owned());
         let add = move || {
-            let (state, has_forms) = (&here.state, query.has_forms());
+            let state = &here.state;
             query.recognise(&mut |asked| match asked {
-                Asked::Person(pattern) => Ok(suggested(&groups, pattern)),
-                Asked::Thing(pattern) => of_things(state, pattern, false),
-                // What is stored or edited gets guesses of the built-in model only if it asks for them.
-                Asked::ThingField(pattern) => of_things(state, pattern, has_forms),
+                Asked::Person(pattern, true) => Ok(suggested(&groups, pattern)),
+                Asked::Person(pattern, false) => {
+                    without_videos(&here.view(), suggested(&groups, pattern))
+                }
+                Asked::Thing(pattern, with_built_in) => of_things(state, pattern, with_built_in),
                 Asked::Text(pattern) => {
                     matching(state, Job::Text, |record| pattern.is_in(&record.text))
                 }
@@ -53,7 +54,7 @@ impl Findings for Recognizer {
                     Err(RecognitionError::NotCompared(photo).into())
                 }
                 Asked::Like(photo) => like(state, photo),
-                Asked::About(text) => about(state, text, has_forms),
+                Asked::About(text, is_unlimited) => about(state, text, is_unlimited),
                 Asked::AboutAll
                     if state.store.contents()?.current(Job::Scenes).is_none()
                         || !state.models.has_own_scenes() =>
@@ -75,6 +76,14 @@ impl Findings for Recognizer {
 
     fn looks(&self) -> Result<BTreeMap<PhotoId, Look>> {
         let contents = self.state.store.contents()?;
+        let faces = contents
+            .current(Job::Faces)
+            .map(|(_, results)| &results.by_photo);
+        let has_faces = |photo| {
+            faces
+                .and_then(|all| all.get(&photo))
+                .is_some_and(|one| !one.findings.faces.is_empty())
+        };
         let look = |record: &Record| {
             let shows = |thing: &str| record.findings.things.iter().any(|id| id == thing);
             let look = shows("screenshot").then_some(Look::Screenshot);
@@ -85,6 +94,7 @@ impl Findings for Recognizer {
         };
         Ok(records(contents.of(Job::Scenes, ModelId::built_in()))
             .filter_map(look)
+            .filter(|(photo, _)| !has_faces(*photo))
             .collect())
     }
 }
@@ -100,6 +110,15 @@ fn records(results: Option<&Results>) -> impl Iterator<Item = &Record> {
         .into_iter()
         .flat_map(|results| results.by_photo.values())
         .map(Arc::as_ref)
+}
+
+fn without_videos(view: &View, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
+    let mut kept = Vec::new();
+    for photo in photos {
+        let picture = view.shown_picture(&photo)?;
+        kept.extend(picture.filter(|picture| !picture.is_video).map(|_| photo));
+    }
+    Ok(kept)
 }
 
 fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {

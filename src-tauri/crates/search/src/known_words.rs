@@ -7,6 +7,8 @@ use kinfolio_catalog::{CatalogError, LabelKind, View};
 
 use crate::fold;
 use crate::forms::is_typo;
+use crate::place_names::NAME_WORDS_MAX;
+use crate::query::{TypedWord, tokens_of};
 
 /// A word of a query that is spelled right.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,9 +39,9 @@ pub(crate) struct LabelWord {
     pub(crate) is_listed: bool,
 }
 
-/// All of them, by their normalised spellings.
+/// All of them by their normalised spellings, and the words of each listed person's name.
 #[derive(Default)]
-pub(crate) struct LabelWords(BTreeMap<String, LabelWord>);
+pub(crate) struct LabelWords(BTreeMap<String, LabelWord>, Vec<Vec<String>>);
 
 impl LabelWords {
     pub(crate) fn of(view: &View) -> Result<LabelWords, CatalogError> {
@@ -50,6 +52,11 @@ impl LabelWords {
                 .into_iter()
                 .map(|label| label.name)
                 .collect();
+            if list == LabelKind::People {
+                words
+                    .1
+                    .extend(listed.iter().flat_map(|name| fold::spellings(name)));
+            }
             for name in view.names_ever_used(list)?.union(&listed) {
                 words.add(name, list == LabelKind::People, listed.contains(name));
             }
@@ -85,6 +92,15 @@ impl LabelWords {
         self.0
             .get(word)
             .is_some_and(|label| label.is_listed && label.is_person)
+    }
+
+    /// The number of words in the longest whole name of a person with which a row begins; 0 if there is none.
+    pub(crate) fn person_length(&self, row: &[TypedWord]) -> usize {
+        let is_name = |length: &usize| self.1.contains(&tokens_of(&row[..*length]));
+        (1..=row.len().min(NAME_WORDS_MAX))
+            .rev()
+            .find(is_name)
+            .unwrap_or(0)
     }
 
     /// Whether a word is a listed label that begins with a capital letter.

@@ -48,24 +48,35 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     }
     let limit = args.limit.unwrap_or(LIMIT);
     let results = find(api, &query, limit, args.guesses).await?;
-    output.print(&results, describe)?;
     // A program would take guesses for matches.
-    if !args.guesses
-        && !output.is_json()
-        && io::stdout().is_terminal()
-        && !results.descriptions.is_empty()
-    {
-        output.flush()?;
-        // Without a model there are none.
-        if let Ok(guesses) = find(api, &query, limit, true).await
-            && guesses.total > 0
-        {
-            output.print(&guesses, |guesses| {
-                format!("\nThese may also fit:\n{}", describe(guesses))
-            })?;
-        }
+    let is_person = !output.is_json() && io::stdout().is_terminal();
+    if args.guesses || !is_person || results.descriptions.is_empty() {
+        return output.print(&results, describe);
     }
-    Ok(())
+    let has_matches = results.total > 0;
+    if has_matches {
+        output.print(&results, describe)?;
+        output.flush()?;
+    }
+    match find(api, &query, limit, true).await {
+        Ok(guesses) if guesses.total > 0 => {
+            let heading = if has_matches {
+                "\nThese may also fit:"
+            } else {
+                "These may fit:"
+            };
+            return output.print(&guesses, |guesses| {
+                format!("{heading}\n{}", describe(guesses))
+            });
+        }
+        Err(failure) if !has_matches => print_error(&format!("kinfolio: {failure}")),
+        _ => {}
+    }
+    if has_matches {
+        Ok(())
+    } else {
+        output.print(&results, describe)
+    }
 }
 
 /// Warns if a running node's search has not caught up with a large change or import.

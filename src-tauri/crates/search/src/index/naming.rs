@@ -40,6 +40,8 @@ impl Index {
                 let camera = Term::from_field_text(self.inner.fields.camera, &token);
                 let (of, text, length) = if length > 1 && is_shown("place", &place)? {
                     (Some(Named::Place), place, length)
+                } else if let words @ 2.. = labels.person_length(&row[at..]) {
+                    (Some(Named::Person), text_of(&row[at..at + words]), words)
                 } else if let Some(name) = person(word, &own, labels) {
                     (Some(Named::Person), name, 1)
                 } else if length == 1 && (is_located || !is_ordinary) && is_shown("place", &own)? {

@@ -3,6 +3,8 @@
 //! Each rule of the grammar in `docs/searching.md` has its own function. [`value`](super::value) parses what follows
 //! a colon.
 
+mod rows;
+
 use jiff::civil::Date;
 use kinfolio_messages::Message;
 
@@ -10,8 +12,8 @@ use super::sentence::{Form, Reader, Term};
 use super::{
     Meaning, Node, Phrase, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError, Words,
 };
-use super::{Query, TypedWord, messages, phrases, tokens_of, value};
-use crate::{fold, place_names};
+use super::{Query, messages, phrases, value};
+use crate::fold;
 
 /// Maximum length of the query text in error messages, in characters.
 const SHOWN_CHARS: usize = 40;
@@ -141,7 +143,7 @@ impl Parser<'_, '_> {
         })
     }
 
-    /// Reads [`Parser::one`] and the space after it.
+    /// Reads [`Parser::one`] and the space and lone punctuation after it.
     fn term(&mut self) -> Result<Term, QueryError> {
         let (start, phrases) = (self.at, self.query.phrases.len());
         let node = self.one()?;
@@ -157,6 +159,16 @@ impl Parser<'_, '_> {
             Form::Word
         };
         self.skip_space();
+        // "Anna & Ben ?"
+        while self.peek().is_some_and(|c| "&+–?!.,".contains(c))
+            && self
+                .chars
+                .get(self.at + 1)
+                .is_none_or(|c| c.is_whitespace())
+        {
+            self.at += 1;
+            self.skip_space();
+        }
         Ok(Term {
             node,
             at,
@@ -173,50 +185,6 @@ impl Parser<'_, '_> {
         self.chars[self.at..].starts_with(&['O', 'R'])
             && ends(self.chars.get(self.at + 2))
             && !self.at_oregon()
-    }
-
-    /// Whether this `OR` follows a town in Oregon, after a comma or at the end.
-    fn at_oregon(&self) -> bool {
-        let row = self.row_before(self.at);
-        let words = [tokens_of(row), vec!["or".to_owned()]].concat();
-        let is_town = |length| {
-            kinfolio_places::is_well_known(&place_names::key(&words[words.len() - length..]))
-        };
-        let is_last = self.chars[self.at + 2..]
-            .iter()
-            .all(|&c| c.is_whitespace() || c == ')');
-        row.last()
-            .is_some_and(|word| is_last || word.text.ends_with(','))
-            && (2..=words.len().min(4)).any(is_town)
-    }
-
-    /// The row that a word at this position continues.
-    fn row_before(&self, at: usize) -> &[TypedWord] {
-        let is_beside = |last: &TypedWord| {
-            self.chars[last.at.end..at]
-                .iter()
-                .all(|c| c.is_whitespace())
-        };
-        let row = self.query.rows.last();
-        let row = row.filter(|row| {
-            row.last().is_some_and(is_beside) && !self.follows_minus(row[0].at.start)
-        });
-        row.map_or(&[], Vec::as_slice)
-    }
-
-    /// Notes the word that was just read.
-    fn note_word(&mut self, start: usize, text: &str) {
-        let word = TypedWord {
-            at: start..self.at,
-            text: text.to_owned(),
-            tokens: fold::tokens(text),
-            is_open: self.at == self.chars.len(),
-        };
-        let continues = !self.row_before(start).is_empty();
-        match self.query.rows.last_mut() {
-            Some(row) if continues => row.push(word),
-            _ => self.query.rows.push(vec![word]),
-        }
     }
 
     /// one = "-" one | "(" either ")" | quoted | field ":" value | word
@@ -249,7 +217,20 @@ impl Parser<'_, '_> {
         let start = self.at;
         let is_excluded = self.follows_minus(start);
         let words = self.words_ahead(if is_excluded { 1 } else { phrases::WORDS_MAX });
-        let (count, meaning) = phrases::read(&words, self.today?)?;
+        let today = self.today?;
+        let as_typed = phrases::read(&words, today);
+        // A sentence can end with a full stop, which also belongs to dates such as "24.12.".
+        let bare = words
+            .iter()
+            .map(|word| word.trim_end_matches(['.', '?', '!']).to_owned());
+        let bare = self
+            .reader
+            .as_ref()
+            .and_then(|_| phrases::read(&Vec::from_iter(bare), today));
+        let (count, meaning) = bare
+            .into_iter()
+            .chain(as_typed)
+            .max_by_key(|(count, _)| *count)?;
         let word = |_| {
             self.skip_space();
             self.field_or_word()

@@ -73,21 +73,20 @@ impl<'a> Pattern<'a> {
     }
 }
 
-/// What a query asks about pictures.
+/// What a query asks about pictures. What released versions did not find counts only where forms do, so that a stored
+/// search keeps its meaning, and an edit never takes more than a search shows.
 #[derive(Debug)]
 pub enum Asked<'a> {
-    /// Photos with faces that resemble a person whose name has these words.
-    Person(&'a Pattern<'a>),
-    /// Photos of this thing.
-    Thing(&'a Pattern<'a>),
-    /// The same for `thing:`, which may ask more models than a word does.
-    ThingField(&'a Pattern<'a>),
+    /// Photos with faces that resemble a person whose name has these words, and whether videos count too.
+    Person(&'a Pattern<'a>, bool),
+    /// Photos of this thing, and whether those count too that the built-in model for descriptions has named.
+    Thing(&'a Pattern<'a>, bool),
     /// Photos with these words in the picture.
     Text(&'a Pattern<'a>),
     /// The photos that look most like this one, the best first.
     Like(PhotoId),
-    /// The photos that fit a description, the best first.
-    About(&'a str),
+    /// The photos that fit a description, the best first, and whether there may be any number of them.
+    About(&'a str, bool),
     /// The same for the whole query, which has only plain words. Only a model that people have added answers it.
     AboutAll,
 }
@@ -100,6 +99,7 @@ impl Query {
     /// # Errors
     /// Those of `find`.
     pub fn recognise<E>(&mut self, find: Find<'_, E>) -> Result<(), E> {
+        let has_forms = self.has_forms();
         let Some(root) = &mut self.root else {
             return Ok(());
         };
@@ -124,45 +124,72 @@ impl Query {
         } else {
             find(Asked::AboutAll)?
         };
-        root.recognise(&context.into_inner(), &self.known, find)?;
+        let context = context.into_inner();
+        let scope = Scope {
+            words: &context,
+            known: &self.known,
+            has_forms,
+            is_excluding: false,
+        };
+        root.recognise(scope, find)?;
         root.or(described, Node::Ranked);
         Ok(())
     }
 }
 
+/// What holds for a part of a query.
+#[derive(Clone, Copy)]
+struct Scope<'a> {
+    /// All plain words of the query.
+    words: &'a [String],
+    known: &'a [KnownWord],
+    has_forms: bool,
+    is_excluding: bool,
+}
+
 impl Node {
-    fn recognise<E>(
-        &mut self,
-        context: &[String],
-        known: &[KnownWord],
-        find: Find<'_, E>,
-    ) -> Result<(), E> {
+    fn recognise<E>(&mut self, scope: Scope<'_>, find: Find<'_, E>) -> Result<(), E> {
+        let Scope {
+            words: context,
+            known,
+            has_forms,
+            is_excluding,
+        } = scope;
+        let adds_forms = has_forms && !is_excluding;
+        // Leaving a person out always leaves out their videos.
+        let with_videos = has_forms || is_excluding;
         match self {
             Node::And(nodes) | Node::Or(nodes) => nodes
                 .iter_mut()
-                .try_for_each(|node| node.recognise(context, known, find))?,
-            Node::Not(node) => node.recognise(context, known, find)?,
+                .try_for_each(|node| node.recognise(scope, find))?,
+            Node::Not(node) => node.recognise(
+                Scope {
+                    is_excluding: !is_excluding,
+                    ..scope
+                },
+                find,
+            )?,
             Node::Words(words) if words.typos => {
                 let pattern = Pattern::new(words, context);
                 let mut name = words.clone();
                 name.prefix &= !known.iter().any(|one| words.tokens == [one.word.as_str()]);
-                let mut photos = find(Asked::Person(&Pattern::new(&name, context)))?;
-                photos.extend(find(Asked::Thing(&pattern))?);
+                let mut photos = find(Asked::Person(&Pattern::new(&name, context), with_videos))?;
+                photos.extend(find(Asked::Thing(&pattern, false))?);
                 photos.extend(find(Asked::Text(&pattern))?);
                 self.or(photos, Node::Photos);
             }
             Node::Within(TextField::Person, words) => {
-                let photos = find(Asked::Person(&Pattern::new(words, &[])))?;
+                let photos = find(Asked::Person(&Pattern::new(words, &[]), with_videos))?;
                 self.or(photos, Node::Photos);
             }
             Node::Thing(words) => {
-                *self = Node::Photos(find(Asked::ThingField(&Pattern::new(words, &[])))?);
+                *self = Node::Photos(find(Asked::Thing(&Pattern::new(words, &[]), adds_forms))?);
             }
             Node::Text(words) => {
                 *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?);
             }
             Node::Like(photo) => *self = Node::Ranked(find(Asked::Like(*photo))?),
-            Node::About(text) => *self = Node::Ranked(find(Asked::About(text))?),
+            Node::About(text) => *self = Node::Ranked(find(Asked::About(text, adds_forms))?),
             _ => {}
         }
         Ok(())
@@ -184,13 +211,33 @@ mod tests {
         let mut asks = false;
         let found = Query::parse(text).unwrap().recognise::<()>(&mut |asked| {
             asks |= match asked {
-                Asked::Thing(pattern) | Asked::ThingField(pattern) => pattern.means("hot dog"),
+                Asked::Thing(pattern, _) => pattern.means("hot dog"),
                 Asked::Text(pattern) => pattern.is_in(&Searchable::new("Bäckerei\nMüller")),
                 _ => false,
             };
             Ok(Vec::new())
         });
         found.is_ok() && asks
+    }
+
+    #[test]
+    fn videos_and_the_built_in_model_never_let_an_edit_take_more_than_a_search_shows() {
+        let wider = |text: &str| {
+            let mut wider = Vec::new();
+            let asked = Query::parse(text).unwrap().recognise::<()>(&mut |asked| {
+                if let Asked::Person(_, more) | Asked::Thing(_, more) = asked {
+                    wider.push(more);
+                }
+                Ok(Vec::new())
+            });
+            asked.map(|()| wider).unwrap()
+        };
+        let text = "person:a thing:b -person:c -thing:d";
+        assert_eq!(wider(text), [false, false, true, false]);
+        assert_eq!(
+            wider(&format!("match:forms {text}")),
+            [true, true, true, false]
+        );
     }
 
     #[test]

@@ -2,6 +2,7 @@
 //! words connect them, and the rest describes the picture.
 
 mod small_words;
+mod units;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -9,9 +10,7 @@ use std::ops::Range;
 use super::parser::joined;
 use super::{Meaning, Node, Phrase};
 use small_words::Small;
-
-/// `or` between descriptions makes several of them, and each takes a run of the model.
-const DESCRIPTIONS_MAX: usize = 4;
+use units::{Role, Unit, clauses, descriptions, group_node, grouped, not, whole_description};
 
 /// What a word is the name of in this library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,59 +65,6 @@ pub(super) enum Form {
     Other,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Role {
-    Name(Named),
-    Date,
-    Describing,
-    Filter,
-}
-
-/// Terms of one role without small words between them.
-struct Unit {
-    role: Role,
-    terms: Vec<Term>,
-    /// The small words before it.
-    lead: Vec<(Small, Term)>,
-    is_excluded: bool,
-}
-
-impl Unit {
-    fn follows(&self, small: Small) -> bool {
-        self.lead.iter().any(|(kind, _)| *kind == small)
-    }
-
-    /// `without Ben, Carl and Dora`.
-    fn lists_exclusions(&self) -> bool {
-        self.is_excluded
-            && self
-                .terms
-                .last()
-                .is_some_and(|last| last.text.ends_with(','))
-    }
-
-    fn node(&self) -> Node {
-        joined(
-            self.terms.iter().map(|term| term.node.clone()).collect(),
-            Node::And,
-        )
-    }
-
-    /// Its words, after `before` and the small words that connect them.
-    fn after(&self, before: &str, lead: &[(Small, Term)]) -> String {
-        let connects = |(kind, _): &&(Small, Term)| !before.is_empty() && *kind != Small::Filler;
-        let terms = lead
-            .iter()
-            .filter(connects)
-            .map(|(_, term)| term)
-            .chain(&self.terms);
-        let words = [before]
-            .into_iter()
-            .chain(terms.map(|term| term.text.as_str()));
-        words.collect::<Vec<_>>().join(" ").trim().to_owned()
-    }
-}
-
 /// Reads the sentences of one query.
 pub(super) struct Reader<'a> {
     pub(super) names: &'a Names,
@@ -137,41 +83,45 @@ impl Reader<'_> {
         let units = self.units(terms, phrases);
         self.understood.has_only_small_words = units.is_empty();
         self.note(&units, phrases);
-        let groups = grouped(&units);
-        let is_described = |group: &&Vec<&Unit>| {
-            group
-                .iter()
-                .all(|unit| unit.role == Role::Describing && !unit.is_excluded)
-        };
+        let has_small_words = terms.len() > units.iter().map(|unit| unit.terms.len()).sum();
+        let mut own_terms = units.iter().flat_map(|unit| &unit.terms).zip(terms);
+        let has_endings = own_terms.any(|(own, typed)| own.node != typed.node);
+        let described_before = self.understood.descriptions.len();
+        let sentence = joined(
+            clauses(&units).map(|units| self.clause(units)).collect(),
+            Node::Or,
+        );
+        if self.guesses && self.understood.descriptions.len() > described_before {
+            sentence
+        } else if !units.is_empty() && (has_small_words || has_endings) {
+            Node::Or(vec![literal, sentence])
+        } else {
+            literal
+        }
+    }
+
+    fn clause(&mut self, units: &[Unit]) -> Node {
+        let groups = grouped(units);
+        let is_described = |group: &&Vec<&Unit>| group.iter().any(|unit| unit.describes());
         let (described, filters): (Vec<_>, Vec<_>) = groups.iter().partition(is_described);
         let descriptions = descriptions(&described);
         self.understood.descriptions.extend(descriptions.clone());
-        if self.guesses && !descriptions.is_empty() {
-            // Matches have no score after two negations, so only the model decides the order.
-            let unscored = |group: &&Vec<&Unit>| not(not(group_node(group)));
-            let about = joined(
-                descriptions.into_iter().map(Node::About).collect(),
-                Node::Or,
-            );
+        if !self.guesses || descriptions.is_empty() {
             return joined(
-                filters.iter().map(unscored).chain([about]).collect(),
+                groups.iter().map(|group| group_node(group)).collect(),
                 Node::And,
             );
         }
-        let sentence = joined(
-            groups.iter().map(|group| group_node(group)).collect(),
-            Node::And,
+        // Matches have no score after two negations, so only the model decides the order.
+        let unscored = |group: &&Vec<&Unit>| not(not(group_node(group)));
+        let about = joined(
+            descriptions.into_iter().map(Node::About).collect(),
+            Node::Or,
         );
-        let has_small_words = terms.len() > units.iter().map(|unit| unit.terms.len()).sum();
-        let has_endings = units
-            .iter()
-            .flat_map(|unit| &unit.terms)
-            .zip(terms)
-            .any(|(own, typed)| own.node != typed.node);
-        match !units.is_empty() && (has_small_words || has_endings) {
-            true => Node::Or(vec![literal, sentence]),
-            false => literal,
-        }
+        joined(
+            filters.iter().map(unscored).chain([about]).collect(),
+            Node::And,
+        )
     }
 
     fn units(&self, terms: &[Term], phrases: &[Phrase]) -> Vec<Unit> {
@@ -179,16 +129,21 @@ impl Reader<'_> {
         for (at, term) in terms.iter().enumerate() {
             let next = terms.get(at + 1);
             let next_describes = next.is_some_and(|next| self.describes(next));
-            // "Portland, OR" and "Gary, IN" end with the code of a state.
-            let is_code = term.text == "OR"
-                || at > 0
-                    && terms[at - 1].text.ends_with(',')
-                    && term.text.len() == 2
-                    && term.text.bytes().all(|byte| byte.is_ascii_uppercase());
+            let (previous, is_code) = (terms[..at].last(), is_state_code(&terms[..=at]));
+            // "Anna without Outside" ends with a tag.
+            let is_label = next.is_none()
+                && term.text.len() > 3
+                && self
+                    .name(term)
+                    .is_some_and(|(_, name)| name.of == Named::Label);
+            let is_request = small_words::is_request(
+                [previous, Some(term), next].map(|one| one.map_or("", |one| &one.text)),
+            );
             // "No parking" is on a sign, and "a beach with no people" leaves something out.
             let small = self
                 .small(term)
-                .filter(|_| !is_code)
+                .or(is_request.then_some(Small::Filler))
+                .filter(|_| !is_code && !is_label)
                 .filter(|small| *small != Small::No || !units.is_empty() || !next_describes);
             if let Some(small) = small {
                 lead.push((
@@ -218,7 +173,7 @@ impl Reader<'_> {
                     if lead.is_empty()
                         && last.role == role
                         && role != Role::Filter
-                        && !last.lists_exclusions() =>
+                        && !last.lists_exclusions(self.names.contains_key(&term.at.start)) =>
                 {
                     last.terms.push(term);
                 }
@@ -303,7 +258,7 @@ impl Reader<'_> {
 
     fn note(&mut self, units: &[Unit], phrases: &mut [Phrase]) {
         // The outermost sentence is read last.
-        self.understood.parts.clear();
+        self.understood.parts = Vec::from_iter(whole_description(units));
         for unit in units {
             let signed = |term: &str| match (unit.is_excluded, term.strip_prefix('-')) {
                 (false, _) => term.to_owned(),
@@ -343,49 +298,11 @@ impl Reader<'_> {
     }
 }
 
-/// Units that are alternatives to each other stand in one group.
-fn grouped(units: &[Unit]) -> Vec<Vec<&Unit>> {
-    let mut groups: Vec<Vec<&Unit>> = Vec::new();
-    for unit in units {
-        let is_alternative = |last: &&Unit| {
-            // No photo is from two times or places.
-            let has_one = matches!(unit.role, Role::Date | Role::Name(Named::Place))
-                && last.role == unit.role;
-            (unit.follows(Small::Or) || unit.follows(Small::And) && has_one)
-                && !unit.is_excluded
-                && !last.is_excluded
-        };
-        match groups.last_mut() {
-            Some(group) if group.last().is_some_and(is_alternative) => group.push(unit),
-            _ => groups.push(vec![unit]),
-        }
-    }
-    groups
-}
-
-fn group_node(group: &[&Unit]) -> Node {
-    let node = |unit: &&Unit| match unit.is_excluded {
-        true => not(unit.node()),
-        false => unit.node(),
-    };
-    joined(group.iter().map(node).collect(), Node::Or)
-}
-
-/// One text for each way to choose among the alternatives.
-fn descriptions(groups: &[&Vec<&Unit>]) -> Vec<String> {
-    let mut texts = vec![String::new()];
-    for group in groups {
-        let longer = texts
-            .iter()
-            .flat_map(|text| group.iter().map(|unit| unit.after(text, &group[0].lead)));
-        texts = longer.take(DESCRIPTIONS_MAX).collect();
-    }
-    texts.retain(|text| !text.is_empty());
-    texts
-}
-
-fn not(node: Node) -> Node {
-    Node::Not(Box::new(node))
+/// Whether the last term is the code of a state, as in `Portland, OR` and `Gary, IN`.
+fn is_state_code(terms: &[Term]) -> bool {
+    let is_code =
+        |text: &str| text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_uppercase());
+    matches!(terms, [.., town, state] if state.text == "OR" || town.text.ends_with(',') && is_code(&state.text))
 }
 
 fn name_term(name: &Name) -> Option<String> {

@@ -203,7 +203,7 @@ fn query_errors_give_the_position_and_reason() {
     check("(a OR )", 3, "on its right");
     check("a - b", 2, "`-` must stand right before");
     check("-", 0, "`-` must stand right before");
-    check("a & b", 2, "`&` holds no letter or digit");
+    check("a % b", 2, "`%` holds no letter or digit");
     check("\"\"", 0, "holds no letter or digit");
     check("tag:a//b", 4, "empty part");
     check("tag:a(b)", 5, "in quotes, as in tag:\"a (b)\"");

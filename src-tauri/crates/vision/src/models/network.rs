@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use ort::environment::Environment;
 use ort::logging::LogLevel;
-use ort::session::builder::SessionBuilder;
+use ort::session::builder::{GraphOptimizationLevel, SessionBuilder};
 use ort::session::{Session, SessionInputValue};
 use parking_lot::Mutex;
 
@@ -56,7 +56,8 @@ impl Runtime {
         Network::new(session, path)
     }
 
-    /// Loads a model whose constants are in the file `weights`. They are used where they are.
+    /// Loads a model whose constants are in the file `weights`. They are used where they are, and the graph as it is,
+    /// which makes loading quick.
     pub(super) fn load_mapped(
         &self,
         weights: PathBuf,
@@ -67,6 +68,7 @@ impl Runtime {
         let folder = std::path::absolute(folder).map_err(|error| unusable(folder, error))?;
         let load = || {
             self.builder(threads)?
+                .with_optimization_level(GraphOptimizationLevel::Disable)?
                 .with_prepacking(false)?
                 .with_config_entry(
                     "session.model_external_initializers_file_folder_path",

@@ -6,12 +6,13 @@ mod tokens;
 
 use std::fs;
 use std::num::NonZero;
-use std::path::Path;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use kinfolio_resize::FilterType;
 
-use self::graph::{Builder, OUTPUT};
+use self::graph::{Builder, LAYERS, OUTPUT};
 use self::tokens::Vocabulary;
 use super::network::{Network, Runtime};
 use super::picture::{Channels, Picture};
@@ -35,6 +36,11 @@ const CHANNELS: Channels = Channels {
 
 /// Somebody waits for a search, so it may use more cores than the analysis does.
 const TEXT_THREADS_MAX: usize = 4;
+
+/// The weights of a layer take 28 MB. Only the first layers of the text encoder stay loaded, and the others are mapped
+/// in turn for each text. That halves its memory, and costs little time because the system caches the file.
+const TEXT_LAYERS_KEPT: usize = 4;
+const TEXT_LAYERS_AT_ONCE: usize = 2;
 
 /// Some pictures resemble every text a little. This share of the mean text is subtracted from each description.
 const MEAN_SHARE: f32 = 0.85;
@@ -74,7 +80,7 @@ fn description(text: &[f32], cut_off: (f32, f32)) -> Description {
 fn load(
     runtime: &Runtime,
     folder: &Path,
-    build: fn(Builder) -> Vec<u8>,
+    build: impl FnOnce(Builder) -> Vec<u8>,
     threads: usize,
 ) -> Result<Network, VisionError> {
     let path = folder.join(WEIGHTS);
@@ -114,24 +120,36 @@ impl ImageEncoder {
 }
 
 pub(super) struct TextEncoder {
-    network: Network,
+    runtime: Runtime,
+    folder: PathBuf,
+    first_layers: Network,
     vocabulary: Vocabulary,
+}
+
+fn text_layers(
+    runtime: &Runtime,
+    folder: &Path,
+    layers: Range<usize>,
+) -> Result<Network, VisionError> {
+    let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
+    load(
+        runtime,
+        folder,
+        |builder| builder.text_encoder(layers),
+        cores.min(TEXT_THREADS_MAX),
+    )
 }
 
 impl TextEncoder {
     pub(super) fn load(runtime: &Runtime, folder: &Path) -> Result<TextEncoder, VisionError> {
         let path = folder.join(VOCABULARY);
         let bytes = fs::read(&path).map_err(|error| unusable(&path, error))?;
-        let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
         Ok(TextEncoder {
             vocabulary: Vocabulary::decode(&bytes)
                 .ok_or_else(|| unusable(&path, "it is damaged"))?,
-            network: load(
-                runtime,
-                folder,
-                Builder::text_encoder,
-                cores.min(TEXT_THREADS_MAX),
-            )?,
+            first_layers: text_layers(runtime, folder, 0..TEXT_LAYERS_KEPT)?,
+            runtime: runtime.clone(),
+            folder: folder.to_owned(),
         })
     }
 
@@ -141,8 +159,12 @@ impl TextEncoder {
 
     fn encode(&mut self, text: &str) -> Result<Vec<f32>, VisionError> {
         let tokens = self.vocabulary.encode(text);
-        let output = self.network.run_tokens(&tokens, TOKENS, OUTPUT)?;
-        self.network.vector(output)
+        let mut output = self.first_layers.run_tokens(&tokens, TOKENS, OUTPUT)?;
+        for first in (TEXT_LAYERS_KEPT..LAYERS).step_by(TEXT_LAYERS_AT_ONCE) {
+            let layers = first..first + TEXT_LAYERS_AT_ONCE;
+            [output] = text_layers(&self.runtime, &self.folder, layers)?.run(output, [OUTPUT])?;
+        }
+        self.first_layers.vector(output)
     }
 }
 

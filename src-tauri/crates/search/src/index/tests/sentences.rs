@@ -29,7 +29,14 @@ fn photos() -> Vec<PhotoAdded> {
         ("d", "2018-09-09", &["Ben"], None, &[], "birthday cake"),
         ("e", "2011-06-15", &["Oma"], munich, &[], ""),
         ("f", "2019-08-15", &["Oma", "Grandpa"], new_york, &[], ""),
-        ("g", "2019-12-24", &[], essen, &["Urlaub", "Hund"], ""),
+        (
+            "g",
+            "2019-12-24",
+            &[],
+            essen,
+            &["Urlaub", "Hund", "Outside"],
+            "",
+        ),
     ];
     let mut photos = rows.map(|(name, taken, people, position, labels, caption)| {
         let mut added = photo(name, taken);
@@ -59,7 +66,7 @@ fn found(library: &Library, query: &Query) -> String {
 fn guesses(query: &Query, text: &str, fitting: &[PhotoId], exact: Vec<PhotoId>) -> Option<Query> {
     let mut guesses = query.guesses(text, exact)?;
     let mut answer = |asked: Asked<'_>| match asked {
-        Asked::About(_) => Ok::<_, ()>(fitting.to_vec()),
+        Asked::About(..) => Ok::<_, ()>(fitting.to_vec()),
         _ => Ok(Vec::new()),
     };
     guesses.recognise(&mut answer).ok().map(|()| guesses)
@@ -154,6 +161,14 @@ fn shorter_queries_leave_out_one_part_with_its_small_words() {
         ["Anna", "in New York without Ben last summer"],
     ];
     assert_eq!(shorter, expected);
+
+    let text = "Anna spielt am Strand";
+    let shorter = Library::of(photos()).sentence(text).shorter(text);
+    assert!(
+        shorter
+            .iter()
+            .any(|one| one.word == "spielt am Strand" && one.query == "Anna")
+    );
 }
 
 #[test]

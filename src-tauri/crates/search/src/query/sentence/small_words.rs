@@ -19,9 +19,12 @@ pub(super) enum Small {
 /// Without case and accents.
 const SMALL: [(&str, Small); 7] = [
     ("and und plus sowie", Small::And),
-    ("or oder", Small::Or),
+    ("or nor oder noch", Small::Or),
     ("with mit", Small::With),
-    ("without except excluding ohne ausser", Small::Without),
+    (
+        "without except excluding neither ohne ausser weder",
+        Small::Without,
+    ),
     ("no not nicht kein keine keinen keinem keiner", Small::No),
     (
         "a an the of in on at to from by for into onto near under over behind beside between during around next \
@@ -34,8 +37,9 @@ const SMALL: [(&str, Small); 7] = [
     ),
     (
         "photo photos picture pictures pic pics image images show showing find search me all only but please taken \
-        together where which that year \
-        foto fotos bild bilder zeig zeige finde suche mir alle nur aber bitte aufgenommen zusammen wo jahr",
+        together where which that year i you we he she they want would could look looking there any either \
+        foto fotos bild bilder zeig zeige finde suche mir alle nur aber bitte aufgenommen zusammen wo jahr \
+        ich du wir es gibt kannst mochte sehen suchen nahe entweder",
         Small::Filler,
     ),
 ];
@@ -52,6 +56,17 @@ pub(super) fn of(word: &str) -> Option<Small> {
     kinds
         .find(|(words, _)| words.split_whitespace().any(|one| one == word))
         .map(|(_, kind)| *kind)
+}
+
+/// Whether the second of three words belongs to a request. Elsewhere `can` and `See` describe something.
+pub(super) fn is_request(words: [&str; 3]) -> bool {
+    matches!(
+        words.map(fold::fold).each_ref().map(String::as_str),
+        [_, "can", "you" | "i"]
+            | ["to" | "i", "see" | "like", _]
+            | [_, "like", "to"]
+            | ["ich", "will", _]
+    )
 }
 
 pub(super) fn is_of_file_names(word: &str) -> bool {
