@@ -20,7 +20,7 @@ const DEPENDENCIES: [(&str, &str); 28] = [
     ("resize", ""),
     ("metadata", "common messages"),
     ("photos", "common places messages metadata resize"),
-    ("vision", "metadata resize"),
+    ("vision", "common metadata resize"),
     ("bucket", "common"),
     ("catalog", "common chain messages metadata"),
     ("search", "common catalog places messages"),

@@ -104,6 +104,11 @@ fn guesses_stay_apart_from_matches_and_from_what_is_edited() {
         json!({ "part": "in 1999", "query": "Anna", "total": 1 })
     );
 
+    assert_eq!(
+        search(&client, "beach in 1999", "&guesses=true")["without"],
+        json!([{ "part": "in 1999", "query": "beach", "total": 1 }])
+    );
+
     assert_eq!(record(&client, "d1")["things"][0]["id"], "document");
     assert_eq!(found(&client, "thing:dokument"), ["d1"]);
     assert_eq!(

@@ -33,8 +33,7 @@ export class Found {
   /** Whether its other words describe a picture. */
   describes = $state(false);
   hasOnlySmallWords = $state(false);
-  /** If nothing matches: the parts without which something would. */
-  shorter = $state.raw<readonly ShorterQuery[]>([]);
+  private shorterForMatches = $state.raw<readonly ShorterQuery[]>([]);
   busy = $state(false);
   /** The error instead of results. */
   fault = $state.raw<{ error: unknown } | null>(null);
@@ -56,6 +55,11 @@ export class Found {
   private more: Promise<void> | null = null;
   /** Counts searches, so that a late page is not added to the results of another search. */
   private round = 0;
+
+  /** If nothing matches: the parts without which something would be found, guesses included once they are known. */
+  get shorter(): readonly ShorterQuery[] {
+    return this.guesses.shorter.length > 0 ? this.guesses.shorter : this.shorterForMatches;
+  }
 
   /** `backend` can be another source of pages, such as an album. */
   constructor(backend: Pick<Backend, 'search'>, trouble: (error: unknown) => void) {
@@ -155,7 +159,7 @@ export class Found {
     this.names = page.names ?? [];
     this.describes = page.descriptions !== undefined;
     this.hasOnlySmallWords = page.only_small_words ?? false;
-    this.shorter = page.without ?? [];
+    this.shorterForMatches = page.without ?? [];
     this.guesses.follow(this.describes ? query : null);
   }
 

@@ -1,6 +1,6 @@
 /** The further photos that a model takes for what a search describes. They are asked for after the matches. */
 import { BackendError, isAbort, messageOf, type Backend } from '../backend/backend';
-import type { Row } from '../backend/types';
+import type { Row, ShorterQuery } from '../backend/types';
 
 const PAGE = 300;
 /** The model takes a moment, so it is not asked for every letter. */
@@ -9,6 +9,8 @@ const PAUSE_MS = 300;
 export class Guesses {
   rows = $state.raw<readonly Row[]>([]);
   total = $state(0);
+  /** If there is neither a match nor a guess: the parts without which there would be some. */
+  shorter = $state.raw<readonly ShorterQuery[]>([]);
   busy = $state(false);
   /** Why there are none, unless a model is missing: the page offers that. */
   fault = $state<string | null>(null);
@@ -32,7 +34,7 @@ export class Guesses {
     this.controller = new AbortController();
     if (query !== this.query) {
       [this.query, this.rows, this.total, this.next, this.fault] = [query, [], 0, null, null];
-      this.busy = query !== null;
+      [this.shorter, this.busy] = [[], query !== null];
     }
     if (query !== null) this.pause = setTimeout(() => void this.ask(null), PAUSE_MS);
   }
@@ -52,7 +54,7 @@ export class Guesses {
       const rows = cursor ? [...this.rows, ...page.photos] : page.photos;
       this.rows = [...new Map(rows.map((row) => [row.id, row])).values()];
       this.total = page.next === null ? this.rows.length : page.total;
-      [this.next, this.fault] = [page.next, null];
+      [this.next, this.fault, this.shorter] = [page.next, null, page.without ?? []];
     } catch (error) {
       if (isAbort(error) || signal.aborted) return;
       const lacksModel = error instanceof BackendError && error.code === 'no_scene_model';

@@ -26,6 +26,17 @@ it('shows the matches at once and the guesses after them', async () => {
   expect(found.grid.known()).toEqual([match, guess]);
 });
 
+it('names the part that leaves no guess', async () => {
+  const without = [{ part: '2005', query: 'dog', total: 2 }];
+  const search = async (_: string, { guesses }: SearchOptions) => ({
+    ...pageOf([]),
+    without: guesses ? without : [],
+  });
+  const found = new Found({ search }, () => undefined);
+  await found.search('dog 2005');
+  await vi.waitFor(() => expect(found.shorter).toEqual(without));
+});
+
 it('goes on without a model', async () => {
   const found = await searched([match], () => {
     throw new BackendError('no_scene_model', 'no model');

@@ -33,6 +33,16 @@ pub use native::{
 };
 pub use system::{System, bundled_folders};
 
+/// Returns the memory that C and C++ libraries have freed to the system. Only glibc keeps it otherwise.
+pub fn release_freed_memory() {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    #[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+    // SAFETY: It takes no pointer, locks what it changes, and leaves memory alone that is in use.
+    unsafe {
+        libc::malloc_trim(0);
+    }
+}
+
 /// Identifies a file or folder, whatever its name is. A copy has another id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FileId {

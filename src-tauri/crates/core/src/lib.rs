@@ -32,6 +32,7 @@ pub mod location;
 pub mod log_limit;
 pub mod messages;
 pub mod opening;
+pub mod outgoing;
 pub mod past;
 pub mod peers;
 pub mod pending;

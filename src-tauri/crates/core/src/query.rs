@@ -101,23 +101,25 @@ pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
 pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
     wanted.forms = true;
     let (text, query) = (&wanted.query, read_wanted(searcher, &wanted).await?);
-    if query.understood().descriptions.is_empty() {
-        return Ok(Found::default());
-    }
-    let exact = every(searcher, resolve(searcher, query.clone(), text).await?).await?;
-    let Some(guesses) = query.guesses(text, exact) else {
+    let Some(guesses) = query.guesses(text) else {
         return Ok(Found::default());
     };
-    let guesses = resolve(searcher, guesses, text).await?;
+    let exact = every(searcher, resolve(searcher, query, text).await?).await?;
+    let guesses = resolve(searcher, guesses, text).await?.except(exact);
     wanted.sort.get_or_insert(Sort::Relevance);
     page(searcher, guesses, wanted).await
 }
 
-/// For a search that finds nothing: the parts without which it would find photos, and how many.
+/// For a search that finds nothing: the parts without which it would find photos, and how many. Guesses count only
+/// `with_guesses`, because they take longer.
 ///
 /// # Errors
 /// As [`search`].
-pub async fn shorter(searcher: &Searcher, wanted: &Wanted) -> Result<Vec<(Alternative, u64)>> {
+pub async fn shorter(
+    searcher: &Searcher,
+    wanted: &Wanted,
+    with_guesses: bool,
+) -> Result<Vec<(Alternative, u64)>> {
     let mut helpful = Vec::new();
     for shorter in read_wanted(searcher, wanted).await?.shorter(&wanted.query) {
         let wanted = Wanted {
@@ -127,9 +129,11 @@ pub async fn shorter(searcher: &Searcher, wanted: &Wanted) -> Result<Vec<(Altern
             ..*wanted
         };
         // What remains may be no valid query.
-        let total = search(searcher, wanted)
-            .await
-            .map_or(0, |found| found.total);
+        let total_of = |found: Result<Found>| found.map_or(0, |found| found.total);
+        let mut total = total_of(search(searcher, wanted.clone()).await);
+        if with_guesses {
+            total += total_of(guesses(searcher, wanted).await);
+        }
         helpful.extend((total > 0).then_some((shorter, total)));
     }
     Ok(helpful)

@@ -1,20 +1,17 @@
 //! Requests that Kinfolio sends to addresses that the operator has given: webhooks and telemetry.
 
-use std::error::Error;
 use std::sync::LazyLock;
 use std::time::Duration;
 
+use kinfolio_library::outgoing::{client_builder, reason};
 use reqwest::{Client, RequestBuilder, redirect};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 static CLIENT: LazyLock<Result<Client, String>> = LazyLock::new(|| {
-    // It fails if one is installed already.
-    let _ = rustls::crypto::ring::default_provider().install_default();
-    let client = Client::builder()
+    let client = client_builder()
         .timeout(TIMEOUT)
-        .redirect(redirect::Policy::none())
-        .user_agent(concat!("kinfolio/", env!("CARGO_PKG_VERSION")));
+        .redirect(redirect::Policy::none());
     client.build().map_err(reason)
 });
 
@@ -29,11 +26,4 @@ pub(crate) async fn send(request: RequestBuilder) -> Result<(), String> {
         .is_success()
         .then_some(())
         .ok_or_else(|| format!("the receiver answered {status}"))
-}
-
-/// The first cause, without the address, which can contain a secret.
-fn reason(error: reqwest::Error) -> String {
-    let error = error.without_url();
-    let causes = std::iter::successors(Some(&error as &dyn Error), |error| (*error).source());
-    causes.last().map(ToString::to_string).unwrap_or_default()
 }

@@ -2,7 +2,6 @@
 //! reads there. In Kinfolio, people cannot stack photos, so the photos of a stack get a tag below `Stacks`.
 
 use std::collections::{HashMap, HashSet};
-use std::error::Error;
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -15,6 +14,7 @@ use kinfolio_common::limits::IMMICH_ANSWER_BYTES_MAX;
 use kinfolio_library::catalog::Sha1;
 use kinfolio_library::import::{Download, Job};
 use kinfolio_library::messages::of_imports;
+use kinfolio_library::outgoing::{client_builder, reason};
 use kinfolio_library::upload::Upload;
 use kinfolio_library::{Library, LibraryEntry};
 use reqwest::{Client, Response, StatusCode, redirect};
@@ -60,10 +60,8 @@ struct Server {
 
 impl Server {
     fn at(address: &str, key: &str) -> Result<Self, String> {
-        // It fails if one is installed already.
-        let _ = rustls::crypto::ring::default_provider().install_default();
         // A redirect would carry the key to another server.
-        let client = Client::builder()
+        let client = client_builder()
             .connect_timeout(TIMEOUT)
             .read_timeout(TIMEOUT)
             .redirect(redirect::Policy::none());
@@ -181,13 +179,6 @@ impl Server {
         }
         Ok(())
     }
-}
-
-/// The first cause, without the address.
-fn reason(error: reqwest::Error) -> String {
-    let error = error.without_url();
-    let causes = std::iter::successors(Some(&error as &dyn Error), |error| (*error).source());
-    causes.last().map(ToString::to_string).unwrap_or_default()
 }
 
 fn list(value: &Value) -> impl Iterator<Item = &Value> {

@@ -64,7 +64,7 @@ pub use kinfolio_core::founding::{self, Founding};
 pub use kinfolio_core::layout::{self, device_name};
 pub use kinfolio_core::token::Token;
 pub use kinfolio_core::{
-    changes, checkpoint, file_names, items, labels, location, query, rebuilding, safety,
+    changes, checkpoint, file_names, items, labels, location, outgoing, query, rebuilding, safety,
     wrong_clock,
 };
 pub use kinfolio_export as export;

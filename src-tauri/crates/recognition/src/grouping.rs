@@ -128,7 +128,7 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
         .flat_map(|(_, results)| results.by_photo.values().cloned())
         .collect();
     drop(contents);
-    records.sort_by_key(|record| record.made);
+    records.sort_by_key(|record| (record.made, record.photo));
     let clusters = clustering.of(recognizer, &records);
 
     // Many photos are read while the last groups are still in use.

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use kinfolio_catalog::{PhotoId, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{Findings, Look};
-use kinfolio_search::{Asked, Pattern, Query, Searchable, folded};
+use kinfolio_search::{Asked, Pattern, Query, Searchable, Sort, folded};
 use kinfolio_vision::groups::Groups;
 use kinfolio_vision::things::{self, Thing};
 use kinfolio_vision::{Embedding, Job, ModelId};
@@ -54,14 +54,16 @@ impl Findings for Recognizer {
                     Err(RecognitionError::NotCompared(photo).into())
                 }
                 Asked::Like(photo) => like(state, photo),
-                Asked::About(text, is_unlimited) => about(state, text, is_unlimited),
+                Asked::About(text, is_unlimited, filters) => {
+                    about(&here, text, is_unlimited, filters)
+                }
                 Asked::AboutAll
                     if state.store.contents()?.current(Job::Scenes).is_none()
                         || !state.models.has_own_scenes() =>
                 {
                     Ok(Vec::new())
                 }
-                Asked::AboutAll => Ok(about(state, &text, false).unwrap_or_default()),
+                Asked::AboutAll => Ok(about(&here, &text, false, None).unwrap_or_default()),
             })?;
             Ok(query)
         };
@@ -187,7 +189,13 @@ fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
 }
 
 /// Without `is_unlimited`, a model that people have added finds as many photos as in released versions.
-fn about(state: &State, text: &str, is_unlimited: bool) -> Result<Vec<PhotoId>> {
+fn about(
+    recognizer: &Recognizer,
+    text: &str,
+    is_unlimited: bool,
+    filters: Option<&Query>,
+) -> Result<Vec<PhotoId>> {
+    let state = &recognizer.state;
     let description = state
         .models
         .describe(text)
@@ -195,15 +203,29 @@ fn about(state: &State, text: &str, is_unlimited: bool) -> Result<Vec<PhotoId>> 
     // The analysis frees the encoder's memory later.
     state.news.send_replace(());
     let contents = state.store.contents()?;
-    let (photos, embeddings): (Vec<&PhotoId>, Vec<_>) =
-        records(contents.of(Job::Scenes, description.model))
-            .filter_map(|record| Some((&record.photo, record.findings.embedding.as_ref()?)))
-            .unzip();
-    let mut chosen = description.choose(&embeddings);
+    let pictures = records(contents.of(Job::Scenes, description.model))
+        .filter_map(|record| Some((record.photo, record.findings.embedding.as_ref()?)));
+    let mut found = description.candidates(pictures);
+    drop(contents);
     if !is_unlimited && description.model != ModelId::built_in() {
-        chosen.truncate(SIMILAR_MAX);
+        found.truncate(SIMILAR_MAX);
     }
-    Ok(chosen.into_iter().map(|at| *photos[at]).collect())
+    let photos = |found: &[(PhotoId, f32)]| Vec::from_iter(found.iter().map(|one| one.0));
+    let mut least = description.fixed_cut_off();
+    if let Some(filters) = filters {
+        // A hidden photo would give itself away by raising the cut-off.
+        let (view, left) = (
+            recognizer.showing_hidden(false).view(),
+            filters.among(photos(&found)),
+        );
+        let first = recognizer
+            .index()
+            .search(&view, &left, Sort::Relevance, None, 1)?;
+        let best = found.iter().find(|one| first.ids.contains(&one.0));
+        least = description.cut_off(best.map_or(0.0, |one| one.1));
+    }
+    found.retain(|one| one.1 >= least);
+    Ok(photos(&found))
 }
 
 fn nearest(results: Option<&Results>, wanted: &Embedding, threshold: f32) -> Vec<PhotoId> {
@@ -216,7 +238,7 @@ fn nearest(results: Option<&Results>, wanted: &Embedding, threshold: f32) -> Vec
     let mut near: Vec<_> = all
         .filter(|(similarity, _)| *similarity >= threshold)
         .collect();
-    near.sort_by(|a, b| b.0.total_cmp(&a.0));
+    near.sort_by(|a, b| b.0.total_cmp(&a.0).then(a.1.cmp(&b.1)));
     near.into_iter()
         .take(SIMILAR_MAX)
         .map(|(_, photo)| photo)

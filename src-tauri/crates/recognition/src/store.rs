@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use indexmap::IndexMap;
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::files;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
@@ -38,7 +39,9 @@ pub(crate) struct Record {
 /// The records of one model.
 #[derive(Debug, Default)]
 pub(crate) struct Results {
-    pub(crate) by_photo: BTreeMap<PhotoId, Arc<Record>>,
+    /// In the order of their arrival, which differs between devices. They lie in memory in that order too, so reading
+    /// them all is several times as fast as in the order of their ids.
+    pub(crate) by_photo: IndexMap<PhotoId, Arc<Record>>,
     first_ms: Option<i64>,
 }
 

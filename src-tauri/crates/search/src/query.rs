@@ -48,6 +48,8 @@ pub struct Query {
     today: Option<Date>,
     names: Names,
     understood: Understood,
+    /// Whether it is from [`Query::guesses`].
+    is_guessing: bool,
 }
 
 /// A word without quotes, or such a value of `place:`.

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use fearless_simd::{Level, dispatch};
+
 use crate::{Embedding, ModelId};
 
 /// The steps of 1 in a description. Whole numbers are multiplied several times as fast.
@@ -13,15 +15,37 @@ pub struct Description {
     /// The model. Only its embeddings can be compared.
     pub model: ModelId,
     values: Arc<[i16]>,
-    /// A picture fits from this score on, plus this share of the best picture's score.
-    cut_off: (f32, f32),
+    cut_off: CutOff,
+}
+
+/// A picture fits if it reaches a share of the best picture's score. That score is kept between two limits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct CutOff {
+    pub(crate) share: f32,
+    /// If nothing fits, the best picture is a wrong one too.
+    pub(crate) least: f32,
+    /// One outstanding picture must not hide the good ones.
+    pub(crate) most: f32,
+    /// The score that counts where other pictures must make no difference.
+    pub(crate) fixed: f32,
+}
+
+impl CutOff {
+    pub(crate) fn at(score: f32) -> CutOff {
+        CutOff {
+            share: 0.0,
+            least: score,
+            most: score,
+            fixed: score,
+        }
+    }
 }
 
 impl Description {
     pub(crate) fn new(
         model: ModelId,
         values: impl Iterator<Item = f32>,
-        cut_off: (f32, f32),
+        cut_off: CutOff,
     ) -> Description {
         Description {
             model,
@@ -32,51 +56,88 @@ impl Description {
 
     /// How well a picture fits, or the best frame of a video.
     pub fn score(&self, embedding: &Embedding) -> f32 {
-        let of_frame = |frame: &[i8]| {
-            let products = frame.iter().zip(&*self.values);
-            let products = products.map(|(&a, &b)| i32::from(a).wrapping_mul(i32::from(b)));
-            let squares = frame.iter().map(|&a| i32::from(a) * i32::from(a));
-            let length = (squares.fold(0, i32::wrapping_add).max(1) as f32).sqrt();
-            products.fold(0, i32::wrapping_add) as f32 / (ONE * length)
-        };
-        let frames = embedding.0.chunks_exact(self.values.len().max(1));
-        frames.map(of_frame).fold(f32::MIN, f32::max)
+        let mut best = f32::MIN;
+        for frame in embedding.0.chunks_exact(self.values.len().max(1)) {
+            // The wider instructions of newer processors are more than twice as fast.
+            let (product, square) = dispatch!(Level::new(), _ => products(frame, &self.values));
+            best = best.max(product as f32 / (ONE * (square.max(1) as f32).sqrt()));
+        }
+        best
     }
 
-    /// The positions of the pictures that fit, the best first.
-    pub fn choose(&self, pictures: &[&Embedding]) -> Vec<usize> {
-        let scores: Vec<_> = pictures.iter().map(|one| self.score(one)).collect();
-        let best = scores.iter().copied().fold(0.0, f32::max);
-        let least = self.cut_off.0 + self.cut_off.1 * best;
-        let mut chosen: Vec<_> = (0..scores.len())
-            .filter(|&at| scores[at] >= least)
-            .collect();
-        chosen.sort_by(|&one, &other| scores[other].total_cmp(&scores[one]));
-        chosen
+    /// The pictures that fit unless there is a much better one, with their scores, the best first.
+    pub fn candidates<'a, P: Ord>(
+        &self,
+        pictures: impl IntoIterator<Item = (P, &'a Embedding)>,
+    ) -> Vec<(P, f32)> {
+        let scored = pictures
+            .into_iter()
+            .map(|(picture, embedding)| (picture, self.score(embedding)));
+        let mut found: Vec<_> = scored.filter(|one| one.1 >= self.cut_off.least).collect();
+        found.sort_unstable_by(|one, other| {
+            other.1.total_cmp(&one.1).then_with(|| one.0.cmp(&other.0))
+        });
+        found
     }
+
+    /// The score from which a picture fits, if the best one has this score.
+    pub fn cut_off(&self, best: f32) -> f32 {
+        let CutOff {
+            share, least, most, ..
+        } = self.cut_off;
+        (share * best).min(most).max(least)
+    }
+
+    /// The score from which a picture fits, whatever the others are.
+    pub fn fixed_cut_off(&self) -> f32 {
+        self.cut_off.fixed
+    }
+}
+
+/// The products of a frame with a description and with itself.
+#[inline(always)]
+#[expect(
+    clippy::inline_always,
+    reason = "it is compiled once for each set of instructions"
+)]
+fn products(frame: &[i8], description: &[i16]) -> (i32, i32) {
+    let (mut product, mut square) = (0_i32, 0_i32);
+    for (&own, &other) in frame.iter().zip(description) {
+        product = product.wrapping_add(i32::from(own) * i32::from(other));
+        square = square.wrapping_add(i32::from(own) * i32::from(own));
+    }
+    (product, square)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Description, Embedding, ModelId};
+    use super::{CutOff, Description, Embedding, ModelId};
 
     fn picture(score: f32) -> Embedding {
         Embedding::finely(&[score, (1.0 - score * score).sqrt()])
     }
 
     fn description() -> Description {
-        Description::new(ModelId([0; 8]), [1.0, 0.0].into_iter(), (0.2, 0.25))
+        let cut_off = CutOff {
+            share: 0.5,
+            least: 0.2,
+            most: 0.4,
+            fixed: 0.25,
+        };
+        Description::new(ModelId([0; 8]), [1.0, 0.0].into_iter(), cut_off)
     }
 
     #[test]
-    fn a_weak_match_counts_only_while_there_is_no_strong_one() {
-        let [none, weak, good, strong] = [0.1, 0.3, 0.5, 0.9].map(picture);
-        assert_eq!(description().choose(&[&none]), [0; 0]);
-        assert_eq!(description().choose(&[&none, &weak]), [1]);
-        assert_eq!(
-            description().choose(&[&none, &weak, &good, &strong]),
-            [3, 2]
-        );
+    fn candidates_come_best_first_and_equal_ones_in_their_own_order() {
+        let pictures = [0.3, 0.1, 0.9, 0.3].map(picture);
+        let found = description().candidates(pictures.iter().enumerate().rev());
+        assert_eq!(Vec::from_iter(found.iter().map(|one| one.0)), [2, 0, 3]);
+    }
+
+    #[test]
+    fn the_cut_off_follows_the_best_picture_within_its_limits() {
+        let percent = |best| (description().cut_off(best) * 100.0).round() as u32;
+        assert_eq!([0.3, 0.6, 1.0].map(percent), [20, 30, 40]);
     }
 
     #[test]

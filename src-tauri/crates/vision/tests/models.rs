@@ -10,7 +10,9 @@ use std::{env, fs, thread};
 
 use kinfolio_metadata::PhotoId;
 use kinfolio_resize::{FilterType, resize};
-use kinfolio_vision::{Clusters, Embedding, FACES_MAX, Findings, Job, Models, VisionError};
+use kinfolio_vision::{
+    Clusters, Description, Embedding, FACES_MAX, Findings, Job, Models, VisionError,
+};
 use tempfile::TempDir;
 use turbojpeg::{Image, PixelFormat, Subsamp};
 
@@ -239,6 +241,10 @@ fn text_is_read_in_order_even_when_rotated() {
     assert_eq!(analyse(Job::Text, &picture("things/cat")).text, "");
 }
 
+fn is_candidate(description: &Description, picture: &Embedding) -> bool {
+    !description.candidates([((), picture)]).is_empty()
+}
+
 #[test]
 fn a_description_fits_the_picture_of_its_colour() {
     let (model, red) = MODELS
@@ -247,7 +253,7 @@ fn a_description_fits_the_picture_of_its_colour() {
     let fits = |text: &str| {
         let description = MODELS.describe(text).unwrap();
         assert_eq!(description.model, model);
-        description.choose(&[red.embedding.as_ref().unwrap()]) == [0]
+        is_candidate(&description, red.embedding.as_ref().unwrap())
     };
     assert!(fits("something RED") && fits(&"red ".repeat(10_000)));
     assert!(!fits("blue") && !fits("a dog") && !fits(""));
@@ -289,14 +295,14 @@ fn added_changed_and_removed_model_files_are_detected() {
     };
     let first = models.describe("red").unwrap().model;
     let reddish = Embedding::of(&[1.0, 0.0, 0.5]);
-    assert_eq!(models.describe("red").unwrap().choose(&[&reddish]), [0; 0]);
+    assert!(!is_candidate(&models.describe("red").unwrap(), &reddish));
     assert_eq!(MODELS.model(Job::Scenes), Ok(first));
 
     settings("threshold = 0.25");
     let description = models.describe("red").unwrap();
     assert_eq!(
-        (description.model, description.choose(&[&reddish])),
-        (first, vec![0])
+        (description.model, is_candidate(&description, &reddish)),
+        (first, true)
     );
     settings("mean = [0.4, 0.4, 0.4]");
     let second = models.analyse(Job::Scenes, &picture("things/cat")).unwrap();

@@ -47,11 +47,22 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
         };
     }
     let limit = args.limit.unwrap_or(LIMIT);
-    let results = find(api, &query, limit, args.guesses).await?;
+    let mut results = find(api, &query, limit, args.guesses).await?;
     // A program would take guesses for matches.
     let is_person = !output.is_json() && io::stdout().is_terminal();
     if args.guesses || !is_person || results.descriptions.is_empty() {
-        return output.print(&results, describe);
+        output.print(&results, describe)?;
+        if !args.guesses
+            && !output.is_json()
+            && results.total == 0
+            && !results.descriptions.is_empty()
+        {
+            output.flush()?;
+            print_error(
+                "kinfolio: to list the photos that may fit this description, add --guesses",
+            );
+        }
+        return Ok(());
     }
     let has_matches = results.total > 0;
     if has_matches {
@@ -70,7 +81,8 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
             });
         }
         Err(failure) if !has_matches => print_error(&format!("kinfolio: {failure}")),
-        _ => {}
+        Ok(guesses) => results.without = guesses.without,
+        Err(_) => {}
     }
     if has_matches {
         Ok(())

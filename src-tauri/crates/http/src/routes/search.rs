@@ -46,8 +46,12 @@ pub(crate) async fn search(
         true => query::guesses(searcher, wanted.clone()).await?,
         false => query::search(searcher, wanted.clone()).await?,
     };
-    let without = match found.total == 0 && !params.guesses {
-        true => bodies(query::shorter(searcher, &wanted).await?),
+    let mut is_empty = found.total == 0;
+    if is_empty && params.guesses {
+        is_empty = query::search(searcher, wanted.clone()).await?.total == 0;
+    }
+    let without = match is_empty {
+        true => bodies(query::shorter(searcher, &wanted, params.guesses).await?),
         false => Vec::new(),
     };
     Ok(Json(SearchResults {

@@ -1,17 +1,17 @@
 //! Where the files of models come from, and how this device gives them to others.
 
-use std::error::Error;
 use std::io::{self, SeekFrom};
 use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream};
 use futures_util::{StreamExt, TryStreamExt};
+use kinfolio_core::outgoing::{client_builder, reason};
 use kinfolio_core::peers::FileKind;
 use kinfolio_node::{DeviceId, FetchError, FileRefused, OpenedFile, Priority};
 use kinfolio_vision::published::{self, Published};
+use reqwest::StatusCode;
 use reqwest::header::{CONTENT_RANGE, RANGE};
-use reqwest::{Client, StatusCode};
 use tokio::io::AsyncSeekExt;
 use tokio_util::io::ReaderStream;
 
@@ -98,10 +98,7 @@ pub(super) fn host(address: &str) -> String {
 }
 
 async fn from_server(address: &str, offset: u64) -> Result<Opened, String> {
-    // It fails if one is installed already.
-    let _ = rustls::crypto::ring::default_provider().install_default();
-    let client = Client::builder().user_agent(concat!("kinfolio/", env!("CARGO_PKG_VERSION")));
-    let mut request = client.build().map_err(reason)?.get(address);
+    let mut request = client_builder().build().map_err(reason)?.get(address);
     if offset > 0 {
         request = request.header(RANGE, format!("bytes={offset}-"));
     }
@@ -125,13 +122,6 @@ async fn from_server(address: &str, offset: u64) -> Result<Opened, String> {
             .map(|piece| (piece, response)))
     });
     Ok((start, pieces.boxed()))
-}
-
-/// The first cause.
-fn reason(error: reqwest::Error) -> String {
-    let error = error.without_url();
-    let causes = std::iter::successors(Some(&error as &dyn Error), |error| (*error).source());
-    causes.last().map(ToString::to_string).unwrap_or_default()
 }
 
 /// Sends another device the published file with this hash. That device checks the hash.

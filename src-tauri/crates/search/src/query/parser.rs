@@ -457,6 +457,10 @@ pub(super) fn in_each_spelling(text: &str, words: &Words, node: impl Fn(Words) -
     )
 }
 
+pub(super) fn not(node: Node) -> Node {
+    Node::Not(Box::new(node))
+}
+
 pub(super) fn joined(mut nodes: Vec<Node>, join: fn(Vec<Node>) -> Node) -> Node {
     if nodes.len() == 1 {
         nodes.remove(0)

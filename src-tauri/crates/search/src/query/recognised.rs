@@ -2,9 +2,9 @@
 
 use kinfolio_catalog::PhotoId;
 
+use super::parser::{joined, not};
 use super::{Node, Query, TextField, Words};
 use crate::fold;
-use crate::known_words::KnownWord;
 
 /// A text in the form in which patterns are looked for.
 #[derive(Clone, Debug, Default)]
@@ -86,7 +86,10 @@ pub enum Asked<'a> {
     /// The photos that look most like this one, the best first.
     Like(PhotoId),
     /// The photos that fit a description, the best first, and whether there may be any number of them.
-    About(&'a str, bool),
+    ///
+    /// Guesses come with their filters, and the photos that these leave may decide what fits well enough. Any other
+    /// query can be stored, shared or used for an edit, so one photo must never decide about another.
+    About(&'a str, bool, Option<&'a Query>),
     /// The same for the whole query, which has only plain words. Only a model that people have added answers it.
     AboutAll,
 }
@@ -97,10 +100,9 @@ impl Query {
     /// Adds the photos that `find` names. Words without quotes also ask for people, things and text.
     ///
     /// # Errors
-    /// Those of `find`.
+    /// Those of `find`. The query is then unusable.
     pub fn recognise<E>(&mut self, find: Find<'_, E>) -> Result<(), E> {
-        let has_forms = self.has_forms();
-        let Some(root) = &mut self.root else {
+        let Some(mut root) = self.root.take() else {
             return Ok(());
         };
         let context = std::cell::RefCell::new(Vec::new());
@@ -127,13 +129,41 @@ impl Query {
         let context = context.into_inner();
         let scope = Scope {
             words: &context,
-            known: &self.known,
-            has_forms,
+            query: self,
+            filters: &[],
             is_excluding: false,
         };
         root.recognise(scope, find)?;
         root.or(described, Node::Ranked);
+        self.root = Some(root);
         Ok(())
+    }
+
+    /// The query for those of these photos that it finds, with their order as the relevance.
+    #[must_use]
+    pub fn among(&self, photos: Vec<PhotoId>) -> Query {
+        let unscored = self.root.iter().map(|root| not(not(root.clone())));
+        self.with_all(unscored.chain([Node::Ranked(photos)]).collect())
+    }
+
+    /// The same query without these photos.
+    #[must_use]
+    pub fn except(&self, photos: Vec<PhotoId>) -> Query {
+        self.with_all(
+            self.root
+                .iter()
+                .cloned()
+                .chain([not(Node::Photos(photos))])
+                .collect(),
+        )
+    }
+
+    fn with_all(&self, nodes: Vec<Node>) -> Query {
+        let root = (!nodes.is_empty()).then(|| joined(nodes, Node::And));
+        Query {
+            root,
+            ..self.clone()
+        }
     }
 }
 
@@ -142,8 +172,10 @@ impl Query {
 struct Scope<'a> {
     /// All plain words of the query.
     words: &'a [String],
-    known: &'a [KnownWord],
-    has_forms: bool,
+    /// The query without its nodes.
+    query: &'a Query,
+    /// What a photo must also match where this part counts.
+    filters: &'a [Node],
     is_excluding: bool,
 }
 
@@ -151,14 +183,34 @@ impl Node {
     fn recognise<E>(&mut self, scope: Scope<'_>, find: Find<'_, E>) -> Result<(), E> {
         let Scope {
             words: context,
-            known,
-            has_forms,
+            query,
+            filters,
             is_excluding,
         } = scope;
+        let (known, has_forms) = (&query.known, query.has_forms());
+        let describes = |node: &Node| node.any(&|node| matches!(node, Node::About(_)));
         let adds_forms = has_forms && !is_excluding;
         // Leaving a person out always leaves out their videos.
         let with_videos = has_forms || is_excluding;
         match self {
+            Node::And(nodes) if nodes.iter().any(describes) => {
+                let (described, plain): (Vec<_>, Vec<_>) =
+                    nodes.iter_mut().partition(|node| describes(node));
+                let mut filters = filters.to_vec();
+                for node in plain {
+                    node.recognise(scope, find)?;
+                    filters.push(node.clone());
+                }
+                for node in described {
+                    node.recognise(
+                        Scope {
+                            filters: &filters,
+                            ..scope
+                        },
+                        find,
+                    )?;
+                }
+            }
             Node::And(nodes) | Node::Or(nodes) => nodes
                 .iter_mut()
                 .try_for_each(|node| node.recognise(scope, find))?,
@@ -189,7 +241,11 @@ impl Node {
                 *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?);
             }
             Node::Like(photo) => *self = Node::Ranked(find(Asked::Like(*photo))?),
-            Node::About(text) => *self = Node::Ranked(find(Asked::About(text, adds_forms))?),
+            Node::About(text) => {
+                let filters =
+                    (query.is_guessing && !is_excluding).then(|| query.with_all(filters.to_vec()));
+                *self = Node::Ranked(find(Asked::About(text, adds_forms, filters.as_ref()))?);
+            }
             _ => {}
         }
         Ok(())
@@ -237,6 +293,33 @@ mod tests {
         assert_eq!(
             wider(&format!("match:forms {text}")),
             [true, true, true, false]
+        );
+    }
+
+    #[test]
+    fn only_guesses_are_asked_with_the_filters_around_them() {
+        let filters = |text: &str, is_guessing| {
+            let mut all = Vec::new();
+            let mut query = Query {
+                is_guessing,
+                ..Query::parse(text).unwrap().with_forms()
+            };
+            let asked = query.recognise::<()>(&mut |asked| {
+                if let Asked::About(_, _, filters) = asked {
+                    all.push(filters.map(|filters| format!("{:?}", filters.root)));
+                }
+                Ok(Vec::new())
+            });
+            let tags = |filters: String| ["anna", "ben", "cleo"].map(|tag| filters.contains(tag));
+            asked
+                .map(|()| Vec::from_iter(all.into_iter().map(|one| one.map(tags))))
+                .unwrap()
+        };
+        let text = "tag:anna (about:a tag:ben OR about:b tag:cleo) -about:c";
+        assert_eq!(filters(text, false), [None; 3]);
+        assert_eq!(
+            filters(text, true),
+            [Some([true, true, false]), Some([true, false, true]), None]
         );
     }
 

@@ -7,10 +7,10 @@ mod units;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::parser::joined;
+use super::parser::{joined, not};
 use super::{Meaning, Node, Phrase};
 use small_words::Small;
-use units::{Role, Unit, clauses, descriptions, group_node, grouped, not, whole_description};
+use units::{Role, Unit, clauses, descriptions, group_node, grouped, whole_description};
 
 /// What a word is the name of in this library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -343,7 +343,7 @@ mod tests {
             let text = words.join(" ");
             if let Ok(query) = Query::typed(&text, jiff::civil::date(2026, 6, 17)) {
                 let query = query.with_forms().understanding(&text, Names::new());
-                prop_assert!(query.guesses(&text, Vec::new()).is_some() != query.understood().descriptions.is_empty());
+                prop_assert!(query.guesses(&text).is_some() != query.understood().descriptions.is_empty());
                 for shorter in query.shorter(&text) {
                     prop_assert!(Query::parse(&shorter.query).is_ok(), "{}: {:?}", text, shorter);
                 }

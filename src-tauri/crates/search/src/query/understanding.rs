@@ -1,9 +1,7 @@
 //! The queries that follow from reading one as a sentence.
 
-use kinfolio_catalog::PhotoId;
-
 use super::sentence::{Names, Reader, Understood};
-use super::{Node, Query, parser};
+use super::{Query, parser};
 use crate::known_words::Alternative;
 
 /// Each shorter query is one more search.
@@ -36,18 +34,15 @@ impl Query {
         &self.understood
     }
 
-    /// The query for the photos that fit its description and its filters, except those that it has `found` itself.
-    /// `None` if it describes nothing.
-    pub fn guesses(&self, text: &str, found: Vec<PhotoId>) -> Option<Query> {
+    /// The query for the photos that fit its description and its filters. `None` if it describes nothing.
+    pub fn guesses(&self, text: &str) -> Option<Query> {
         let read = self.read(text, true)?;
         let root = read
             .root
             .filter(|_| !read.understood.descriptions.is_empty())?;
         Some(Query {
-            root: Some(Node::And(vec![
-                root,
-                Node::Not(Box::new(Node::Photos(found))),
-            ])),
+            root: Some(root),
+            is_guessing: true,
             ..self.clone()
         })
     }

@@ -128,6 +128,17 @@ pub(super) struct Tensor {
 pub(super) struct Network {
     session: Session,
     path: PathBuf,
+    /// It follows the session, because fields are dropped in order.
+    _release: Release,
+}
+
+/// Without it, a process keeps about 300 MB for good once it has loaded the models.
+struct Release;
+
+impl Drop for Release {
+    fn drop(&mut self) {
+        kinfolio_common::platform::release_freed_memory();
+    }
 }
 
 impl Network {
@@ -140,7 +151,11 @@ impl Network {
                 format!("it is damaged or not an ONNX model ({})", detail.trim()),
             )
         })?;
-        Ok(Network { session, path })
+        Ok(Network {
+            session,
+            path,
+            _release: Release,
+        })
     }
 
     /// Runs a model with one input, and returns the outputs with these names.

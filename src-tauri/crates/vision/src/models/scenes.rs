@@ -9,6 +9,7 @@ use tokenizers::{Tokenizer, TruncationParams};
 use super::network::{Network, Runtime};
 use super::picture::{Channels, Picture};
 use super::{VisionError, unusable};
+use crate::description::CutOff;
 use crate::embedding::unit;
 use crate::{Description, ModelId};
 
@@ -173,7 +174,7 @@ impl TextEncoder {
         model: ModelId,
         text: &str,
     ) -> Result<Description, VisionError> {
-        let cut_off = (self.settings.threshold, 0.0);
+        let cut_off = CutOff::at(self.settings.threshold);
         Ok(Description::new(model, unit(&self.encode(text)?), cut_off))
     }
 

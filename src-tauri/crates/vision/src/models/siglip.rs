@@ -1,22 +1,22 @@
 //! The built-in model for descriptions: SigLIP 2, base, with 224 pixels, from the files that Google publishes.
-//! `docs/models.md` has the measurements behind the numbers here.
+//! `docs/descriptions.md` has the measurements behind the numbers here.
 
 mod graph;
 mod tokens;
 
 use std::fs;
 use std::num::NonZero;
-use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::LazyLock;
 
 use kinfolio_resize::FilterType;
 
-use self::graph::{Builder, LAYERS, OUTPUT};
+use self::graph::{Builder, OUTPUT};
 use self::tokens::Vocabulary;
 use super::network::{Network, Runtime};
 use super::picture::{Channels, Picture};
 use super::{VisionError, unusable};
+use crate::description::CutOff;
 use crate::embedding::unit;
 use crate::{Description, Embedding, Findings, ModelId};
 
@@ -37,15 +37,14 @@ const CHANNELS: Channels = Channels {
 /// Somebody waits for a search, so it may use more cores than the analysis does.
 const TEXT_THREADS_MAX: usize = 4;
 
-/// The weights of a layer take 28 MB. Only the first layers of the text encoder stay loaded, and the others are mapped
-/// in turn for each text. That halves its memory, and costs little time because the system caches the file.
-const TEXT_LAYERS_KEPT: usize = 4;
-const TEXT_LAYERS_AT_ONCE: usize = 2;
-
 /// Some pictures resemble every text a little. This share of the mean text is subtracted from each description.
 const MEAN_SHARE: f32 = 0.85;
-/// A picture fits from this score on, plus this share of the best picture's score.
-const CUT_OFF: (f32, f32) = (0.053, 0.15);
+const CUT_OFF: CutOff = CutOff {
+    share: 0.65,
+    least: 0.066,
+    most: 0.09,
+    fixed: 0.072,
+};
 
 /// Embeddings of texts that are recorded, so that analysing a picture needs no text encoder.
 struct Recorded {
@@ -71,10 +70,10 @@ fn recorded(values: &str) -> Vec<f32> {
     steps.map(|steps| steps / 10_000.0).collect()
 }
 
-fn description(text: &[f32], cut_off: (f32, f32)) -> Description {
+fn description(text: &[f32]) -> Description {
     let own = unit(text).zip(&RECORDED.mean);
     let own = own.map(|(value, mean)| value - MEAN_SHARE * mean);
-    Description::new(ModelId::built_in(), own, cut_off)
+    Description::new(ModelId::built_in(), own, CUT_OFF)
 }
 
 fn load(
@@ -102,7 +101,7 @@ impl ImageEncoder {
         let shown = RECORDED
             .things
             .iter()
-            .filter(|(_, least, text)| description(text, CUT_OFF).score(&embedding) >= *least);
+            .filter(|(_, least, text)| description(text).score(&embedding) >= *least);
         let mut things: Vec<_> = shown.map(|(id, ..)| (*id).to_owned()).collect();
         things.dedup();
         Ok(Findings {
@@ -120,51 +119,35 @@ impl ImageEncoder {
 }
 
 pub(super) struct TextEncoder {
-    runtime: Runtime,
-    folder: PathBuf,
-    first_layers: Network,
+    network: Network,
     vocabulary: Vocabulary,
-}
-
-fn text_layers(
-    runtime: &Runtime,
-    folder: &Path,
-    layers: Range<usize>,
-) -> Result<Network, VisionError> {
-    let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
-    load(
-        runtime,
-        folder,
-        |builder| builder.text_encoder(layers),
-        cores.min(TEXT_THREADS_MAX),
-    )
 }
 
 impl TextEncoder {
     pub(super) fn load(runtime: &Runtime, folder: &Path) -> Result<TextEncoder, VisionError> {
         let path = folder.join(VOCABULARY);
         let bytes = fs::read(&path).map_err(|error| unusable(&path, error))?;
+        let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
         Ok(TextEncoder {
             vocabulary: Vocabulary::decode(&bytes)
                 .ok_or_else(|| unusable(&path, "it is damaged"))?,
-            first_layers: text_layers(runtime, folder, 0..TEXT_LAYERS_KEPT)?,
-            runtime: runtime.clone(),
-            folder: folder.to_owned(),
+            network: load(
+                runtime,
+                folder,
+                Builder::text_encoder,
+                cores.min(TEXT_THREADS_MAX),
+            )?,
         })
     }
 
     pub(super) fn describe(&mut self, text: &str) -> Result<Description, VisionError> {
-        Ok(description(&self.encode(text)?, CUT_OFF))
+        Ok(description(&self.encode(text)?))
     }
 
     fn encode(&mut self, text: &str) -> Result<Vec<f32>, VisionError> {
         let tokens = self.vocabulary.encode(text);
-        let mut output = self.first_layers.run_tokens(&tokens, TOKENS, OUTPUT)?;
-        for first in (TEXT_LAYERS_KEPT..LAYERS).step_by(TEXT_LAYERS_AT_ONCE) {
-            let layers = first..first + TEXT_LAYERS_AT_ONCE;
-            [output] = text_layers(&self.runtime, &self.folder, layers)?.run(output, [OUTPUT])?;
-        }
-        self.first_layers.vector(output)
+        let output = self.network.run_tokens(&tokens, TOKENS, OUTPUT)?;
+        self.network.vector(output)
     }
 }
 
@@ -172,7 +155,9 @@ impl TextEncoder {
 mod tests {
     use std::fs;
 
-    use super::{ImageEncoder, Picture, RECORDED, Runtime, TextEncoder, WIDTH, recorded, unit};
+    use super::{
+        CutOff, ImageEncoder, Picture, RECORDED, Runtime, TextEncoder, WIDTH, recorded, unit,
+    };
     use crate::models::cached;
     use crate::{Description, Embedding, ModelId, things};
 
@@ -209,8 +194,8 @@ mod tests {
             let jpeg = fs::read(cached("test-pictures").join(name)).unwrap();
             let findings = encoder.analyse(&Picture::decode(&jpeg).unwrap()).unwrap();
             let stored: Embedding = findings.embedding.unwrap();
-            let cosine =
-                Description::new(ModelId::built_in(), unit(&expected), (0.0, 0.0)).score(&stored);
+            let cosine = Description::new(ModelId::built_in(), unit(&expected), CutOff::at(0.0))
+                .score(&stored);
             eprintln!("{cosine:.5} {name}");
             assert!(cosine >= 0.999, "{name}: {cosine}");
             assert_eq!(findings.things, [""; 0], "{name}");

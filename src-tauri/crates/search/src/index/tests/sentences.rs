@@ -64,12 +64,15 @@ fn found(library: &Library, query: &Query) -> String {
 
 /// The guesses of a model that takes these photos for anything.
 fn guesses(query: &Query, text: &str, fitting: &[PhotoId], exact: Vec<PhotoId>) -> Option<Query> {
-    let mut guesses = query.guesses(text, exact)?;
+    let mut guesses = query.guesses(text)?;
     let mut answer = |asked: Asked<'_>| match asked {
         Asked::About(..) => Ok::<_, ()>(fitting.to_vec()),
         _ => Ok(Vec::new()),
     };
-    guesses.recognise(&mut answer).ok().map(|()| guesses)
+    guesses
+        .recognise(&mut answer)
+        .ok()
+        .map(|()| guesses.except(exact))
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::small_words::Small;
 use super::{Named, Term};
 use crate::query::Node;
-use crate::query::parser::joined;
+use crate::query::parser::{joined, not};
 
 /// `or` between descriptions makes several of them, and each takes a run of the model.
 const DESCRIPTIONS_MAX: usize = 4;
@@ -135,8 +135,4 @@ pub(super) fn whole_description(units: &[Unit]) -> Option<(Range<usize>, Range<u
         .start;
     (first.at != last.at && run.len() < units.len())
         .then_some((start..last.at.end, first.at.start..last.at.end))
-}
-
-pub(super) fn not(node: Node) -> Node {
-    Node::Not(Box::new(node))
 }

@@ -4,7 +4,6 @@
 use std::collections::HashMap;
 use std::fs::File;
 use std::io::{self, Read};
-use std::ops::Range;
 use std::path::Path;
 
 use serde::Deserialize;
@@ -15,7 +14,7 @@ use crate::models::onnx::{Attribute, Constant, Entry, FLOAT, Graph, INT64, Node,
 pub(super) const OUTPUT: &str = "embedding";
 const INPUT: &str = "input";
 
-pub(super) const LAYERS: usize = 12;
+const LAYERS: usize = 12;
 const HEADS: i64 = 12;
 const PATCH_PX: i64 = 16;
 const HEADER_BYTES_MAX: u64 = 1 << 20;
@@ -55,7 +54,7 @@ impl Builder {
         let x = self.reshaped(&x, &[WIDTH as i64, -1]);
         let x = self.with("Transpose", &[&x], Attribute::of_integers("perm", &[1, 0]));
         let x = self.with_positions(&x, "vision_model");
-        let x = self.layers(x, "vision_model", 0..LAYERS, None);
+        let x = self.layers(x, "vision_model", None);
         let x = self.norm(&x, "vision_model.post_layernorm");
 
         // One learnt query collects the patches.
@@ -71,27 +70,18 @@ impl Builder {
         let x = self.attention(&query, &key, &value);
         let x = self.linear(&x, "vision_model.head.attention.out_proj");
         let x = self.plus_perceptron(&x, "vision_model.head", "layernorm");
-        self.finish(&x, FLOAT, &[1, 3, SIDE_PX as i64, SIDE_PX as i64], 1)
+        self.finish(&x, FLOAT, &[1, 3, SIDE_PX as i64, SIDE_PX as i64])
     }
 
-    /// Some layers of the text encoder. The first ones take the tokens, and the last ones give the embedding.
-    pub(super) fn text_encoder(mut self, layers: Range<usize>) -> Vec<u8> {
-        let (tokens, width) = (TOKENS as i64, WIDTH as i64);
-        let (x, input) = if layers.start == 0 {
-            let table = self.weights("text_model.embeddings.token_embedding.weight", 0, 1);
-            let x = self.reshaped(INPUT, &[-1]);
-            let x = self.add("Gather", &[&table, &x]);
-            (self.with_positions(&x, "text_model"), (INT64, [1, tokens]))
-        } else {
-            (INPUT.to_owned(), (FLOAT, [tokens, width]))
-        };
-        let is_last = layers.end == LAYERS;
-        let mut x = self.layers(x, "text_model", layers, Some(tokens - 1));
-        if is_last {
-            x = self.norm(&x, "text_model.final_layer_norm");
-            x = self.linear(&x, "text_model.head");
-        }
-        self.finish(&x, input.0, &input.1, if is_last { 1 } else { tokens })
+    pub(super) fn text_encoder(mut self) -> Vec<u8> {
+        let table = self.weights("text_model.embeddings.token_embedding.weight", 0, 1);
+        let x = self.reshaped(INPUT, &[-1]);
+        let x = self.add("Gather", &[&table, &x]);
+        let x = self.with_positions(&x, "text_model");
+        let x = self.layers(x, "text_model", Some(TOKENS as i64 - 1));
+        let x = self.norm(&x, "text_model.final_layer_norm");
+        let x = self.linear(&x, "text_model.head");
+        self.finish(&x, INT64, &[1, TOKENS as i64])
     }
 
     fn with_positions(&mut self, x: &str, model: &str) -> String {
@@ -100,15 +90,9 @@ impl Builder {
         self.add("Add", &[x, &positions])
     }
 
-    /// Layers of the transformer, on one row for each position. With `only`, the last of all computes just that row.
-    fn layers(
-        &mut self,
-        mut x: String,
-        model: &str,
-        layers: Range<usize>,
-        only: Option<i64>,
-    ) -> String {
-        for number in layers {
+    /// The layers of the transformer, on one row for each position. With `only`, the last computes just that row.
+    fn layers(&mut self, mut x: String, model: &str, only: Option<i64>) -> String {
+        for number in 0..LAYERS {
             let layer = format!("{model}.encoder.layers.{number}");
             let all = self.norm(&x, &format!("{layer}.layer_norm1"));
             let mut asking = all.clone();
@@ -247,7 +231,7 @@ impl Builder {
         name
     }
 
-    fn finish(mut self, result: &str, input_type: i32, input_shape: &[i64], rows: i64) -> Vec<u8> {
+    fn finish(mut self, result: &str, input_type: i32, input_shape: &[i64]) -> Vec<u8> {
         let sides = |shape: &[i64]| shape.iter().copied().map(Side::fixed).collect();
         self.graph.node.push(Node {
             input: vec![result.to_owned()],
@@ -256,7 +240,7 @@ impl Builder {
             ..Node::default()
         });
         self.graph.input = vec![Value::new(INPUT, input_type, sides(input_shape))];
-        self.graph.output = vec![Value::new(OUTPUT, FLOAT, sides(&[rows, WIDTH as i64]))];
+        self.graph.output = vec![Value::new(OUTPUT, FLOAT, sides(&[1, WIDTH as i64]))];
         self.graph.into_model(9, 20)
     }
 }
