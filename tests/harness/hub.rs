@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::thread;
 
+use crate::library::eventually;
 use crate::tools::{installed, project};
 
 /// What goes wrong with the files that are larger than a megabyte.
@@ -15,6 +16,8 @@ use crate::tools::{installed, project};
 pub enum Fault {
     /// The connection ends at this offset.
     CutAt(u64),
+    /// Nothing follows this offset until the fault is changed.
+    WaitAt(u64),
     /// The last byte is another one.
     Altered,
     /// Every answer begins at the start of the file.
@@ -132,7 +135,13 @@ fn answer(mut stream: TcpStream, shared: &Mutex<Shared>) -> io::Result<()> {
         ),
         None => begin("200 OK", size, ""),
     }?;
-    let start = file.seek(SeekFrom::Start(range.unwrap_or(0)))?;
+    let mut start = file.seek(SeekFrom::Start(range.unwrap_or(0)))?;
+    if let Some(Fault::WaitAt(end)) = fault {
+        start += io::copy(&mut (&file).take(end.saturating_sub(start)), &mut stream)?;
+        eventually("the fault is changed", || {
+            (shared.lock().ok()?.fault != fault).then_some(())
+        });
+    }
     let (end, last): (_, &[u8]) = match fault {
         Some(Fault::CutAt(end)) => (end, b""),
         Some(Fault::Altered) => (size - 1, b"?"),

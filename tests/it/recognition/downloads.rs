@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use harness::disk::Disk;
+use harness::disk::{Disk, fill};
 use harness::http::Client;
 use harness::hub::{Fault, Hub};
 use harness::library::{Household, Node, eventually, ran};
@@ -174,4 +174,30 @@ fn another_device_gets_the_models_from_the_household_by_itself() {
         (model, hub.asked()),
         (job(&node.client(), "faces")["model"].clone(), vec![])
     );
+}
+
+#[test]
+fn a_disk_that_fills_during_a_download_gets_its_space_back() {
+    let (dir, hub) = (
+        tempfile::tempdir().unwrap(),
+        Hub::start(Some(Fault::WaitAt(CUT))),
+    );
+    let mounted = tempfile::tempdir().unwrap();
+    let Some(disk) = Disk::mount(&mounted.path().join("disk"), "1g") else {
+        return;
+    };
+    let home = lacking_faces(Household::found_in(dir, disk.at().join("library")));
+    let node = agreed(&home, &hub);
+    eventually("both files have begun", || {
+        (incomplete_files(&home) == 2).then_some(())
+    });
+    let rest = disk.at().join("other files");
+    disk.grow("100m");
+    fill(&rest, 1_000_000);
+    hub.set(None);
+    until_problem(&node.client(), "no_space", true);
+    assert_eq!(incomplete_files(&home), 1);
+    home.finds("p1n1", 1);
+    disk.grow("1g");
+    wait_for_job(&node.client(), "faces", 2);
 }
