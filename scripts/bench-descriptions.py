@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """How well descriptions find public pictures, beside the tags of the ResNet, and what that costs in a large library.
 
-bench-descriptions.tsv has the pictures and the searches. The pictures named `tuning` chose the cut-off, so they are
-measured only with --tuning, and most of them are in ../shared.
+bench-descriptions.tsv has the pictures and the searches. The sets `games` and `samples` chose the cut-off, so they are
+measured only with --tuning. Most of the samples are in ../shared.
 """
 
 import argparse
@@ -64,7 +64,8 @@ def collect(wanted: Pictures, folders: list[Path], to: Path) -> Pictures:
     to.mkdir()
     for content in contents(folders):
         if (name := hashlib.sha256(content).hexdigest()[:6]) in wanted:
-            picture = ImageOps.exif_transpose(Image.open(io.BytesIO(content))).convert("RGB")
+            picture = ImageOps.exif_transpose(Image.open(io.BytesIO(content))).convert("RGBA")
+            picture = Image.alpha_composite(Image.new("RGBA", picture.size, "white"), picture).convert("RGB")
             picture.thumbnail((1600, 1600))
             picture.info.clear()
             picture.save(to / f"{int(name, 16)}.jpg", quality=92)
@@ -120,6 +121,19 @@ class Device:
         found = re.search(rf"{name}:\s*(\d+)", Path(f"/proc/{self.pid}/status").read_text())
         assert found
         return round(int(found[1]) * 1024 / 1e6)
+
+    def forget_peak(self) -> None:
+        Path(f"/proc/{self.pid}/clear_refs").write_text("5")
+
+    def wait_until_idle(self) -> None:
+        """Waits for five seconds in which it uses less than a twentieth of a core."""
+        ticks, deadline = -os.sysconf("SC_CLK_TCK"), time.monotonic() + 900
+        while time.monotonic() < deadline:
+            before, ticks = ticks, sum(map(int, Path(f"/proc/{self.pid}/stat").read_text().split()[13:15]))
+            if ticks - before < os.sysconf("SC_CLK_TCK") / 4:
+                return
+            time.sleep(5)
+        raise TimeoutError("the device does not become idle")
 
 
 def analyse(device: Device, count: int) -> list[Row]:
@@ -191,15 +205,15 @@ def large(device: Device, findings: Path, photos: int, searches: list[Search]) -
     with device.serving():
         device.get("recognition")
         device.get("face-groups")
-        time.sleep(20)
+        device.wait_until_idle()
         exact = [ms(one.english, "false") for one in searches]
         figures = {"MB before": device.mb("VmRSS"), "first search by description, ms": ms(searches[0].english)}
-        Path(f"/proc/{device.pid}/clear_refs").write_text("5")
-        warm = [ms(one.english) for one in searches[1:]]
+        device.forget_peak()
+        warm, own = zip(*((ms(one.english), device.mb("RssAnon")) for one in searches[1:]), strict=True)
         figures |= {"further ones, median ms": statistics.median(warm), "slowest of them, ms": max(warm)}
         figures |= {"the same again, median ms": statistics.median(ms(one.english) for one in searches)}
         figures |= {"their exact matches, median ms": statistics.median(exact)}
-        figures |= {"peak MB while searching": device.mb("VmHWM"), "of these not backed by files": device.mb("RssAnon")}
+        figures |= {"peak MB while searching": device.mb("VmHWM"), "of these not backed by files": max(own)}
         time.sleep(130)
         figures |= {"MB after 130 s": device.mb("VmRSS")}
     return [{"": name, "figure": round(figure)} for name, figure in figures.items()]
@@ -215,9 +229,9 @@ def main() -> None:
     for name in ("programs", "pictures", "report"):
         parser.add_argument(f"--{name}", type=Path, required=True)
     parser.add_argument("--photos", type=int, required=True)
-    parser.add_argument("--tuning", action="store_true")
+    parser.add_argument("--tuning", choices=["games", "samples"])
     given = parser.parse_args()
-    wanted, searches = labels("tuning" if given.tuning else "test")
+    wanted, searches = labels(given.tuning or "test")
     shared = [Path("../shared/public-photos"), Path("../shared/photos")] if given.tuning else []
     with tempfile.TemporaryDirectory() as work:
         small, folder = Device(given.programs, Path(work, "small")), Path(work, "1")
@@ -227,7 +241,11 @@ def main() -> None:
         title = f"{len(searches)} searches in {len(pictures)} of {len(wanted)} public pictures (model-labelled)"
         with small.serving():
             tables = {"Analysis on one core": analyse(small, len(pictures))}
+            small.wait_until_idle()
+            memory: Row = {"MB after the analysis": small.mb("VmRSS")}
+            small.forget_peak()
             tables |= {title: qualities(small, searches, pictures), "More like this": neighbours(small, searches)}
+            tables["Memory with these pictures"] = [memory | {"peak MB while searching": small.mb("VmHWM")}]
         print("".join(table(*one) for one in tables.items()), flush=True)
         big = Device(given.programs, Path(work, "large"))
         tables[f"{given.photos:,} photos"] = large(big, small.root / "recognised/findings", given.photos, searches)
