@@ -15,6 +15,7 @@ use exif::{
 };
 use kinfolio_messages::Message;
 
+use crate::containers::photoshop::{self, Document};
 use crate::containers::{isobmff, old_raw, tiff};
 use crate::described::Account;
 use crate::described::embedded::png;
@@ -37,6 +38,9 @@ const HARMLESS: &str = "Unexpected next IFD";
 /// The TIFF types of a number and of the offset of a directory. Both have four bytes.
 const LONG: u16 = 4;
 const DIRECTORY: u16 = 13;
+const SIGNED_LONG: u16 = 9;
+/// The tags with the offsets of the directories for EXIF and GPS.
+const POINTERS: [u16; 2] = [0x8769, 0x8825];
 
 /// Bits of the EXIF tag `Flash`.
 const FLASH_FIRED: u32 = 1;
@@ -95,12 +99,23 @@ impl Tags {
         match format {
             // Some programs put the JPEG prefix before the EXIF block in a WebP file.
             Format::Webp if let Some(block) = webp_prefixed(bytes) => {
-                self.keep(reader().read_raw(block.to_vec()), Context::Tiff);
+                self.keep(parsed(block.to_vec()), Context::Tiff);
             }
             Format::Jpeg => {
                 let block = get_exif_attr_from_jpeg(&mut Cursor::new(bytes));
-                let found = block.and_then(|block| reader().read_raw(with_known_types(block)));
+                let found = block.and_then(parsed);
                 self.keep(found, Context::Tiff);
+            }
+            // The reader refuses blocks of more than 128 kB there, as Xiaomi writes them.
+            Format::Heic if let Some(block) = crate::preview::heif_exif(bytes) => {
+                self.keep(parsed(block), Context::Tiff);
+            }
+            Format::Photoshop => {
+                if let Some(block) =
+                    Document::read(bytes).and_then(|document| document.resource(photoshop::EXIF))
+                {
+                    self.keep(parsed(block.to_vec()), Context::Tiff);
+                }
             }
             Format::Png | Format::Webp | Format::Heic | Format::Avif => {
                 let found = reader().read_from_container(&mut Cursor::new(bytes));
@@ -110,18 +125,18 @@ impl Tags {
                     && format == Format::Png
                     && let Some(block) = png::exif_profile(bytes)
                 {
-                    self.keep(reader().read_raw(block), Context::Tiff);
+                    self.keep(parsed(block), Context::Tiff);
                 }
             }
             Format::Tiff if tiff::is_big(bytes) => {}
-            Format::Tiff => self.keep(reader().read_raw(bytes.to_vec()), Context::Tiff),
+            Format::Tiff => self.keep(parsed(bytes.to_vec()), Context::Tiff),
             Format::TiffRaw => {
                 // Olympus and Panasonic use other magic numbers than TIFF's 42.
                 let mut block = bytes.to_vec();
                 if let Some(magic) = block.get_mut(2..4) {
                     magic.copy_from_slice(if bytes[0] == b'I' { b"*\0" } else { b"\0*" });
                 }
-                self.keep(reader().read_raw(block), Context::Tiff);
+                self.keep(parsed(block), Context::Tiff);
             }
             Format::Raf => {
                 if let Some(jpeg) = crate::preview::raf_jpeg(bytes) {
@@ -135,23 +150,23 @@ impl Tags {
                     (b"CMT4", Context::Gps),
                 ] {
                     if let Some(block) = isobmff::canon_metadata(bytes, name) {
-                        self.keep(reader().read_raw(block.to_vec()), first);
+                        self.keep(parsed(block.to_vec()), first);
                     }
                 }
             }
             Format::Jxl => {
                 if let Some(block) = crate::preview::jxl_exif(bytes) {
-                    self.keep(reader().read_raw(block), Context::Tiff);
+                    self.keep(parsed(block), Context::Tiff);
                 }
             }
             Format::OldRaw => {
                 if let Some(block) = old_raw::read(bytes).exif {
-                    self.keep(reader().read_raw(block), Context::Tiff);
+                    self.keep(parsed(block), Context::Tiff);
                 }
             }
             Format::Jpeg2000 => {
                 if let Some(block) = isobmff::jpeg2000_exif(bytes) {
-                    self.keep(reader().read_raw(block.to_vec()), Context::Tiff);
+                    self.keep(parsed(block.to_vec()), Context::Tiff);
                 }
             }
             Format::Gif | Format::Bmp | Format::IsoVideo | Format::Video | Format::Other => {}
@@ -340,7 +355,7 @@ impl Tags {
     }
 }
 
-/// The block with a type for the offsets of directories that the reader knows. DJI and Parrot use the other one.
+/// The block with a type for the offsets of directories that the reader knows. DJI, Parrot and others use other ones.
 fn with_known_types(mut block: Vec<u8>) -> Vec<u8> {
     let is_little = block.starts_with(b"II");
     let order = |[a, b]: [u8; 2]| match is_little {
@@ -363,7 +378,10 @@ fn with_known_types(mut block: Vec<u8>) -> Vec<u8> {
     let entries = short(&block, directory).unwrap_or(0);
     for entry in 0..usize::from(entries) {
         let at = directory + 2 + entry * 12 + 2;
-        if short(&block, at) == Some(DIRECTORY) {
+        let is_pointer = short(&block, at - 2).is_some_and(|tag| POINTERS.contains(&tag));
+        if short(&block, at)
+            .is_some_and(|kind| kind == DIRECTORY || (is_pointer && kind == SIGNED_LONG))
+        {
             let long = if is_little {
                 LONG.to_le_bytes()
             } else {
@@ -373,6 +391,10 @@ fn with_known_types(mut block: Vec<u8>) -> Vec<u8> {
         }
     }
     block
+}
+
+fn parsed(block: Vec<u8>) -> Result<Exif, Error> {
+    reader().read_raw(with_known_types(block))
 }
 
 fn reader() -> Reader {

@@ -30,6 +30,7 @@ pub mod taken;
 
 mod budget;
 mod containers;
+mod exports;
 mod position;
 mod source;
 

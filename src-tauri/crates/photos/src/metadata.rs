@@ -152,6 +152,7 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
         mut details,
         mut warnings,
         mut kept,
+        recorded,
     } = beside;
     let sniffed = classify(source, &mut warnings);
     let is_sound = sniffed.mime.starts_with("audio/");
@@ -198,7 +199,7 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
             xmp.camera_make.clone(),
         );
     }
-    facts.date_sources.video = movie.created;
+    facts.date_sources.video = movie.created.or(recorded);
     facts.date_sources.video_duration_ms = movie.duration_ms;
     facts.date_sources.add_described(&details);
     Read {

@@ -1,10 +1,14 @@
-//! The databases of digiKam and Apple Photos, and what they say about files. They are read from a copy, so that
-//! nothing is written beside them and their programs can stay open.
+//! The databases of digiKam, Lightroom, Shotwell and Apple Photos, and what they say about files. They are read from a
+//! copy, so that nothing is written beside them and their programs can stay open.
 
 mod apple;
 mod database;
 mod digikam;
+mod lightroom;
+mod shotwell;
+mod tag_tree;
 
+use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
 use std::ffi::OsString;
 use std::fs;
@@ -20,6 +24,7 @@ use crate::names::escaped_path;
 use crate::pipeline::messages;
 use crate::taken::from_iso;
 use database::Database;
+use tag_tree::TagTree;
 
 /// What another program knows about a photo. Invalid values are ignored.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,6 +49,8 @@ pub struct LibraryEntry {
     pub archived: bool,
     /// The capture time in ISO 8601, with or without an offset.
     pub taken: Option<String>,
+    /// A time in Unix milliseconds that counts only if the file has none, such as that of a post.
+    pub dated_ms: Option<i64>,
     /// Latitude and longitude.
     pub position: Option<(f64, f64)>,
     /// Whether it is in the program's trash, and so not imported.
@@ -51,6 +58,23 @@ pub struct LibraryEntry {
 }
 
 impl LibraryEntry {
+    /// Takes the labels of another entry for the same photo, and the values that this one lacks.
+    pub(crate) fn add(&mut self, other: LibraryEntry) {
+        self.tags.extend(other.tags);
+        self.albums.extend(other.albums);
+        self.people.extend(other.people);
+        self.name = self.name.take().or(other.name);
+        self.caption = self.caption.take().or(other.caption);
+        self.taken = self.taken.take().or(other.taken);
+        self.rating = self.rating.or(other.rating);
+        self.dated_ms = self.dated_ms.or(other.dated_ms);
+        self.position = self.position.or(other.position);
+        self.favorite |= other.favorite;
+        self.hidden |= other.hidden;
+        self.archived |= other.archived;
+        self.is_deleted |= other.is_deleted;
+    }
+
     pub(crate) fn account(&self) -> Account {
         let names = |names: &[String]| names.iter().filter_map(|name| words::name(name)).collect();
         let tag = |parts: &Vec<String>| {
@@ -92,6 +116,12 @@ pub(crate) struct Libraries {
     opened: HashSet<PathBuf>,
 }
 
+/// Files that are looked for to recognise the folder of a collection.
+const SAMPLES: usize = 50;
+
+/// Reads a database, which is in the given folder.
+type Reader<T> = fn(&mut Libraries, &Database, &Path) -> rusqlite::Result<T>;
+
 type Failure = Box<dyn std::error::Error>;
 
 impl Libraries {
@@ -100,8 +130,8 @@ impl Libraries {
     pub(crate) fn read(paths: &mut Vec<PathBuf>, scratch: &Path) -> Self {
         let mut all = Self::default();
         for path in std::mem::take(paths) {
-            if path.ends_with(digikam::FILE) && path.is_file() {
-                let (faults, folders) = (all.faults.len(), all.open(&path, scratch, digikam::read));
+            if let Some(read) = reader(&path).filter(|_| path.is_file()) {
+                let (faults, folders) = (all.faults.len(), all.open(&path, scratch, read));
                 let is_counted = match &folders {
                     Some(folders) => is_in(&path, folders),
                     None => all.faults.len() > faults,
@@ -130,6 +160,22 @@ impl Libraries {
     /// Reads the database that a folder has, if any.
     pub(crate) fn read_in(&mut self, folder: &Path, scratch: &Path) {
         self.open(&folder.join(digikam::FILE), scratch, digikam::read);
+        for file in shotwell::FILES {
+            self.open(&folder.join(file), scratch, shotwell::read);
+        }
+        let files = fs::read_dir(folder)
+            .into_iter()
+            .flatten()
+            .flatten()
+            .map(|entry| entry.path());
+        let mut catalogues: Vec<_> = files.filter(|path| lightroom::is_catalogue(path)).collect();
+        // An update of Lightroom leaves the old catalogue beside the new one, whose values count.
+        catalogues.sort_by_cached_key(|path| {
+            Reverse(fs::metadata(path).and_then(|found| found.modified()).ok())
+        });
+        for file in catalogues {
+            self.open(&file, scratch, lightroom::read);
+        }
         let file = folder.join(apple::FILE);
         match fs::metadata(&file) {
             Err(error)
@@ -167,12 +213,7 @@ impl Libraries {
         }
     }
 
-    fn open<T>(
-        &mut self,
-        file: &Path,
-        scratch: &Path,
-        read: fn(&mut Self, &Database, &Path) -> rusqlite::Result<T>,
-    ) -> Option<T> {
+    fn open<T>(&mut self, file: &Path, scratch: &Path, read: Reader<T>) -> Option<T> {
         if !file.is_file() || !self.opened.insert(fs::canonicalize(file).ok()?) {
             return None;
         }
@@ -225,10 +266,48 @@ pub fn is_apple_library(folder: &Path) -> bool {
     folder.join(apple::FILE).is_file()
 }
 
-/// Whether a file is one of digiKam's databases.
+/// The reader for a database that people can give by itself. It returns the folders of its photos.
+fn reader(path: &Path) -> Option<Reader<Vec<PathBuf>>> {
+    match path {
+        _ if path.ends_with(digikam::FILE) => Some(digikam::read),
+        _ if lightroom::is_catalogue(path) => Some(lightroom::read),
+        _ if shotwell::is_database(path) => Some(shotwell::read),
+        _ => None,
+    }
+}
+
+/// Whether a file is such a database, or another one of digiKam's.
 pub(crate) fn is_database(path: &Path) -> bool {
-    digikam::OWN_FILES.iter().any(|own| path.ends_with(own))
-        && path.with_file_name(digikam::FILE).is_file()
+    let is_of_digikam = digikam::OWN_FILES.iter().any(|own| path.ends_with(own));
+    reader(path).is_some() || (is_of_digikam && path.with_file_name(digikam::FILE).is_file())
+}
+
+/// The first of the candidates that has the most of these files.
+fn folder_with<'a>(
+    database: &Database,
+    files: impl Iterator<Item = &'a Path>,
+    candidates: impl Iterator<Item = PathBuf>,
+) -> rusqlite::Result<Option<PathBuf>> {
+    let (samples, mut best) = (Vec::from_iter(files.take(SAMPLES)), (0, None));
+    for folder in candidates {
+        database.count(0)?;
+        let found = samples
+            .iter()
+            .filter(|file| folder.join(file).is_file())
+            .count();
+        if found > best.0 {
+            best = (found, Some(folder));
+        }
+    }
+    Ok(best.1)
+}
+
+/// Nothing for a query whose table or column some versions of a program lack.
+fn optional<T: Default>(rows: rusqlite::Result<T>) -> rusqlite::Result<T> {
+    match rows {
+        Err(error) if error.to_string().starts_with("no such ") => Ok(T::default()),
+        rows => rows,
+    }
 }
 
 /// Whether a file is in one of these canonical folders.

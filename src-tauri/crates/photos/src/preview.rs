@@ -11,6 +11,7 @@ mod heif;
 mod jpeg;
 mod jpeg2000;
 mod jxl;
+mod photoshop;
 mod pixels;
 mod planes;
 mod raw;
@@ -21,6 +22,7 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+pub(crate) use heif::exif as heif_exif;
 pub use jpeg::scalable_size as jpeg_size;
 pub(crate) use jpeg::{encode_rgb, is_adobe_rgb};
 pub(crate) use jxl::exif as jxl_exif;
@@ -214,6 +216,7 @@ impl Renderer {
             Format::TiffRaw | Format::Raf | Format::Cr3 | Format::OldRaw => {
                 raw::decode(&bytes, format, budget)?
             }
+            Format::Photoshop => photoshop::decode(&bytes, budget)?,
             Format::Tiff => tiff::decode(&bytes, budget)?,
             Format::Png | Format::Webp | Format::Gif | Format::Bmp => {
                 still::decode(&bytes, format, budget)?

@@ -11,7 +11,7 @@ use crate::containers::{isobmff, tiff};
 /// Media type of unknown files.
 const UNKNOWN: &str = "application/octet-stream";
 
-/// Extensions of formats that are detected in every intact file. For others, such as `.psd`, it is unknown whether a
+/// Extensions of formats that are detected in every intact file. For others, such as `.svg`, it is unknown whether a
 /// file is damaged.
 const PROMISED: &[&str] = &[
     "jpg", "jpeg", "jpe", "jfif", "jp2", "jxl", "png", "webp", "gif", "bmp", "tif", "tiff", "heic",
@@ -32,6 +32,7 @@ pub(crate) enum Format {
     Avif,
     Jxl,
     Jpeg2000,
+    Photoshop,
     /// TIFF-based RAW files, including those with their own magic number (ORF, RW2).
     TiffRaw,
     Raf,
@@ -106,6 +107,9 @@ fn still(bytes: &[u8]) -> Option<Sniffed> {
         _ if bytes.starts_with(JXL_BOX) => found(Kind::Photo, "image/jxl", Format::Jxl),
         [0xFF, 0x4F, 0xFF, 0x51, ..] => found(Kind::Photo, "image/j2c", Format::Jpeg2000),
         _ if bytes.starts_with(JPEG_2000_BOX) => found(Kind::Photo, "image/jp2", Format::Jpeg2000),
+        [b'8', b'B', b'P', b'S', 0, 1 | 2, ..] => {
+            found(Kind::Photo, "image/vnd.adobe.photoshop", Format::Photoshop)
+        }
         [0, b'M', b'R', b'M', ..] => old_raw("image/x-minolta-mrw"),
         [b'F', b'O', b'V', b'b', ..] => old_raw("image/x-sigma-x3f"),
         _ if bytes.starts_with(b"II") && bytes.get(6..14) == Some(b"HEAPCCDR") => {

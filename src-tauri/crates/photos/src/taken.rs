@@ -11,9 +11,10 @@
 //! | EXIF `DateTimeDigitized` | local |
 //! | XMP in the file: when it was created; `Creation Time` in PNG | local, or UTC if marked with `Z` |
 //! | GPS | UTC |
-//! | the video itself | UTC, or local with Apple's key |
+//! | the video itself | UTC; local with Apple's key, from a camera, or in a MOI file |
 //! | Google Takeout | UTC |
-//! | the file's name | local; UTC for Pixel phones and for milliseconds since 1970 |
+//! | the export of another service: when it was taken or posted | UTC |
+//! | the file's name | local; UTC for Pixel phones, OneDrive and for milliseconds since 1970 |
 //! | EXIF `DateTime`, the last change of the image | local |
 //! | the [name of its folder](crate::folder_name), which is looked at when the photo is recorded | a year or month |
 //! | the file's modification time | UTC |
@@ -74,6 +75,8 @@ pub(crate) struct DateSources {
     pub(crate) video: Option<Evidence>,
     pub(crate) video_duration_ms: Option<u64>,
     pub(crate) takeout: Option<Evidence>,
+    /// From the export of another service. Unlike that from a Takeout, it never corrects the camera.
+    pub(crate) of_service: Option<Evidence>,
 }
 
 impl DateSources {
@@ -105,6 +108,7 @@ impl DateSources {
         ];
         let others = [
             (self.takeout, TakenSource::Takeout),
+            (self.of_service, TakenSource::Takeout),
             (named, TakenSource::FileName),
             (self.exif_modified, TakenSource::ExifModified),
             (written, TakenSource::FileTime),
@@ -152,7 +156,7 @@ impl DateSources {
             (self.sidecar, self.is_corrected) = (details.embedded.original, true);
         }
         (self.xmp, self.xmp_created) = (details.embedded.original, details.embedded.created);
-        self.takeout = details.takeout.original;
+        (self.takeout, self.of_service) = (details.takeout.original, details.takeout.created);
     }
 }
 

@@ -106,6 +106,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'der Download dieses Archivs ist nicht abgeschlossen: warten Sie darauf, oder laden Sie es erneut herunter',
   'this archive is kept as one file. To see its photos, unpack it and import the folder':
     'dieses Archiv wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie es und importieren Sie den Ordner',
+  'not all details in this file of an export could be used ({error}): download the export again, and import it unchanged':
+    'nicht alle Angaben in dieser Datei eines Exports ließen sich verwenden ({error}): laden Sie den Export erneut herunter und importieren Sie ihn unverändert',
   'the photo that it describes has not arrived. If the Takeout has another part, import that too':
     'das Foto, das sie beschreibt, ist nicht angekommen. Wenn das Takeout einen weiteren Teil hat, importieren Sie auch diesen',
   'it is only in OneDrive or iCloud, and was not downloaded':

@@ -45,6 +45,20 @@ pub(crate) fn without_stray_bytes(bytes: &[u8]) -> Cow<'_, [u8]> {
     Cow::Owned(clean)
 }
 
+/// The picture of a JPEG that has Samsung's trailer in place of the end marker, as panoramas do, with that marker.
+pub(crate) fn with_end_marker(bytes: &[u8]) -> Option<Vec<u8>> {
+    let number = |bytes: &[u8]| Some(u32::from_le_bytes(*bytes.first_chunk()?) as usize);
+    let (rest, length) = bytes.strip_suffix(b"SEFT")?.split_last_chunk::<4>()?;
+    let (rest, directory) = rest.split_at(rest.len().checked_sub(number(length)?)?);
+    // Each entry says how far before the directory its data begins.
+    let entries = directory.strip_prefix(b"SEFH")?.get(8..)?.chunks_exact(12);
+    let picture = &rest[..rest
+        .len()
+        .checked_sub(entries.filter_map(|entry| number(&entry[4..])).max()?)?];
+    let end = [0xFF, END_OF_IMAGE];
+    (!picture.ends_with(&end)).then(|| [picture, &end].concat())
+}
+
 /// The bytes from the next marker on. Any number of fill bytes can precede it.
 fn at_marker(bytes: &[u8]) -> &[u8] {
     let is_marker = |pair: &[u8]| pair[0] == 0xFF && !matches!(pair[1], 0 | 0xFF);

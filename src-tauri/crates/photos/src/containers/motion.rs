@@ -1,4 +1,4 @@
-//! Finds the short video inside the file of a motion photo, as phones of Google, Samsung and others make them.
+//! Finds the short video inside the file of a motion photo, as phones of Google, Samsung, Huawei and others make them.
 //!
 //! The metadata that names its length is often wrong after a program has changed the photo, so it only says that there
 //! is a video. The video's own boxes show where it is.
@@ -14,6 +14,8 @@ use kinfolio_metadata::EmbeddedVideo;
 const HEAD: usize = 256 << 10;
 /// The last bytes of a file with Samsung's trailer.
 const SAMSUNG_END: &[u8] = b"SEFT";
+/// Huawei ends the file with `LIVE_` and a length, padded to this many bytes.
+const HUAWEI_END_BYTES: usize = 20;
 /// The most places where a video may seem to begin.
 const STARTS_MAX: usize = 64;
 /// The boxes of a video. Anything else follows it.
@@ -31,6 +33,9 @@ pub(crate) fn find(bytes: &[u8]) -> Result<Option<EmbeddedVideo>, Cut> {
     let head = &bytes[..bytes.len().min(HEAD)];
     let notes = [&b"MotionPhoto"[..], b"MicroVideo"];
     let is_noted = bytes.ends_with(SAMSUNG_END)
+        || bytes
+            .last_chunk::<HUAWEI_END_BYTES>()
+            .is_some_and(|end| end.starts_with(b"LIVE_"))
         || notes.iter().any(|note| memmem::find(head, note).is_some())
         || boxes(bytes).any(|(name, _)| &name == b"mpvd");
     if !is_noted {
@@ -114,6 +119,15 @@ mod tests {
             "Samsung",
             &[b"\xff\xd8", samsung, &video, trailer],
             Some(26),
+        );
+        check(
+            "Huawei",
+            &[
+                b"\xff\xd8\xff\xd9",
+                &video,
+                b"0:1000              LIVE_9968           ",
+            ],
+            Some(4),
         );
         check("HEIC", &[&heic, &packed], Some(heic.len() + 8));
         check("a photo from which the video was removed", &[google], None);

@@ -1,7 +1,8 @@
-//! The recording time of videos in other containers than MP4: AVI, Matroska, Windows Media and AVCHD.
+//! The recording time of videos in other containers than MP4: AVI, Matroska, Windows Media and AVCHD, and in the
+//! MOI file beside the video of a camcorder.
 //!
 //! Sources: Microsoft, AVI RIFF file reference; RFC 9559 (Matroska); Microsoft, Advanced Systems Format 1.2; ExifTool's
-//! documentation of AVCHD (H264 tags).
+//! documentation of AVCHD (H264 tags), DV and MOI.
 
 use memchr::memmem::{find, find_iter};
 
@@ -28,9 +29,76 @@ pub(crate) fn created(head: &[u8]) -> Option<Evidence> {
     }
 }
 
-/// Cameras write `IDIT`, editing programs `ICRD`.
+/// Cameras write `IDIT`, editing programs `ICRD`. Both can be the day on which a tape was copied.
 fn avi(head: &[u8]) -> Option<Evidence> {
-    avi_chunk(head, b"IDIT").or_else(|| avi_chunk(head, b"ICRD"))
+    dv(head)
+        .or_else(|| avi_chunk(head, b"IDIT"))
+        .or_else(|| avi_chunk(head, b"ICRD"))
+}
+
+/// The camera's clock in the first frame of a MiniDV tape that has it. A frame begins with six blocks of 80 bytes, and
+/// the last three have entries of a number and four bytes: decimal digits in half bytes, beside flags.
+fn dv(head: &[u8]) -> Option<Evidence> {
+    find_iter(head, b"\x1f\x07\0").find_map(|at| {
+        let blocks = head
+            .get(at..at + 480)
+            .filter(|blocks| blocks[80..].starts_with(b"\x3f\x07\0"))?;
+        let entries = || {
+            blocks[240..]
+                .chunks(80)
+                .flat_map(|block| block[3..].as_chunks::<5>().0)
+        };
+        let of = |number: u8| entries().find(|entry| entry[0] == number);
+        let ([_, _, day, month, year], [_, _, second, minute, hour]) = (*of(0x62)?, *of(0x63)?);
+        let century = if year >= 0x90 { 19 } else { 20 };
+        let [month, day, hour, minute, second] = [
+            month & 0x1F,
+            day & 0x3F,
+            hour & 0x3F,
+            minute & 0x7F,
+            second & 0x7F,
+        ];
+        exact(&format!(
+            "{century}{year:02x}:{month:02x}:{day:02x} {hour:02x}:{minute:02x}:{second:02x}"
+        ))
+    })
+}
+
+/// The camera's clock in a MOI file.
+pub(crate) fn moi(bytes: &[u8]) -> Option<Evidence> {
+    let [
+        b'V',
+        _,
+        _,
+        _,
+        _,
+        _,
+        high,
+        low,
+        month,
+        day,
+        hour,
+        minute,
+        ms_high,
+        ms_low,
+        ..,
+    ] = *bytes
+    else {
+        return None;
+    };
+    let (year, second) = (
+        u16::from_be_bytes([high, low]),
+        u16::from_be_bytes([ms_high, ms_low]) / 1000,
+    );
+    exact(&format!(
+        "{year:04}:{month:02}:{day:02} {hour:02}:{minute:02}:{second:02}"
+    ))
+}
+
+fn exact(text: &str) -> Option<Evidence> {
+    taken::from_exif(text, None, None)
+        .map(Evidence::Local)
+        .filter(|said| said.is_exact())
 }
 
 fn avi_chunk(head: &[u8], name: &[u8; 4]) -> Option<Evidence> {
@@ -68,8 +136,7 @@ fn avchd(head: &[u8]) -> Option<Evidence> {
         let text = format!(
             "{century:02x}{year:02x}:{month:02x}:{day:02x} {hour:02x}:{minute:02x}:{second:02x}"
         );
-        let said = taken::from_exif(&text, None, None).map(Evidence::Local)?;
-        said.is_exact().then_some(said)
+        exact(&text)
     })
 }
 

@@ -19,10 +19,15 @@ pub(crate) struct Survey {
     pub(crate) height: u32,
     /// Positions of JPEGs according to the directories: (offset, length).
     pub(crate) jpegs: Vec<(usize, usize)>,
+    /// The same for pictures in JPEG XL, each with its longest edge.
+    pub(crate) jxls: Vec<(u32, (usize, usize))>,
+    /// The offset of the directory with the largest image.
+    pub(crate) largest: u32,
 }
 
 #[derive(Default)]
 struct Directory {
+    offset: u32,
     width: u32,
     height: u32,
     compression: u32,
@@ -207,7 +212,10 @@ impl<'a> Data<'a> {
         let Some(count) = self.u16(offset).map(usize::from) else {
             return;
         };
-        let mut directory = Directory::default();
+        let mut directory = Directory {
+            offset: offset as u32,
+            ..Directory::default()
+        };
         for n in 0..count.min(MAX_ENTRIES) {
             let Some(entry) = self.entry(offset + 2 + n * 12) else {
                 continue;
@@ -217,8 +225,8 @@ impl<'a> Data<'a> {
                 0x0003 | 0x0101 => directory.height = self.value(&entry),
                 0x0103 => directory.compression = self.value(&entry),
                 0x0106 => directory.photometric = self.value(&entry),
-                0x0111 => directory.strips = self.values(&entry),
-                0x0117 => directory.strip_lengths = self.values(&entry),
+                0x0111 | 0x0144 => directory.strips = self.values(&entry),
+                0x0117 | 0x0145 => directory.strip_lengths = self.values(&entry),
                 0x0201 => directory.jpeg.0 = self.value(&entry),
                 0x0202 => directory.jpeg.1 = self.value(&entry),
                 // Panasonic's JpgFromRaw contains the JPEG itself.
@@ -244,19 +252,24 @@ impl Directory {
             > u64::from(survey.width) * u64::from(survey.height)
         {
             (survey.width, survey.height) = (self.width, self.height);
+            survey.largest = self.offset;
         }
         if self.jpeg.0 > 0 && self.jpeg.1 > 0 {
             survey
                 .jpegs
                 .push((self.jpeg.0 as usize, self.jpeg.1 as usize));
         }
-        if let (6 | 7, false, [offset], [length]) = (
-            self.compression,
+        if let (false, [offset], [length]) = (
             sensor,
             self.strips.as_slice(),
             self.strip_lengths.as_slice(),
         ) {
-            survey.jpegs.push((*offset as usize, *length as usize));
+            let place = (*offset as usize, *length as usize);
+            match self.compression {
+                6 | 7 => survey.jpegs.push(place),
+                52546 => survey.jxls.push((self.width.max(self.height), place)),
+                _ => {}
+            }
         }
     }
 }

@@ -15,6 +15,7 @@ use kinfolio_messages::Message;
 
 use super::sidecar_writer::with_faces_only;
 use super::{Account, iptc, words, xmp};
+use crate::containers::photoshop::Document;
 use crate::containers::{chunks, isobmff, jpeg, tiff};
 use crate::sniff::Format;
 use crate::{exif, messages};
@@ -116,6 +117,13 @@ fn packets(bytes: &[u8], format: Format) -> Packets<'_> {
             xmp: Vec::from_iter(tiff::first_directory_value(bytes, 700).map(Cow::Borrowed)),
             iptc: tiff::first_directory_value(bytes, 33723).map(Cow::Borrowed),
         },
+        Format::Photoshop => {
+            let resources = Document::read(bytes).map_or(&[][..], |document| document.resources);
+            Packets {
+                xmp: searched(resources).map(Cow::Borrowed).collect(),
+                iptc: iptc_resource(resources).map(Cow::Borrowed),
+            }
+        }
         Format::Raf => crate::preview::raf_jpeg(bytes)
             .map(of_jpeg)
             .unwrap_or_default(),
@@ -192,14 +200,14 @@ fn iptc_resource(bytes: &[u8]) -> Option<&[u8]> {
 }
 
 /// A Photoshop image resource.
-pub(super) struct Resource<'a> {
-    pub(super) number: u16,
-    pub(super) body: &'a [u8],
+pub(crate) struct Resource<'a> {
+    pub(crate) number: u16,
+    pub(crate) body: &'a [u8],
     /// Signature, number, padded name and padded body.
     pub(super) whole: &'a [u8],
 }
 
-pub(super) fn resources(mut bytes: &[u8]) -> impl Iterator<Item = Resource<'_>> {
+pub(crate) fn resources(mut bytes: &[u8]) -> impl Iterator<Item = Resource<'_>> {
     std::iter::from_fn(move || {
         let rest = bytes.strip_prefix(b"8BIM")?;
         let [high, low, name, ..] = *rest else {

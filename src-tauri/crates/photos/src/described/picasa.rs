@@ -1,9 +1,13 @@
-//! Reads `.picasa.ini`, in which Picasa keeps stars, people and albums of the photos in a folder, and the captions and
-//! keywords of photos that are no JPEGs. It has a section for each photo, for each album, and for the names of people.
-//! This module does not access the folder.
+//! Reads `.picasa.ini`, in which Picasa keeps stars, people, albums and turns of the photos in a folder, and the
+//! captions and keywords of photos that are no JPEGs. It has a section for each photo, for each album, and for the
+//! names of people. This module does not access the folder.
 
+use std::cell::LazyCell;
 use std::collections::HashMap;
 use std::sync::Arc;
+
+use kinfolio_metadata::Adjustments;
+use quick_xml::events::Event;
 
 use super::takeout::names;
 use super::{Account, words};
@@ -11,14 +15,32 @@ use super::{Account, words};
 /// The names that Picasa has given to this file.
 pub(super) const FILES: [&str; 2] = [".picasa.ini", "Picasa.ini"];
 
+/// Where Picasa lists all people, from a folder above the photos.
+pub(super) const CONTACTS: [&str; 4] = [
+    "contacts.xml",
+    "AppData/Local/Google/Picasa2/contacts/contacts.xml",
+    "Local Settings/Application Data/Google/Picasa2/contacts/contacts.xml",
+    "Library/Application Support/Google/Picasa3/contacts/contacts.xml",
+];
+
+/// The names of people by their ids.
+pub(super) type Contacts = HashMap<String, String>;
 type Section = HashMap<String, String>;
 
-/// The details of each photo, by its normalised name. Photos without details are left out.
-pub(super) fn read(bytes: &[u8]) -> HashMap<String, Arc<Account>> {
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    let sections = sections(&words::decoded(bytes, false));
+/// The details of each photo, by its normalised name. Photos without details are left out. `elsewhere` is asked for
+/// people that the file itself does not name.
+pub(super) fn read(
+    bytes: &[u8],
+    elsewhere: impl FnOnce() -> Contacts,
+) -> HashMap<String, Arc<Account>> {
+    let (sections, own, elsewhere) = (
+        sections(&text(bytes)),
+        contacts(bytes),
+        LazyCell::new(elsewhere),
+    );
+    let person = |id: &str| own.get(id).or_else(|| (*elsewhere).get(id)).cloned();
     let photos = sections.iter().map(|(name, photo)| {
-        let account = account(photo, &sections);
+        let account = account(photo, &sections, person);
         (names::folded(name), Arc::new(account))
     });
     photos
@@ -26,10 +48,41 @@ pub(super) fn read(bytes: &[u8]) -> HashMap<String, Arc<Account>> {
         .collect()
 }
 
+/// The people in one of [`FILES`], as `8e62398ebda8c1a5=Anna;;`, or in one of [`CONTACTS`].
+pub(super) fn contacts(bytes: &[u8]) -> Contacts {
+    let text = text(bytes);
+    let mut named = sections(&text).remove("Contacts2").unwrap_or_default();
+    named
+        .values_mut()
+        .for_each(|name| name.truncate(name.find(';').unwrap_or(name.len())));
+    let mut xml = quick_xml::Reader::from_str(&text);
+    while let Some(event) = xml.read_event().ok().filter(|event| *event != Event::Eof) {
+        if let Event::Empty(element) | Event::Start(element) = event {
+            let value = |name: &str| {
+                let value = element.try_get_attribute(name).ok()??.value;
+                Some(
+                    quick_xml::escape::unescape(&String::from_utf8_lossy(value.as_ref().as_ref()))
+                        .ok()?
+                        .into_owned(),
+                )
+            };
+            named.extend(value("id").map(|id| id.to_lowercase()).zip(value("name")));
+        }
+    }
+    named
+        .into_iter()
+        .filter_map(|(id, name)| Some((id, words::name(&name)?)))
+        .collect()
+}
+
+fn text(bytes: &[u8]) -> String {
+    words::decoded(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes), false)
+}
+
 fn sections(text: &str) -> HashMap<String, Section> {
     let mut sections: HashMap<String, Section> = HashMap::new();
     let mut current = None;
-    for line in text.lines().map(str::trim) {
+    for line in text.split(['\r', '\n']).map(str::trim) {
         if let Some(name) = line
             .strip_prefix('[')
             .and_then(|rest| rest.strip_suffix(']'))
@@ -42,7 +95,11 @@ fn sections(text: &str) -> HashMap<String, Section> {
     sections
 }
 
-fn account(photo: &Section, sections: &HashMap<String, Section>) -> Account {
+fn account(
+    photo: &Section,
+    sections: &HashMap<String, Section>,
+    person: impl Fn(&str) -> Option<String>,
+) -> Account {
     let text = |key: &str| photo.get(key).map(String::as_str);
     let keywords = text("keywords").unwrap_or_default().split(',');
     let keywords = keywords.filter_map(words::keyword);
@@ -51,20 +108,22 @@ fn account(photo: &Section, sections: &HashMap<String, Section>) -> Account {
         let album = sections.get(&format!(".album:{}", id.trim()))?;
         words::name(album.get("name")?)
     });
-    // `rect64(3f845bcb59418507),8e62398ebda8c1a5;…` has a place and a person. The names of people are written as
-    // `8e62398ebda8c1a5=Anna;;`.
-    let contacts = sections.get("Contacts2");
+    // `rect64(3f845bcb59418507),8e62398ebda8c1a5;…` has a place and a person.
     let faces = text("faces").unwrap_or_default().split(';');
-    let people = faces.filter_map(|face| {
-        let name = contacts?.get(&face.split_once(',')?.1.trim().to_lowercase())?;
-        words::name(name.split(';').next()?)
-    });
+    let people = faces.filter_map(|face| person(&face.split_once(',')?.1.trim().to_lowercase()));
     Account {
         keywords: words::distinct(keywords.collect()),
         albums: words::distinct(albums.collect()),
         people: words::distinct(people.collect()),
         caption: text("caption").and_then(words::caption),
         favorite: text("star").is_some_and(|star| star.eq_ignore_ascii_case("yes")),
+        // `rotate(1)` is a quarter turn clockwise.
+        adjustments: (1..=3)
+            .find(|turns| text("rotate") == Some(&format!("rotate({turns})")))
+            .map(|turns| Adjustments {
+                turns,
+                ..Adjustments::default()
+            }),
         ..Account::default()
     }
 }
@@ -81,6 +140,7 @@ mod tests {
             [IMG_1.JPG]\r\nstar=yes\r\ncaption=at the pier = here\r\nkeywords=sea,sun, \r\nalbums=1f,2f\r\n\
             faces=rect64(3f84),8e62;rect64(9eb1),d04a;rect64(1),ffffffffffffffff;\r\n[b.jpg]\r\nbackuphash=1\r\n"
                 .as_bytes(),
+            Contacts::new,
         );
         let names = |list: &[&str]| list.iter().map(|&name| name.to_owned()).collect();
         let expect = Account {
@@ -107,7 +167,7 @@ mod tests {
             "[a.jpg]\nstar=no\ncaption= \n",
             "\0\u{1}",
         ] {
-            assert!(read(text.as_bytes()).is_empty(), "{text:?}");
+            assert!(read(text.as_bytes(), Contacts::new).is_empty(), "{text:?}");
         }
     }
 }

@@ -21,11 +21,14 @@ use kinfolio_messages::MessageText;
 
 use super::takeout::{self, JsonKind, names};
 use super::{Account, DetailSources, kept, picasa, xmp};
+use crate::containers::other_video;
 use crate::messages;
 use crate::names::escaped;
 use crate::other_libraries::LibraryEntry;
+use crate::taken::Evidence;
 use files::{Files, Photo, without};
 pub use files::{MOVIES, PICTURES};
+pub(crate) use names::folded;
 pub(crate) use parts::{TakeoutParts, is_in_takeout};
 
 /// Maximum number of JSON files that are read to find the title of a folder's album.
@@ -36,11 +39,13 @@ const ALBUMS_MAX: usize = 16;
 pub(crate) struct DescribingFiles {
     pub(crate) xmp: Option<PathBuf>,
     pub(crate) json: Option<PathBuf>,
+    /// The file in which a camcorder keeps the time of a video.
+    pub(crate) moi: Option<PathBuf>,
     /// The title of the folder's album.
     pub(crate) album: Option<Arc<str>>,
     /// What Picasa's file about the folder says about it.
     pub(crate) picasa: Option<Arc<Account>>,
-    /// What the database of digiKam or Apple Photos says about it.
+    /// What the database of another program or the export of a service says about it.
     pub(crate) entry: Option<Box<LibraryEntry>>,
 }
 
@@ -53,6 +58,8 @@ pub(crate) struct SidecarDetails {
     pub(crate) warnings: Vec<kinfolio_messages::Message>,
     /// The whole XMP sidecar, packed.
     pub(crate) kept: Option<Bytes>,
+    /// When a camcorder recorded the video.
+    pub(crate) recorded: Option<Evidence>,
 }
 
 impl DescribingFiles {
@@ -71,6 +78,11 @@ impl DescribingFiles {
             let name = path.file_name().map(escaped).unwrap_or_default();
             read.json(&name, read_bounded(path, TAKEOUT_JSON_BYTES_MAX));
         }
+        let moi = self
+            .moi
+            .as_ref()
+            .and_then(|path| read_bounded(path, SIDECAR_BYTES_MAX as u64).ok());
+        read.recorded = moi.and_then(|bytes| other_video::moi(&bytes));
         let album = self.album.as_deref().map(str::to_owned);
         read.details.takeout.albums.extend(album);
         if let Some(notes) = &self.picasa {
@@ -86,6 +98,7 @@ impl SidecarDetails {
     pub(crate) fn with(mut self, entry: Option<&LibraryEntry>) -> SidecarDetails {
         if let Some(entry) = entry {
             self.details.sidecar = entry.account().or(self.details.sidecar);
+            self.details.takeout.created = entry.dated_ms.map(Evidence::Instant);
         }
         self
     }
@@ -141,7 +154,7 @@ impl SidecarDetails {
     }
 }
 
-pub(super) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
+pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
     let read = || -> io::Result<Option<Vec<u8>>> {
         // Reading a named pipe would never end.
         if !fs::metadata(path)?.is_file() {
@@ -176,6 +189,8 @@ pub(crate) struct Listing {
     picasa: HashMap<String, Arc<Account>>,
     /// Files that cameras write for themselves, with the film or photo that each belongs to.
     helpers: HashMap<PathBuf, PathBuf>,
+    /// The MOI file of each video that has one.
+    mois: HashMap<PathBuf, PathBuf>,
     /// The JSON files that were read, so that each is read only once.
     jsons: RefCell<HashMap<PathBuf, JsonKind>>,
 }
@@ -215,9 +230,19 @@ impl Listing {
                 listing.helpers.insert(path.clone(), owner.to_owned());
             }
         }
+        for (moi, stem) in files
+            .others
+            .iter()
+            .filter_map(|path| Some((path, without(path, ".moi")?)))
+        {
+            if let Some(video) = files.with_stem(&stem).find(|photo| photo.is_movie) {
+                listing.helpers.insert(moi.clone(), video.path.clone());
+                listing.mois.insert(video.path.clone(), moi.clone());
+            }
+        }
         for name in picasa::FILES {
             let notes = read_bounded(&dir.join(name), SIDECAR_BYTES_MAX as u64);
-            let notes = notes.map(|bytes| picasa::read(&bytes));
+            let notes = notes.map(|bytes| picasa::read(&bytes, || picasa_contacts(dir)));
             listing.picasa.extend(notes.unwrap_or_default());
         }
         if !files.photos.is_empty()
@@ -265,6 +290,7 @@ impl Listing {
             entry: None,
             xmp: sidecars.xmp,
             json: sidecars.json,
+            moi: self.mois.get(&self.path(name)).cloned(),
             album: self.album.clone().filter(|_| is_photo),
             picasa: self.notes(name).cloned(),
         }
@@ -321,6 +347,24 @@ impl Listing {
         }
         assigned
     }
+}
+
+/// The people that Picasa names in the folders above this one, and in its own list.
+fn picasa_contacts(dir: &Path) -> picasa::Contacts {
+    let dir = std::path::absolute(dir).unwrap_or_default();
+    let files = dir.ancestors().flat_map(|above| {
+        picasa::FILES
+            .iter()
+            .chain(&picasa::CONTACTS)
+            .map(|name| above.join(name))
+    });
+    let mut all = picasa::Contacts::new();
+    for bytes in files.filter_map(|path| read_bounded(&path, SIDECAR_BYTES_MAX as u64).ok()) {
+        for (id, name) in picasa::contacts(&bytes) {
+            all.entry(id).or_insert(name);
+        }
+    }
+    all
 }
 
 /// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `describing`

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use percent_encoding::percent_decode_str;
 
-use super::database::{Database, VALUE_BYTES};
-use super::{Libraries, LibraryEntry, pairs};
+use super::database::Database;
+use super::{Libraries, LibraryEntry, SAMPLES, TagTree, pairs};
 use crate::pipeline::messages;
 
 pub(super) const FILE: &str = "digikam4.db";
@@ -23,12 +23,6 @@ pub(super) const OWN_FILES: [&str; 5] = [
 
 /// The tag above colour labels and digiKam's notes to itself.
 const INTERNAL_TAGS: &str = "_Digikam_Internal_Tags_";
-
-/// Bounds the time for tags that are their own parents.
-const TAG_LEVELS_MAX: usize = 32;
-
-/// Files that are looked for to recognise the folder of a collection.
-const SAMPLES: usize = 50;
 
 /// A photo with its collection and its path in that.
 type Photos = HashMap<i64, (i64, PathBuf, LibraryEntry)>;
@@ -151,18 +145,9 @@ fn add_tags(database: &Database, photos: &mut Photos) -> rusqlite::Result<()> {
         with_property("'person'")?,
         with_property("'unknownPerson', 'unconfirmedPerson', 'ignoredPerson'")?,
     );
-    let names: HashMap<_, _> = pairs(database, "SELECT id, name FROM Tags WHERE id > 0")?
-        .into_iter()
-        .collect();
-    let parents: HashMap<_, _> = numbers("SELECT id, pid FROM Tags")?.into_iter().collect();
+    let tags = TagTree::read(database, "SELECT id, name, pid FROM Tags WHERE id > 0")?;
     for (photo, tag) in numbers("SELECT imageid, tagid FROM ImageTags")? {
-        let upwards = std::iter::successors(Some(tag), |tag| parents.get(tag).copied());
-        let mut parts: Vec<_> = upwards
-            .take(TAG_LEVELS_MAX)
-            .map_while(|tag| names.get(&tag).cloned())
-            .collect();
-        database.count(parts.iter().map(|part| VALUE_BYTES + part.len()).sum())?;
-        parts.reverse();
+        let mut parts = tags.parts(database, tag)?;
         match photos.get_mut(&photo) {
             _ if left_out.contains(&tag)
                 || parts.first().is_some_and(|top| top == INTERNAL_TAGS) => {}

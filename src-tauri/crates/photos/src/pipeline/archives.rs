@@ -149,7 +149,7 @@ fn missing_parts(archives: &[PathBuf]) -> Vec<String> {
 
 fn is_description(name: &Path) -> bool {
     name.extension().is_some_and(|ending| {
-        ["json", "xmp"]
+        ["json", "xmp", "csv", "moi"]
             .iter()
             .any(|known| ending.eq_ignore_ascii_case(known))
     })

@@ -1,5 +1,5 @@
 //! Finds the files to import lazily, together with the files that describe them. It does not open files to import; it
-//! only checks that JSON files beside photos come from Takeout.
+//! only reads the text files of exports.
 
 pub(super) mod passed_over;
 
@@ -16,6 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use super::messages;
 use crate::described::sidecar_finder::{DescribingFiles, Listing, TakeoutParts, is_in_takeout};
+use crate::exports::Exports;
 use crate::names::{escaped, escaped_path};
 use passed_over::is_passed_over;
 
@@ -49,6 +50,8 @@ pub(super) struct Walk<'a> {
     names: HashMap<&'a Path, Vec<&'a OsStr>>,
     /// The parts of Google Takeouts, compared when the first of them is found.
     parts: OnceCell<TakeoutParts>,
+    /// The same for the exports of other services.
+    exports: OnceCell<Exports>,
 }
 
 impl<'a> Walk<'a> {
@@ -64,6 +67,7 @@ impl<'a> Walk<'a> {
             excluded,
             names,
             parts: OnceCell::new(),
+            exports: OnceCell::new(),
         }
     }
 
@@ -90,6 +94,40 @@ impl<'a> Walk<'a> {
                 last = Some(together);
                 Box::new(std::iter::once(found))
             })
+            .map(|found| self.with_exports(found))
+    }
+
+    /// The result for a file after what the exports of services say.
+    fn with_exports(&self, mut found: Found) -> Found {
+        let Found::File { path, beside, .. } = &mut found else {
+            return found;
+        };
+        if !Exports::may_concern(path) {
+            return found;
+        }
+        let exports = self.exports.get_or_init(|| {
+            let files = self
+                .given
+                .iter()
+                .flat_map(|path| self.entries(path).flatten());
+            Exports::read(
+                files
+                    .filter(|entry| entry.file_type().is_file())
+                    .map(DirEntry::into_path),
+            )
+        });
+        match (exports.outcome(path), exports.entry(path)) {
+            (Some(Ok(())), _) => return left_out(path, messages::DESCRIBES),
+            (Some(Err(error)), _) => {
+                return rejected(path, messages::EXPORT_UNREADABLE.with("error", error));
+            }
+            (None, Some(entry)) if entry.is_deleted => {
+                return left_out(path, messages::DELETED_THERE);
+            }
+            (None, Some(entry)) => beside.get_or_insert_default().entry = Some(Box::new(entry)),
+            (None, None) => {}
+        }
+        found
     }
 
     fn together(&self, folder: &Path) -> Together {

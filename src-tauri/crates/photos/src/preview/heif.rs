@@ -61,6 +61,13 @@ pub(super) fn decode<'a>(
     picture.transformed(pixels)
 }
 
+/// The EXIF block of the primary image.
+pub(crate) fn exif(bytes: &[u8]) -> Option<Vec<u8>> {
+    let bytes = isobmff::whole_boxes(bytes);
+    let file = HeifFile::parse(&bytes).ok()?;
+    file.exif(file.primary_id).ok()?
+}
+
 fn damaged(error: impl Display) -> Reason {
     messages::PICTURE_DAMAGED.with("error", error)
 }

@@ -1,7 +1,7 @@
-//! Decodes the embedded JPEG previews of camera RAW files.
+//! Decodes the embedded previews of camera RAW files.
 
 use super::pixels::Pixels;
-use super::{LARGE_PX, Reason, jpeg};
+use super::{LARGE_PX, Reason, jpeg, jxl};
 use crate::budget::Budget;
 use crate::containers::{old_raw, tiff};
 use crate::messages;
@@ -26,7 +26,22 @@ pub(super) fn decode<'a>(
                 .jpegs
                 .iter()
                 .filter_map(|(at, length)| bytes.get(*at..at.checked_add(*length)?));
-            largest(named)
+            let best = largest(named);
+            let edge = best
+                .and_then(jpeg::scalable_size)
+                .map_or(0, |(width, height)| width.max(height));
+            // DNG 1.7 can have its large preview in JPEG XL.
+            let larger = survey.jxls.iter().max().filter(|one| one.0 as usize > edge);
+            let larger =
+                larger.and_then(|(_, (at, length))| bytes.get(*at..at.checked_add(*length)?));
+            if let Some(pixels) = larger.and_then(|larger| jxl::decode(larger, budget).ok()) {
+                return Ok(Pixels {
+                    full: pixels.full.max(sensor),
+                    orientation: None,
+                    ..pixels
+                });
+            }
+            best
         }
         Format::OldRaw => {
             sensor = old_raw::read(bytes).size;

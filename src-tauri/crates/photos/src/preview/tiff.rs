@@ -29,8 +29,31 @@ const YCBCR: u16 = 6;
 /// Memory in bytes per pixel of a tile: its samples, and a copy as RGB.
 const TILE_BYTES: u64 = 8;
 
-/// Decodes the first page.
+/// Decodes the first page, or the largest one if the first is marked as a small copy.
 pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
+    let is_little_endian = bytes.starts_with(b"II");
+    let kind = first_directory_value(bytes, Tag::NewSubfileType.to_u16()).unwrap_or_default();
+    let lowest = if is_little_endian {
+        kind.first()
+    } else {
+        kind.last()
+    };
+    if lowest.is_some_and(|bits| bits & 1 == 1)
+        && let largest @ 1.. = survey(bytes).largest
+    {
+        let first = if is_little_endian {
+            largest.to_le_bytes()
+        } else {
+            largest.to_be_bytes()
+        };
+        if let Ok(pixels) = first_page(&[&bytes[..4], &first, &bytes[8..]].concat(), budget) {
+            return Ok(pixels);
+        }
+    }
+    first_page(bytes, budget)
+}
+
+fn first_page<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
     let tag = |tag: Tag| short(bytes, tag);
     let (bits, samples) = (tag(Tag::BitsPerSample), tag(Tag::SamplesPerPixel));
     let colour = tag(Tag::PhotometricInterpretation).unwrap_or(BLACK_IS_ZERO);

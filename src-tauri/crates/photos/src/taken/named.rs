@@ -11,16 +11,27 @@ const PLAUSIBLE_MS: std::ops::Range<i64> = 315_532_800_000..4_102_444_800_000;
 pub(super) fn from_name(name: &str) -> Option<Evidence> {
     let groups = digit_groups(name);
     let found = (0..groups.len()).find_map(|at| {
+        // Its year must not begin another date, even if its day is not clear.
+        if let Some(found) = year_last(&groups[at..]).or_else(|| nextcloud(name, &groups).map(Some))
+        {
+            return Some(found);
+        }
         let number = || compact(&groups[at..]).or_else(|| unix_ms(&groups[at]));
         let is_plausible = |found: &Evidence| match found {
             Evidence::Instant(ms) => PLAUSIBLE_MS.contains(ms),
             Evidence::Local(at) => PLAUSIBLE_MS.contains(&at.wall_ms),
         };
-        separated(&groups[at..]).or_else(|| number().filter(is_plausible))
-    })?;
+        separated(&groups[at..])
+            .or_else(|| number().filter(is_plausible))
+            .map(Some)
+    })??;
+    // Pixel phones use UTC in file names, and so does OneDrive for what it uploads from an iPhone.
+    let is_utc = name.starts_with("PXL_")
+        || groups
+            .get(1)
+            .is_some_and(|time| time.after.starts_with("_iOS"));
     Some(match found {
-        // Pixel phones use UTC in file names.
-        Evidence::Local(at) if at.precision == Precision::Time && name.starts_with("PXL_") => {
+        Evidence::Local(at) if at.precision == Precision::Time && is_utc => {
             Evidence::Instant(at.wall_ms)
         }
         found => found,
@@ -29,6 +40,8 @@ pub(super) fn from_name(name: &str) -> Option<Evidence> {
 
 struct Digits<'a> {
     text: &'a str,
+    /// Whether `@` comes before it, as in the names from Telegram.
+    is_after_at: bool,
     /// The text between this group and the next.
     after: &'a str,
 }
@@ -37,6 +50,7 @@ fn digit_groups(name: &str) -> Vec<Digits<'_>> {
     let mut groups = Vec::new();
     let mut rest = name;
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
+        let is_after_at = name[..name.len() - rest.len() + start].ends_with('@');
         rest = &rest[start..];
         let end = rest
             .find(|c: char| !c.is_ascii_digit())
@@ -47,6 +61,7 @@ fn digit_groups(name: &str) -> Vec<Digits<'_>> {
             .unwrap_or(tail.len());
         groups.push(Digits {
             text: &rest[..end],
+            is_after_at,
             after: &tail[..gap],
         });
         rest = tail;
@@ -107,16 +122,67 @@ fn separated(groups: &[Digits<'_>]) -> Option<Evidence> {
     let [year, month, date, rest @ ..] = groups else {
         return None;
     };
-    // `04.07.1965`. With other marks between them, either number can be the month.
-    if (year.after, month.after, date.text.len()) == (".", ".", 4) && year.text.len() <= 2 {
-        return whole_day(date.text, month.text, year.text).map(Evidence::Local);
-    }
-    let is_mark = |group: &Digits<'_>| matches!(group.after, "-" | "_" | "." | ":");
     let lengths = [year, month, date].map(|group| group.text.len());
     if lengths != [4, 2, 2] || !is_mark(year) || !is_mark(month) {
         return None;
     }
-    let day = whole_day(year.text, month.text, date.text)?;
+    Some(with_time(
+        whole_day(year.text, month.text, date.text)?,
+        date,
+        rest,
+    ))
+}
+
+/// `04.07.1965`, `21-07-2019_18-30-05`, `07-21-2019`. The inner `None` is for a date in which either number can be the
+/// month.
+#[expect(
+    clippy::option_option,
+    reason = "an unclear date is not the same as none"
+)]
+fn year_last(groups: &[Digits<'_>]) -> Option<Option<Evidence>> {
+    let [first, second, year, rest @ ..] = groups else {
+        return None;
+    };
+    let has_shape = first.text.len() <= 2 && second.text.len() <= 2 && year.text.len() == 4;
+    if !has_shape || first.after != second.after || !is_mark(first) {
+        return None;
+    }
+    let day_first = whole_day(year.text, second.text, first.text);
+    let month_first = whole_day(year.text, first.text, second.text);
+    let day = match (day_first, month_first) {
+        (None, None) => return None,
+        _ if first.after == "." || first.is_after_at => day_first.or(month_first),
+        (Some(one), Some(other)) => (one == other).then_some(one),
+        (one, other) => one.or(other),
+    };
+    // `1_2_2019-07-21` is a date after two other numbers.
+    let is_followed = first.after != year.after
+        && separated(&groups[2..]).is_some()
+        && rest[0].after == year.after
+        && rest.get(2).is_none_or(|third| third.text.len() != 2);
+    (!is_followed).then(|| day.map(|day| with_time(day, year, rest)))
+}
+
+/// The names from Nextcloud's app for iPhones: `24-03-09 18-08-11 0412.png`.
+fn nextcloud(name: &str, groups: &[Digits<'_>]) -> Option<Evidence> {
+    const SHAPE: &str = "00-00-00 00-00-00 0000";
+    let shape = name
+        .get(..SHAPE.len())?
+        .replace(|one: char| one.is_ascii_digit(), "0");
+    let [year, month, date, rest @ ..] = groups else {
+        return None;
+    };
+    let day =
+        whole_day(&format!("20{}", year.text), month.text, date.text).filter(|_| shape == SHAPE)?;
+    Some(with_time(day, date, rest))
+}
+
+fn is_mark(group: &Digits<'_>) -> bool {
+    matches!(group.after, "-" | "_" | "." | ":")
+}
+
+/// A day whose last number is `date`, with the time if that follows.
+fn with_time(day: WallTime, date: &Digits<'_>, rest: &[Digits<'_>]) -> Evidence {
     // Between date and time, programs write a word in their language: ` at `, ` um `, ` à `.
     let is_joined = !date.after.is_empty() && date.after.chars().count() <= 6;
     let time = match rest {
@@ -127,15 +193,12 @@ fn separated(groups: &[Digits<'_>]) -> Option<Evidence> {
                 && is_mark(minute)
                 && [hour, minute, second].map(|group| group.text.len() == 2)[1..] == [true; 2] =>
         {
-            clock_ms((
-                &on_24_hours(hour.text, second.after)?,
-                minute.text,
-                second.text,
-            ))
+            on_24_hours(hour.text, second.after)
+                .and_then(|hour| clock_ms((&hour, minute.text, second.text)))
         }
         _ => None,
     };
-    Some(moment(day, time, None))
+    moment(day, time, None)
 }
 
 /// The hour on a 24-hour clock. `after` is the text behind the time, which may be ` PM`.
@@ -182,6 +245,19 @@ mod tests {
         for name in names {
             check(name, "2019-07-21T18:30:00-00:00");
         }
+        for name in [
+            "photo_3@21-07-2019_18-30-00.jpg",
+            "07-21-2019 18-30-00.jpg",
+            "19-07-21 18-30-00 0412.png",
+        ] {
+            check(name, "2019-07-21T18:30:00-00:00");
+        }
+        check(
+            "photo_4@02-08-2019_09-01-44.jpg",
+            "2019-08-02T09:01:44-00:00",
+        );
+        check("20240101_012000000_iOS.jpg", "2024-01-01T01:20:00 UTC");
+        check("1_2_2019-07-21.jpg", "2019-07-21");
         check("2019-07-21 12.05.00 AM.jpg", "2019-07-21T00:05:00-00:00");
         check("PXL_20210719_163000123.jpg", "2021-07-19T16:30:00.123 UTC");
         check("IMG-20190721-WA0001.jpg", "2019-07-21");
@@ -194,6 +270,8 @@ mod tests {
             "DSC12345678.jpg",
             "19650812.jpg",
             "04-07-1965.jpg",
+            "02-08-2019_09-01-44.jpg",
+            "19-07-21 18-30-00.jpg",
             "40.07.1965.jpg",
             "IMG_20191340_183000.jpg",
             "5551234-2019.jpg",

@@ -63,6 +63,7 @@ const NONE: DateSources = DateSources {
     video: None,
     video_duration_ms: None,
     takeout: None,
+    of_service: None,
 };
 const SEATTLE: Option<(f64, f64)> = Some((47.6, -122.3));
 const OCEAN: Option<(f64, f64)> = Some((30.0, -40.0));

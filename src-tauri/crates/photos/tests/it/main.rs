@@ -12,6 +12,7 @@ mod exif;
 mod formats;
 mod heif;
 mod import;
+mod old_archives;
 mod old_formats;
 mod original_store;
 mod renewal;

@@ -1,13 +1,13 @@
-//! Recognises two kinds of files that cameras write beside a video for themselves: Sony's notes and Insta360's small
-//! copies. They are not imported if the video is there. `.THM`, `.LRV` and `.AAE` files are imported, and the catalogue
-//! shows them with their video or photo.
+//! Recognises files that cameras and programs write beside a video or photo for themselves: Sony's notes, and the small
+//! copies of Insta360 and Telegram. They are not imported if it is there. `.THM`, `.LRV` and `.AAE` files are imported,
+//! and the catalogue shows them with their video or photo.
 
 use std::path::Path;
 
 use super::files::Files;
 use super::names;
 
-/// The video that this file belongs to.
+/// The video or photo that this file belongs to.
 pub(super) fn owner<'f>(files: &'f Files, helper: &Path) -> Option<&'f Path> {
     if !is_possible(helper) {
         return None;
@@ -15,6 +15,13 @@ pub(super) fn owner<'f>(files: &'f Files, helper: &Path) -> Option<&'f Path> {
     let folded = names::folded(&helper.file_name()?.to_string_lossy());
     let stems = match names::split(&folded) {
         (stem, ".xml") => vec![stem.strip_suffix("m01")?.to_owned()],
+        // `photo_3@21-07-2019_18-30-05_thumb.jpg`, `IMG_1.MP4_thumb.jpg`
+        (stem, ".jpg") if stem.ends_with("_thumb") => {
+            match names::split(stem.strip_suffix("_thumb")?) {
+                (stem, "") if !stem.contains('@') => return None,
+                (stem, _) => vec![stem.to_owned()],
+            }
+        }
         (stem, _) => videos_of_insta360(stem),
     };
     let mut owners = stems.iter().flat_map(|stem| files.with_stem(stem));
@@ -26,6 +33,7 @@ fn is_possible(path: &Path) -> bool {
     let extension = path.extension().unwrap_or_default();
     let name = path.file_name().unwrap_or_default().as_encoded_bytes();
     extension.eq_ignore_ascii_case("xml")
+        || name.ends_with(b"_thumb.jpg")
         || name.starts_with(b"LRV_")
         || name.starts_with(b"PRO_LRV_")
 }

@@ -7,7 +7,7 @@ use std::ffi::OsStr;
 use std::path::Path;
 
 /// Names in upper or lower case.
-const NAMES: [&str; 63] = [
+const NAMES: [&str; 67] = [
     // macOS
     ".DS_Store",
     ".Spotlight-V100",
@@ -81,6 +81,12 @@ const NAMES: [&str; 63] = [
     "INDEX.BDMV",
     "MOVIEOBJ.BDMV",
     "MEDIAPRO.XML",
+    "MGR_INFO",
+    // DVDs
+    "VIDEO_TS.IFO",
+    "VIDEO_TS.BUP",
+    // iTunes
+    "iPod Photo Cache",
 ];
 
 /// Folders that repeat a whole disk many times, so that not even their files are listed.
@@ -106,8 +112,36 @@ const BEGINNINGS: [&str; 11] = [
     "SYNOPHOTO_THUMB_",
 ];
 
-/// The end of the name of Lightroom's previews.
-const LIGHTROOM_PREVIEWS: &str = ".lrdata";
+/// Ends of names: Lightroom's previews and working files.
+const ENDS: [&str; 5] = [
+    ".lrdata",
+    ".lrcat-data",
+    ".lrcat-wal",
+    ".lrcat-shm",
+    ".lrcat.lock",
+];
+
+/// Beginnings with their ends: the indexes of a DVD and of a camcorder's card.
+const BEGINNINGS_AND_ENDS: [(&str, &str); 3] =
+    [("VTS_", ".IFO"), ("VTS_", ".BUP"), ("PRG", ".PGI")];
+
+/// The previews and databases of iPhoto up to 2009, whose library is a folder without an ending.
+const OF_IPHOTO: [&str; 14] = [
+    "Data",
+    "Data.noindex",
+    "Thumbnails",
+    "Thumbs",
+    "AlbumData.xml",
+    "AlbumData2.xml",
+    "Dir.data",
+    "Library.data",
+    "Library.iPhoto",
+    "Library6.iPhoto",
+    "Thumb32Segment.data",
+    "Thumb64Segment.data",
+    "ThumbJPGSegment.data",
+    "iPhotoLock.data",
+];
 
 /// Folders that count only inside a folder of this name.
 const INSIDE: [(&str, &str); 3] = [
@@ -132,10 +166,27 @@ const MARKED: [(&str, &str); 8] = [
     ("storage", ".ppstorage"),
 ];
 
-/// Endings of the folders that are libraries of Apple Photos and iPhoto.
-const APPLE_LIBRARIES: [&str; 3] = [".photoslibrary", ".photolibrary", ".migratedphotolibrary"];
+/// Endings of the folders that are libraries of Apple Photos, iPhoto and Aperture.
+const APPLE_LIBRARIES: [&str; 5] = [
+    ".aplibrary",
+    ".migratedaplibrary",
+    ".photoslibrary",
+    ".photolibrary",
+    ".migratedphotolibrary",
+];
 /// What is imported of them: the photos, and edited versions. The rest are previews and databases.
 const IN_APPLE_LIBRARY: [&str; 4] = ["originals", "masters", "modified", "resources"];
+/// What is not imported of a library of Aperture.
+const OF_APERTURE: [&str; 8] = [
+    "Thumbnails",
+    "Previews",
+    "Database",
+    "Masks",
+    "Aperture.aplib",
+    "ApertureData.xml",
+    "Info.plist",
+    "iLifeShared",
+];
 const IN_APPLE_RESOURCES: [&str; 1] = ["renders"];
 
 /// Whether an entry of a folder is not imported. `exists` tells whether there is something at another path.
@@ -143,7 +194,11 @@ pub fn is_passed_over(path: &Path, is_folder: bool, exists: impl Fn(&Path) -> bo
     let name = path.file_name().unwrap_or_default();
     NAMES.iter().any(|known| is(name, known))
         || BEGINNINGS.iter().any(|start| begins(name, start))
-        || ends(name, LIGHTROOM_PREVIEWS)
+        || ENDS.iter().any(|end| ends(name, end))
+        || BEGINNINGS_AND_ENDS
+            .iter()
+            .any(|(start, end)| begins(name, start) && ends(name, end))
+        || (OF_IPHOTO.iter().any(|known| is(name, known)) && is_in_iphoto_library(path, &exists))
         || holds_snapshots(name)
         || (is_folder && is_known_folder(path, name, exists))
         || is_in_apple_library(path, name)
@@ -175,12 +230,24 @@ fn is_known_folder(path: &Path, name: &OsStr, exists: impl Fn(&Path) -> bool) ->
     INSIDE.iter().any(is_inside) || MARKED.iter().any(is_marked)
 }
 
+fn is_in_iphoto_library(path: &Path, exists: impl Fn(&Path) -> bool) -> bool {
+    ["Library6.iPhoto", "Library.iPhoto"]
+        .iter()
+        .any(|marker| exists(&path.with_file_name(marker)))
+}
+
 fn is_in_apple_library(path: &Path, name: &OsStr) -> bool {
     let is_library = |folder: &OsStr| APPLE_LIBRARIES.iter().any(|end| ends(folder, end));
     let is_one_of = |known: &[&str]| known.iter().any(|known| is(name, known));
     let above = parent_name(path);
     if is_library(above) {
-        return !is_one_of(&IN_APPLE_LIBRARY);
+        // Aperture up to version 2 keeps its originals in projects, in folders of any name.
+        let is_aperture = ends(above, "aplibrary");
+        return if is_aperture {
+            is_one_of(&OF_APERTURE)
+        } else {
+            !is_one_of(&IN_APPLE_LIBRARY)
+        };
     }
     is(above, "resources")
         && path

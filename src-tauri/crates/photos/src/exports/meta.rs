@@ -1,0 +1,136 @@
+//! The exports of Facebook and Instagram in JSON. Albums, posts, stories and messages differ and change, but all name a
+//! photo by an object with its `uri`.
+
+use std::path::Path;
+
+use serde_json::Value;
+
+use super::{Descriptions, Format, has_extension, list, name, number};
+use crate::other_libraries::LibraryEntry;
+
+pub(super) const FORMAT: Format = Format {
+    may_describe,
+    read,
+    keys,
+};
+
+/// Folders that only these exports have.
+const FOLDERS: [&str; 4] = [
+    "your_facebook_activity",
+    "your_instagram_activity",
+    "your_activity_across_facebook",
+    "photos_and_videos",
+];
+/// How far a file is below the top of its export.
+const LEVELS_MAX: usize = 8;
+
+fn folders(path: &Path) -> impl Iterator<Item = &Path> {
+    path.ancestors().skip(1).take(LEVELS_MAX)
+}
+
+/// The archives are called `facebook-NAME-DATE`.
+fn is_named_like_export(folder: &Path) -> bool {
+    let name = name(folder);
+    name.starts_with("facebook-") || name.starts_with("instagram-")
+}
+
+fn has_known_folder(folder: &Path) -> bool {
+    FOLDERS.iter().any(|known| folder.join(known).is_dir())
+}
+
+fn is_surely_in_export(path: &Path) -> bool {
+    folders(path).any(|folder| {
+        FOLDERS.contains(&&*name(folder))
+            || is_named_like_export(folder) && has_known_folder(folder)
+    })
+}
+
+fn may_describe(path: &Path) -> bool {
+    has_extension(path, "json")
+        && (is_surely_in_export(path) || folders(path).any(is_named_like_export))
+}
+
+fn keys(path: &Path) -> Vec<String> {
+    // Instagram keeps the photos beside the folder that describes them.
+    let is_media =
+        |folder: &Path| folder.ends_with("media") && folder.parent().is_some_and(has_known_folder);
+    let is_near = is_surely_in_export(path)
+        || folders(path).any(|one| is_named_like_export(one) || is_media(one));
+    Vec::from_iter(is_near.then(|| key(path)))
+}
+
+/// The parts of an export have the same folders below different ones.
+fn key(path: &Path) -> String {
+    format!(
+        "{}/{}",
+        path.parent().map(name).unwrap_or_default(),
+        name(path)
+    )
+}
+
+fn read(path: &Path, text: &str) -> Option<Descriptions> {
+    let mut found = Descriptions::default();
+    match serde_json::from_str::<Value>(text) {
+        Ok(json) => {
+            let album = self::text(&json["name"]).filter(|_| json["photos"].is_array());
+            collect(&json, album.as_deref(), None, &mut found);
+        }
+        Err(error) => found = Descriptions::failed(error),
+    }
+    (!found.by_key.is_empty() || is_surely_in_export(path)).then_some(found)
+}
+
+/// Finds the photos in a value. `post` is the text of the post that it belongs to.
+fn collect(value: &Value, album: Option<&str>, post: Option<&str>, found: &mut Descriptions) {
+    if let Some(uri) = value["uri"].as_str() {
+        // At Facebook, the title is that of the album.
+        let title = text(&value["title"]).filter(|_| uri.starts_with("media/"));
+        let camera = ["photo_metadata", "video_metadata"]
+            .map(|kind| &value["media_metadata"][kind]["exif_data"]);
+        let of_camera = |key: &str| {
+            camera
+                .iter()
+                .flat_map(|all| list(all))
+                .find_map(|one| number(&one[key]))
+        };
+        let seconds = [
+            of_camera("taken_timestamp"),
+            number(&value["creation_timestamp"]),
+        ];
+        let entry = LibraryEntry {
+            albums: Vec::from_iter(album.map(str::to_owned)),
+            caption: text(&value["description"])
+                .or(title)
+                .or_else(|| post.map(str::to_owned)),
+            dated_ms: seconds
+                .into_iter()
+                .flatten()
+                .find(|seconds| *seconds > 0.0)
+                .map(|seconds| (seconds * 1000.0) as i64),
+            position: of_camera("latitude").zip(of_camera("longitude")),
+            ..LibraryEntry::default()
+        };
+        found.by_key.push((key(Path::new(uri)), entry));
+        return;
+    }
+    let of_instagram = text(&value["title"]).filter(|_| value["media"].is_array());
+    let own = of_instagram.or_else(|| list(&value["data"]).find_map(|part| text(&part["post"])));
+    let inner = list(value).chain(
+        value
+            .as_object()
+            .into_iter()
+            .flat_map(|object| object.values()),
+    );
+    for inner in inner {
+        collect(inner, album, own.as_deref().or(post), found);
+    }
+}
+
+/// Both services write each byte of UTF-8 as a character of its own: `Ã¤` for `ä`.
+fn text(value: &Value) -> Option<String> {
+    let text = value.as_str().filter(|text| !text.is_empty())?;
+    let bytes: Option<Vec<u8>> = text.chars().map(|one| u8::try_from(one).ok()).collect();
+    let repaired = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
+    // A post can have many photos, and each gets a copy.
+    crate::described::words::caption(repaired.as_deref().unwrap_or(text))
+}
