@@ -104,7 +104,7 @@ limits! {
     ARCHIVE_NAME_BYTES_MAX: usize = 4 << 10;
     /// Headers and padding between two files of a `.tgz`.
     ARCHIVE_HEADER_BYTES_MAX: u64 = 4 << 20;
-    /// Rows that are read from a database of digiKam or Apple Photos.
+    /// Rows that are read from another program's database.
     DATABASE_ROWS_MAX: u64 = 20_000_000;
     /// What is read from such a database, as a multiple of its size.
     DATABASE_GROWTH_MAX: u64 = 20;
