@@ -4,6 +4,7 @@ use std::fs;
 
 use harness::library::Household;
 use harness::prng::Prng;
+use harness::tools::project;
 
 const MAP: &[u8] = include_bytes!("streets.pmtiles");
 const AT: &str = "/api/v1/streets/town.pmtiles";
@@ -60,4 +61,26 @@ fn a_damaged_map_is_refused_and_the_earlier_one_stays() {
     }
     assert_eq!(client.ask("DELETE", AT, &[], b"").status, 204);
     assert!(client.get("/api/v1/streets").json()["maps"][0].is_null());
+}
+
+/// `ui/src/map/streets.test.ts` checks what is drawn of them.
+#[test]
+fn real_extracts_are_accepted_and_give_their_tiles() {
+    let real = project("../shared/other-programs/streets");
+    if !real.is_dir() {
+        return harness::skip::because("there are no real street maps");
+    }
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    for (name, tile, layer) in [
+        ("hmb.pmtiles", "15/5239/12701", "roads"),
+        ("mws-omt.pmtiles", "14/8634/5292", "transportation"),
+        ("shortbread.pmtiles", "14/8803/5376", "streets"),
+    ] {
+        let map = fs::read(real.join(name)).unwrap();
+        assert_eq!(client.ask("PUT", AT, &[], &map).status, 204, "{name}");
+        let tile = client.get(&format!("{AT}/{tile}")).is(200).body;
+        assert!(String::from_utf8_lossy(&tile).contains(layer), "{name}");
+    }
 }

@@ -75,7 +75,12 @@
       canvas.style.setProperty('color', `var(--map-${name})`);
       return getComputedStyle(canvas).color;
     };
-    const streetColours = { green: of('green'), building: of('building'), road: of('road') };
+    const streetColours = {
+      green: of('green'),
+      building: of('building'),
+      road: of('road'),
+      highway: of('highway'),
+    };
     return {
       land: of('land'),
       water: of('water'),

@@ -4,7 +4,7 @@ import type { LoadedTile } from './street-tiles.svelte';
 import { EXTENT, KINDS, type Kind } from './streets';
 
 export type StreetColours = Record<
-  'land' | 'water' | 'green' | 'building' | 'road' | 'border' | 'town',
+  'land' | 'water' | 'green' | 'building' | 'road' | 'highway' | 'border' | 'town',
   string
 >;
 
@@ -15,8 +15,11 @@ const STYLES: Record<Kind, [keyof StreetColours, number?]> = {
   stream: ['water', 2],
   building: ['building'],
   path: ['border', 0.6],
-  minor: ['road', 2.5],
-  major: ['road', 5],
+  service: ['road', 1],
+  minor: ['road', 2.2],
+  medium: ['road', 4.5],
+  major: ['highway', 5],
+  highway: ['highway', 7],
 };
 const NAMES_FROM = 15;
 const LETTERS_PX = 11;

@@ -9,7 +9,18 @@ import { toWorld, worldSize, type Point, type View } from './projection';
 import type { Pen } from './shapes';
 
 /** In the order in which they are drawn. */
-export const KINDS = ['green', 'water', 'stream', 'building', 'path', 'minor', 'major'] as const;
+export const KINDS = [
+  'green',
+  'water',
+  'stream',
+  'building',
+  'path',
+  'service',
+  'minor',
+  'medium',
+  'major',
+  'highway',
+] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** Shapes have coordinates from 0 to this within their tile. */
@@ -37,20 +48,36 @@ export interface TileAddress extends Point {
 
 const LINE = 2;
 const POLYGON = 3;
-const GREEN = /park|forest|wood|grass|meadow|garden|cemetery|pitch/;
-const MAJOR = /highway|major_road|motorway|trunk|primary|secondary/;
-const PATH = /path|track|foot|cycle|steps|rail|transit/;
+const GREEN = new Set([
+  ...['park', 'dog_park', 'garden', 'allotments', 'village_green', 'cemetery', 'grave_yard'],
+  ...['national_park', 'nature_reserve', 'forest', 'wood', 'scrub', 'heath', 'orchard'],
+  ...['grass', 'grassland', 'meadow', 'pitch', 'playground', 'golf_course', 'recreation_ground'],
+]);
+/** The first match counts. Other roads are minor ones. */
+const ROADS: [RegExp, Kind | null][] = [
+  [/ferry|aerial|subway/, null],
+  [/path|track|foot|cycle|bridle|steps|pier|rail|tram|transit/, 'path'],
+  [/service|driveway|parking_aisle|alley/, 'service'],
+  [/highway|motorway/, 'highway'],
+  [/medium_road|secondary|tertiary/, 'medium'],
+  [/major_road|trunk|primary/, 'major'],
+];
 
-function kindOf(layer: string, type: number, of: string): Kind | null {
+function kindOf(layer: string, type: number, tags: Record<string, string | number | boolean>): Kind | null {
+  // Before its version 4, Protomaps had a prefix, and the layers `natural`, `physical_line` and `transit`.
+  const of = String(tags['kind'] ?? tags['pmap:kind'] ?? tags['class'] ?? '');
   if (type === POLYGON) {
     if (/^(water|water_polygons|ocean)$/.test(layer)) return 'water';
     if (/^buildings?$/.test(layer)) return 'building';
-    return /^land(use|cover)?$/.test(layer) && GREEN.test(of) ? 'green' : null;
+    return /^(land|landuse|landcover|natural|park)$/.test(layer) && GREEN.has(of) ? 'green' : null;
   }
   if (type !== LINE) return null;
   if (/^(water|waterway|water_lines)$/.test(layer)) return 'stream';
-  if (!/^(roads|transportation|streets)$/.test(layer) || /ferry|aerial/.test(of)) return null;
-  return MAJOR.test(of) ? 'major' : PATH.test(of) ? 'path' : 'minor';
+  if (layer === 'physical_line') return /river|stream|canal|ditch|drain|waterway/.test(of) ? 'stream' : null;
+  if (!/^(roads|transportation|streets|transit)$/.test(layer)) return null;
+  const classes = `${of} ${tags['kind_detail'] ?? tags['pmap:kind_detail'] ?? tags['subclass'] ?? ''}`;
+  const road = ROADS.find(([pattern]) => pattern.test(classes));
+  return road ? road[1] : 'minor';
 }
 
 /** Throws if the tile is damaged. */
@@ -60,8 +87,8 @@ export function readTile<P extends Pen>(bytes: ArrayBuffer, newPen: () => P): Ti
     const scale = EXTENT / layer.extent;
     for (let at = 0; at < layer.length; at += 1) {
       const feature = layer.feature(at);
-      const { kind: of, class: other, name: text } = feature.properties;
-      const kind = kindOf(name, feature.type, String(of ?? other));
+      const { name: text } = feature.properties;
+      const kind = kindOf(name, feature.type, feature.properties);
       const isNamed = feature.type === LINE && /^(roads|transportation_name|street_labels)$/.test(name);
       if (!kind && !isNamed) continue;
       for (const line of feature.loadGeometry()) {
