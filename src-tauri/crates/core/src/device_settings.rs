@@ -1,6 +1,8 @@
 //! `library.toml`: this device's own settings, which can be edited by hand. Settings that the
 //! household shares are in the ledger, never here.
 
+mod mistakes;
+
 use std::net::SocketAddr;
 use std::path::Path;
 
@@ -81,9 +83,11 @@ impl DeviceSettings {
 
     fn parse(text: &str) -> Result<Self, toml_edit::de::Error> {
         let mut unknown = Vec::new();
-        let file = toml_edit::de::Deserializer::parse(text)?;
-        let settings: Self =
-            serde_ignored::deserialize(file, |path| unknown.push(path.to_string()))?;
+        let settings: Self = toml_edit::de::Deserializer::parse(text)
+            .and_then(|file| {
+                serde_ignored::deserialize(file, |path| unknown.push(path.to_string()))
+            })
+            .map_err(|error| mistakes::explain(text, &error))?;
         Ok(Self {
             unknown,
             ..settings
