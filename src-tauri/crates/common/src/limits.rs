@@ -78,7 +78,7 @@ limits! {
     /// Pixels of a progressive JPEG, which needs up to 6 bytes for each.
     PROGRESSIVE_PIXELS_MAX: u64 = 80_000_000;
     /// The formats that ffmpeg may open. Playlists would open other files.
-    FFMPEG_FORMATS: &str = "asf,avi,flv,ivf,live_flv,m4v,matroska,mov,mpeg,mpegts,mpegvideo";
+    FFMPEG_FORMATS: &str = "asf,avi,dv,flv,ivf,live_flv,m4v,matroska,mov,mpeg,mpegts,mpegvideo";
     /// The time that ffmpeg gets for a preview.
     FFMPEG_TIME_MAX: Duration = Duration::from_secs(20);
     /// A sidecar or XMP packet, and all sidecars of one upload.

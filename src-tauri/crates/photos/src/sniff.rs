@@ -6,7 +6,7 @@ use std::path::Path;
 
 use kinfolio_metadata::Kind;
 
-use crate::containers::{isobmff, tiff};
+use crate::containers::{isobmff, other_video, tiff};
 
 /// Media type of unknown files.
 const UNKNOWN: &str = "application/octet-stream";
@@ -224,6 +224,7 @@ fn moving(bytes: &[u8]) -> Option<Sniffed> {
         [0, 0, 1, 0xBA | 0xB3, ..] => video("video/mpeg"),
         [0x30, 0x26, 0xB2, 0x75, 0x8E, 0x66, 0xCF, 0x11, ..] => video("video/x-ms-asf"),
         [b'F', b'L', b'V', 1, ..] => video("video/x-flv"),
+        _ if other_video::is_dv_frame(bytes) => video("video/dv"),
         _ if is_transport_stream(bytes) => video("video/mp2t"),
         // QuickTime files from before the `ftyp` box.
         _ if matches!(bytes.get(4..8), Some(b"moov" | b"mdat" | b"wide" | b"pnot")) => {

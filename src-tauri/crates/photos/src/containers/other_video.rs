@@ -1,5 +1,5 @@
-//! The recording time of videos in other containers than MP4: AVI, Matroska, Windows Media and AVCHD, and in the
-//! MOI file beside the video of a camcorder.
+//! The recording time of videos in other containers than MP4: AVI, Matroska, Windows Media, DV and AVCHD, and in
+//! the MOI file beside the video of a camcorder.
 //!
 //! Sources: Microsoft, AVI RIFF file reference; RFC 9559 (Matroska); Microsoft, Advanced Systems Format 1.2; ExifTool's
 //! documentation of AVCHD (H264 tags), DV and MOI.
@@ -25,6 +25,7 @@ pub(crate) fn created(head: &[u8]) -> Option<Evidence> {
         [b'R', b'I', b'F', b'F', ..] => avi(head),
         [0x1A, 0x45, 0xDF, 0xA3, ..] => matroska(head),
         [0x30, 0x26, 0xB2, 0x75, ..] => windows_media(head),
+        _ if is_dv_frame(head) => dv(head),
         _ => avchd(head),
     }
 }
@@ -36,13 +37,30 @@ fn avi(head: &[u8]) -> Option<Evidence> {
         .or_else(|| avi_chunk(head, b"ICRD"))
 }
 
-/// The camera's clock in the first frame of a MiniDV tape that has it. A frame begins with six blocks of 80 bytes, and
-/// the last three have entries of a number and four bytes: decimal digits in half bytes, beside flags.
+/// Whether a frame of DV begins here: with a header, two blocks of time codes and three about the recording, of 80
+/// bytes each. A block begins with its type in three bits, beside bits that differ between cameras, and its number.
+pub(crate) fn is_dv_frame(bytes: &[u8]) -> bool {
+    let (blocks, _) = bytes.as_chunks::<80>();
+    let found = blocks
+        .iter()
+        .map(|block| (block[0] >> 5, block[1], block[2]));
+    found.take(6).eq([
+        (0, 7, 0),
+        (1, 7, 0),
+        (1, 7, 1),
+        (2, 7, 0),
+        (2, 7, 1),
+        (2, 7, 2),
+    ])
+}
+
+/// The camera's clock in the first frame of a MiniDV tape that has it. The blocks about the recording have entries of
+/// a number and four bytes: decimal digits in half bytes, beside flags.
 fn dv(head: &[u8]) -> Option<Evidence> {
     find_iter(head, b"\x1f\x07\0").find_map(|at| {
         let blocks = head
             .get(at..at + 480)
-            .filter(|blocks| blocks[80..].starts_with(b"\x3f\x07\0"))?;
+            .filter(|blocks| matches!(blocks[80..], [0x30..=0x3F, 7, 0, ..]))?;
         let entries = || {
             blocks[240..]
                 .chunks(80)
@@ -143,6 +161,30 @@ fn avchd(head: &[u8]) -> Option<Evidence> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_tape_has_the_time_of_its_first_frame_with_a_clock() {
+        let frame = |free_bits: u8, clock: &[u8; 10]| {
+            let mut bytes = [0xFF; 480];
+            bytes[..3].copy_from_slice(b"\x1f\x07\0");
+            let ids = [(0x30, 0), (0x30, 1), (0x50, 0), (0x50, 1), (0x50, 2)];
+            for (block, (kind, number)) in bytes[80..].chunks_mut(80).zip(ids) {
+                block[..3].copy_from_slice(&[kind | free_bits, 7, number]);
+            }
+            bytes[458..468].copy_from_slice(clock);
+            bytes
+        };
+        for free_bits in [0, 6, 15] {
+            let blank = frame(free_bits, &[0xFF; 10]);
+            let dated = frame(free_bits, b"\x62\xff\xe4\xf2\x98\x63\xff\x85\xb0\xd8");
+            assert!(is_dv_frame(&blank) && !is_dv_frame(&blank[..479]));
+            assert_eq!(created(&blank), None);
+            assert_eq!(
+                created(&[blank, dated].concat()),
+                taken::from_iso("1998-12-24T18:30:05")
+            );
+        }
+    }
 
     #[test]
     fn the_capture_time_is_read_from_each_container() {
