@@ -30,6 +30,8 @@
   /** The delay before the original is loaded. Previews are enough for browsing quickly. */
   const LINGER_MS = 250;
   const CONTROLS_PX = 72;
+  /** Types that can be animations. A record does not say whether one is, and previews stand still. */
+  const MAY_MOVE = ['image/gif', 'image/webp', 'image/png'];
 
   let width = $state(0);
   let height = $state(0);
@@ -58,10 +60,11 @@
   const fitted = $derived(fit(picture, stage, devicePixelRatio));
   const limit = $derived(scaleMax(picture, fitted, devicePixelRatio));
   const gone = $derived(record.gone);
-  /** Whether the original has more detail than the preview. */
+  const mayMove = $derived(photo !== null && MAY_MOVE.includes(photo.mime));
+  /** Whether the original may have more than the preview: detail or movement. */
   const isFiner = $derived(
     photo !== null &&
-      (Math.max(photo.width, photo.height) > PREVIEW_PX || !!photo.adjusted) &&
+      (Math.max(photo.width, photo.height) > PREVIEW_PX || !!photo.adjusted || mayMove) &&
       !gone &&
       lingered,
   );
@@ -241,6 +244,7 @@
         <img
           class="original"
           class:loaded={drawn}
+          class:opaque={mayMove}
           src={originalUrl}
           alt=""
           draggable="false"
@@ -319,6 +323,11 @@
     width: 100%;
     height: 100%;
     object-fit: contain;
+  }
+
+  /* White as in previews. Else the first frame would show through the transparent parts of an animation. */
+  .opaque {
+    background: #fff;
   }
 
   .original {
