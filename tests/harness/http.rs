@@ -189,6 +189,28 @@ impl Client {
         self.ask("GET", path, &[], &[])
     }
 
+    /// Posts a form with one file.
+    pub fn form(&self, path: &str, field: &str, name: &str, bytes: &[u8]) -> Answer {
+        let head = format!(
+            "--boundary\r\ncontent-disposition: form-data; name=\"{field}\"; filename=\"{name}\"\r\n\r\n"
+        );
+        let body = [head.as_bytes(), bytes, b"\r\n--boundary--\r\n"].concat();
+        self.ask(
+            "POST",
+            path,
+            &[("content-type", "multipart/form-data; boundary=boundary")],
+            &body,
+        )
+    }
+
+    /// Waits until an import is done, and returns it.
+    pub fn receipt(&self, job: &Value) -> Value {
+        let path = format!("/api/v1/imports/{}", job["id"].as_str().expect("an import"));
+        crate::library::eventually("the import is done", || {
+            Some(self.get(&path).json()).filter(|job| job["state"] == "done")
+        })
+    }
+
     /// The value of a metric, by its name without `kinfolio_` and with its labels.
     pub fn metric(&self, name: &str) -> Option<u64> {
         let (all, start) = (

@@ -192,3 +192,29 @@ pub fn put(path: &std::path::Path, bytes: &[u8]) {
     std::fs::create_dir_all(path.parent().expect("a folder")).expect("a folder");
     std::fs::write(path, bytes).expect("a file");
 }
+
+/// Replaces a folder by a ZIP file of it.
+pub fn zip(folder: &std::path::Path) -> std::path::PathBuf {
+    let zip = folder.with_extension("zip");
+    crate::library::ran(
+        std::process::Command::new("python3")
+            .args(["-m", "zipfile", "-c"])
+            .args([&zip, folder]),
+    )
+    .succeeded();
+    std::fs::remove_dir_all(folder).expect("the folder is deleted");
+    zip
+}
+
+/// Writes an SQLite database.
+pub fn database(path: &std::path::Path, sql: &str) {
+    put(path, &[]);
+    let script = "import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])";
+    crate::library::ran(
+        std::process::Command::new("python3")
+            .args(["-c", script])
+            .arg(path)
+            .arg(sql),
+    )
+    .succeeded();
+}

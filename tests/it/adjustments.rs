@@ -86,6 +86,10 @@ fn an_edit_looks_the_same_in_preview_viewer_and_export_on_all_devices_until_it_i
             None,
         ),
         (json!({ "tone": tone }), None),
+        (
+            json!({ "channels": clients[0].get(&at("/restoration")).is(200).json(), "brightness": 20, "contrast": -10, "warmth": 30 }),
+            None,
+        ),
     ];
     for (adjustments, expected) in edits {
         adjust(&adjustments);

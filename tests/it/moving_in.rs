@@ -152,8 +152,8 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
         ["IMG_1.JPG (MOV)", "IMG_3.JPG", "outside.jpg"]
     );
     assert!(names(&receipt["left_out"]).contains(&"shared.jpg"));
-    assert_eq!(receipt["added"], 2, "{receipt}");
-    let all = "album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
+    assert_eq!(receipt["added"], 3, "{receipt}");
+    let all = "type:photo album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
     expect(
         &home,
         &[

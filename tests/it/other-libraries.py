@@ -83,6 +83,7 @@ def apple() -> None:
     write(f"{library}/originals/A/{kept}.jpeg", PHOTOS[0])
     write(f"{library}/originals/B/{trashed}.jpeg", PHOTOS[1])
     write(f"{library}/resources/renders/A/{kept}_1_201_a.jpeg", PHOTOS[2])
+    write(f"{library}/resources/renders/A/{kept}.plist", b"<plist/>")
     write(f"{library}/resources/derivatives/A/{kept}_1_105_c.jpeg", PHOTOS[3])
     write(f"{library}/database/Photos.sqlite", b"")
     sqlite3.connect(f"{library}/database/Photos.sqlite").executescript(f"""

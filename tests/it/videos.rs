@@ -7,7 +7,11 @@ use std::process::Command;
 
 use harness::http::Client;
 use harness::library::{Household, eventually, ran};
+use harness::videos::film;
 use serde_json::json;
+
+use crate::adjustments::{change, upload};
+use crate::links::{Visitor, link};
 
 /// Imports an AVI of this many seconds. Returns the path of its converted version in the API.
 fn with_video(home: &Household, seconds: u32) -> (PathBuf, String) {
@@ -147,4 +151,78 @@ fn the_household_converts_a_video_once() {
     until_ready(&client, &video);
     let [here, there] = [&client, &one.client()].map(|client| client.get(&video).is(200).body);
     assert_eq!(here, there);
+}
+
+/// The bytes of a short film with these options of ffmpeg.
+fn clip(home: &Household, name: &str, options: &str) -> Vec<u8> {
+    let path = home.folder(name);
+    let options: Vec<_> = options.split(' ').chain(["-t", "0.4"]).collect();
+    film(&path, &options);
+    fs::read(path).unwrap()
+}
+
+fn has_picture_and_sound(mp4: &[u8]) -> bool {
+    [b"avcC", b"mp4a"]
+        .iter()
+        .all(|codec| mp4.windows(4).any(|name| name == *codec))
+}
+
+#[test]
+fn rare_sound_is_recognised_and_visitors_get_it_converted() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let mut rare = Vec::new();
+    for (name, options, expected) in [
+        ("silent.mp4", "-an", "none"),
+        ("phone.mp4", "-c:a aac", "common"),
+        ("camera.mov", "-c:a pcm_s16le", "common"),
+        ("opus.mkv", "-c:a libopus", "common"),
+        ("dolby.mp4", "-c:a ac3", "rare"),
+        ("dolby.mkv", "-c:a eac3", "rare"),
+        ("adpcm.mov", "-c:a adpcm_ima_wav", "rare"),
+        ("lossless.mov", "-c:a alac", "rare"),
+    ] {
+        let id = upload(&client, name, &clip(&home, name, options));
+        let said = client.get(&format!("/api/v1/photos/{id}/sound")).is(200);
+        assert_eq!(said.json()["sound"], expected, "{name}");
+        if expected == "rare" {
+            assert_eq!(
+                change(&client, &id, &json!({ "add_albums": ["Lake"] })).status,
+                200
+            );
+            rare.push((name, id));
+        }
+    }
+    let visitor = Visitor::of(&node, &link(&home, &node, json!({})).0, None);
+    for (name, id) in rare {
+        let video = eventually("the video is shared", || {
+            Some(visitor.photo(&id, "screen")).filter(|answer| answer.status == 200)
+        });
+        assert!(has_picture_and_sound(&video.body), "{name}");
+    }
+}
+
+#[test]
+fn a_raw_dv_file_is_a_video_with_its_date_and_a_preview() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    for (name, target, at) in [
+        ("europe.dv", "pal-dv", "2002-05-11T15:20:30"),
+        ("america.dif", "ntsc-dv", "1998-12-24T18:30:05"),
+    ] {
+        let options = format!("-target {target} -metadata creation_time={at}Z");
+        let id = upload(&client, name, &clip(&home, name, &options));
+        let get = |part: &str| client.get(&format!("/api/v1/photos/{id}{part}")).is(200);
+        let record = get("").json();
+        assert_eq!(record["kind"], "video");
+        assert!(
+            record["taken_at"].as_str().unwrap().starts_with(at),
+            "{record}"
+        );
+        assert!(record["height"].as_u64() >= Some(480), "{record}");
+        assert!(get("/thumbnail?size=1080").body.starts_with(b"\xff\xd8"));
+        assert!(has_picture_and_sound(&get("/video").body), "{name}");
+    }
 }

@@ -13,7 +13,7 @@ in_window_and_browser! {
     same: an_album_is_put_in_order;
 }
 
-fn open_editor(page: &Page) -> Result<(), Failure> {
+pub(crate) fn open_editor(page: &Page) -> Result<(), Failure> {
     click(page, "viewer-edit")?;
     page.wait("[data-testid=edit-save]:enabled")?;
     page.until("the picture", || {

@@ -19,6 +19,7 @@ mod keyboard;
 mod looks;
 mod many;
 mod networks;
+mod old_prints;
 mod organise;
 mod people;
 mod phone;

@@ -27,7 +27,7 @@ const CLIPS: [(&str, &str); 3] = [
 const LARGE_SECONDS: u32 = 620;
 
 in_window_and_browser! {
-    differs: videos_play, short_videos_of_photos_play;
+    differs: videos_play, old_videos_are_seen_and_heard, short_videos_of_photos_play;
 }
 
 fn videos_play(kind: Kind) -> Result<(), Failure> {
@@ -56,6 +56,40 @@ fn videos_play(kind: Kind) -> Result<(), Failure> {
         })?;
         jumps(page, 40.0)?;
         session.picture(&format!("video-{name}"))?;
+        page.press(&[ESCAPE])?;
+    }
+    Ok(())
+}
+
+fn old_videos_are_seen_and_heard(kind: Kind) -> Result<(), Failure> {
+    let household = Household::found();
+    let clips = [
+        ("dolby.mp4", "-c:v libx264 -pix_fmt yuv420p -c:a ac3"),
+        ("tape.dv", "-target pal-dv -t 2"),
+    ];
+    // DV takes 3.6 MB a second, and on a busy machine the window does not repeat so short a video reliably.
+    let clips = &clips[..if kind == Kind::Window { 1 } else { 2 }];
+    for (name, options) in clips {
+        let path = household.folder(name);
+        let options = format!("{options} -metadata creation_time=2003-08-16T12:00:00Z");
+        film(&path, &options.split(' ').collect::<Vec<_>>());
+        household.json(["import".as_ref(), path.as_os_str()]);
+    }
+    let session = UiSession::at(kind, household, Preferences::default())?;
+    let page = &session.page;
+    for nth in 0..clips.len() {
+        page.wait(TILES)?;
+        page.click(&page.all(TILES)?[nth])?;
+        open(page, kind)?;
+        page.until("a video with sound", || {
+            let is_heard = page.eval(
+                "const video = document.querySelector('video');
+                if (video?.paused) video.play().catch(() => {});
+                return video?.webkitAudioDecodedByteCount > 0 || video?.audioTracks?.length > 0",
+            )?;
+            Ok((is_heard == true).then_some(()))
+        })?;
+        moves(page)?;
         page.press(&[ESCAPE])?;
     }
     Ok(())

@@ -44,6 +44,7 @@ const COVERED: &[(Kind, &str)] = &[
     ),
     (Kind::Work(Work::Field), "fields position_clear"),
     (Kind::Work(Work::Rotate), "adjustments"),
+    (Kind::Work(Work::Title), "title"),
     (Kind::Work(Work::Separate), "separate"),
     (Kind::Work(Work::Sidecar), "photos_found sidecar"),
     (Kind::Work(Work::Face), "faces"),
@@ -52,6 +53,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Work(Work::Reorder), "order sequence moved"),
     (Kind::Arrive(Way::Watched), "WatchedFolder src/watched.rs"),
     (Kind::Arrive(Way::Form), "files/form.rs"),
+    (Kind::Arrive(Way::UploadedZip), "routes/archives.rs"),
     (
         Kind::Arrive(Way::WebDav),
         "Sender upload_notes phones/inbox.rs",
@@ -97,7 +99,7 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
         })
         .concat();
     let origins = lines("src-tauri/crates/ingest/src/origin.rs", "enum Origin {");
-    let calls = r"upload::(store|record)\(|import::(start|automatically)\(|resumable::create|Download::begin";
+    let calls = r"upload::(store|record)\(|import::(start|automatically)\(|resumable::create|Download::begin|UploadedArchives::new";
     let callers = ran(Command::new("grep")
         .args([
             "-rlE",

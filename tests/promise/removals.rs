@@ -139,6 +139,9 @@ impl World {
             }
             Work::Rotate => ask("POST", "rotate", json!({ "ids": [id], "degrees": 90 })),
             Work::Shift => ask("POST", "shift", json!({ "ids": [id], "seconds": 3600 })),
+            Work::Title => edit(
+                json!({ "title": format!("Title {}", step.number), "adjustments": { "warmth": 20 } }),
+            ),
             Work::Separate => edit(json!({ "separate": true })),
             Work::Hide => edit(json!({ "hidden": true, "archived": true })),
             Work::Sidecar => {

@@ -117,12 +117,13 @@ macro_rules! listed {
 
 listed! {
     /// How a file comes in.
-    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest, Program, Download
+    Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest, Program, Download,
+        Zip, UploadedZip, Export, Catalogue
 }
 
 listed! {
     /// What somebody does to a photo.
-    Work: Describe, Field, Rotate, Shift, Separate, Sidecar, Cover, Reorder, Face, UndoTrash, Hide
+    Work: Describe, Field, Rotate, Shift, Separate, Sidecar, Cover, Reorder, Face, UndoTrash, Hide, Title
 }
 
 listed! {

@@ -13,7 +13,7 @@ use harness::tools::{Server, free_address, project};
 use serde_json::{Value, json};
 
 use crate::step::{PlannedStep, Way};
-use crate::world::{Device, World, text, until};
+use crate::world::{Device, World, sha256, text, until};
 
 /// What a source has besides its pictures. None of it is imported.
 const OTHERS: [&str; 4] = [
@@ -38,9 +38,21 @@ impl World {
         );
         if matches!(
             way,
-            Way::Folder | Way::Archive | Way::Watched | Way::ImmichServer | Way::Download
+            Way::Folder
+                | Way::Archive
+                | Way::Watched
+                | Way::ImmichServer
+                | Way::Download
+                | Way::Zip
+                | Way::UploadedZip
         ) {
             photos.extend([1, 2].map(|nth| self.new_picture(step, nth)));
+        }
+        if matches!(way, Way::Export | Way::Catalogue) {
+            let notes = self.new_picture(step, 1);
+            let bytes = described(&folder, way, &self.photos[photo].bytes, step.number);
+            (self.photos[notes].id, self.photos[notes].bytes) = (sha256(&bytes), bytes);
+            photos.push(notes);
         }
         self.devices[at].owes = true;
         let (device, bytes) = (
@@ -60,6 +72,16 @@ impl World {
                 .succeeded();
                 expect_sum(&import(device, &folder.join("all.tgz"))?, 3, &OTHERS);
             }
+            Way::Zip => {
+                let mut command = device.home.command(["import", "--json", "--unpack"]);
+                expect_sum(
+                    &receipt(command.arg(zip(&folder, &bytes)), device)?,
+                    3,
+                    &OTHERS,
+                );
+            }
+            Way::UploadedZip => expect_sum(&upload_zip(device, &zip(&folder, &bytes))?, 3, &OTHERS),
+            Way::Export | Way::Catalogue => expect_sum(&import(device, &folder)?, 2, &[]),
             Way::Download => expect_sum(&download(device, &source(&folder, &bytes))?, 3, &OTHERS),
             Way::Watched => watch(device, &source(&folder, &bytes))?,
             Way::ImmichServer => expect_sum(
@@ -150,6 +172,43 @@ fn source(folder: &Path, pictures: &[&[u8]]) -> std::path::PathBuf {
     folder
 }
 
+/// The same as a ZIP file that is no Takeout.
+fn zip(folder: &Path, pictures: &[&[u8]]) -> std::path::PathBuf {
+    fs::rename(source(folder, pictures), folder.join("Trip")).unwrap();
+    harness::pictures::zip(&folder.join("Trip"))
+}
+
+fn upload_zip(device: &Device, zip: &Path) -> Option<Value> {
+    (device.ledger()["restored"] != true).then_some(())?;
+    let job = accepted(device.client().form(
+        "/api/v1/archives",
+        "file",
+        "a.zip",
+        &fs::read(zip).unwrap(),
+    ))?;
+    Some(device.client().receipt(&job.json()))
+}
+
+/// Makes an export of iCloud or a library of Shotwell. Returns the file that describes the picture, which must be
+/// stored too. The `number` makes it a new file.
+fn described(folder: &Path, way: Way, picture: &[u8], number: usize) -> Vec<u8> {
+    put(&folder.join("iCloud/Photos/a.png"), picture);
+    if way == Way::Export {
+        let list =
+            format!("imgName,deleted,viewCount\na.png,yes,0\na.png,no,{number}\n").into_bytes();
+        put(&folder.join("iCloud/Photos/Photo Details.csv"), &list);
+        return list;
+    }
+    let sql = format!(
+        "CREATE TABLE PhotoTable (id, filename, title, comment, event_id, flags, rating);
+        CREATE TABLE VideoTable AS SELECT * FROM PhotoTable;
+        CREATE TABLE EventTable (id, name);
+        INSERT INTO PhotoTable (id, filename) VALUES ({number}, '/home/nobody-here/iCloud/Photos/a.png');");
+    let path = folder.join("shotwell/data/photo.db");
+    harness::pictures::database(&path, &sql);
+    fs::read(path).unwrap()
+}
+
 fn listed(report: &Value) -> Vec<String> {
     let files = ["left_out", "rejected"]
         .into_iter()
@@ -231,17 +290,7 @@ fn with_phones(device: &Device) -> Option<&Device> {
 }
 
 fn form(device: &Device, path: &str, field: &str, bytes: &[u8]) -> Option<()> {
-    let head = format!(
-        "--boundary\r\ncontent-disposition: form-data; name=\"{field}\"; filename=\"a.png\"\r\n\r\n"
-    );
-    let body = [head.as_bytes(), bytes, b"\r\n--boundary--\r\n"].concat();
-    accepted(device.client().ask(
-        "POST",
-        path,
-        &[("content-type", "multipart/form-data; boundary=boundary")],
-        &body,
-    ))
-    .map(drop)
+    accepted(device.client().form(path, field, "a.png", bytes)).map(drop)
 }
 
 fn webdav(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {

@@ -68,8 +68,13 @@ impl Operation {
             .and_then(|content| content.iter().next())
             .map(|(kind, media)| {
                 assert!(!media["example"].is_null(), "{path} has no example");
-                headers.push(("content-type".to_owned(), kind.clone()));
-                text(&media["example"])
+                let example = text(&media["example"]);
+let (kind, body) = match kind.as_str() {
+"multipart/form-data" => (format!("{kind}; boundary=b"), format!("--b\r\ncontent-disposition: form-data; filename=\"a.zip\"\r\n\r\n{example}\r\n--b--")),
+_ => (kind.clone(), example),
+};
+headers.push(("content-type".to_owned(), kind));
+body
             });
         let headers: Vec<_> = headers
             .iter()

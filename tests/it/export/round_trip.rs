@@ -43,6 +43,7 @@ fn value(field: &str, prng: &mut Prng, photos: &[String]) -> Value {
         "add_albums" | "remove_albums" => json!([["Book"], ["Summer <2019>"]]),
         "add_people" | "remove_people" => json!([["Anna"], ["Jürgen O'Neil"]]),
         "caption" => json!(["", "Tea & <biscuits>\n\"outside\" 🎂"]),
+        "title" => json!(["", "Five o'clock & <later>"]),
         "rating" => json!([0, 1, 5]),
         "favorite" | "hidden" | "archived" => json!([true, false]),
         "taken_at" => json!([
@@ -55,7 +56,8 @@ fn value(field: &str, prng: &mut Prng, photos: &[String]) -> Value {
         "position" => json!([null, [-35.5, -179.9], [53.55, 9.99]]),
         "fields" => json!([{ "Box": "a=b" }, { "Box": null }]),
         "adjustments" => {
-            json!([{}, { "straighten": -3.5, "crop": [0.1, 0.2, 0.9, 1], "tone": { "black": 9, "white": 200, "gamma": 1.2 } }])
+            json!([{}, { "straighten": -3.5, "crop": [0.1, 0.2, 0.9, 1], "tone": { "black": 9, "white": 200, "gamma": 1.2 } },
+                { "brightness": 10, "contrast": -20, "warmth": 30 }])
         }
         "order" => json!(["newest", "name", "manual"]),
         "cover" => json!(photos),

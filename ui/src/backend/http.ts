@@ -44,7 +44,7 @@ export const api = createClient<paths>({ baseUrl: new URL('/', document.baseURI)
 api.use(addKey);
 
 /** Part of the addresses of previews, which browsers keep for a year. A test compares it with that of the library. */
-const PREVIEW_REVISION = 2;
+const PREVIEW_REVISION = 3;
 
 /** Files that belong together are one photo in the UI: a Live Photo and its video, a RAW file and its JPEG. */
 const group = true;
@@ -106,6 +106,7 @@ export class HttpClient {
 
   /** The tone that improves a photo. This changes nothing. */
   improvement = (id: string) => data(api.GET('/api/v1/photos/{id}/improvement', at({ id })));
+  restoration = (id: string) => data(api.GET('/api/v1/photos/{id}/restoration', at({ id })));
 
   /** The short video inside the file of a motion photo. */
   motionUrl = (id: string) => withKey(`/api/v1/photos/${id}/motion`);
@@ -118,6 +119,8 @@ export class HttpClient {
    * the reason if it cannot be converted.
    */
   prepareVideo = async (id: string) => (await data(api.POST('/api/v1/photos/{id}/video', at({ id })))).state;
+  /** Whether browsers play the sound of a video's original. */
+  videoSound = async (id: string) => (await data(api.GET('/api/v1/photos/{id}/sound', at({ id })))).sound;
 
   /**
    * The whole original, downloaded from another device if needed. `onProgress` gets the finished share. Throws
@@ -358,6 +361,13 @@ export class HttpClient {
         signal,
       }),
     );
+  };
+
+  /** Uploads ZIP files together, and starts the import of their photos. */
+  importArchives = (files: readonly File[], signal: AbortSignal) => {
+    const form = new FormData();
+    for (const file of files) form.append('file', file, file.name);
+    return data(api.POST('/api/v1/archives', { body: { file: '' }, bodySerializer: () => form, signal }));
   };
 
   readonly access = access;

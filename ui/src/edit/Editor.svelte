@@ -8,7 +8,8 @@
   import { t, texts } from '../i18n/i18n';
   import { whyUnchanged } from '../selection/actions.svelte';
   import type { Size } from '../viewer/zoom';
-  import { centred, turned, WHOLE, withTone, zoomOf, type Crop } from './crop';
+  import { AMOUNTS, withColours } from './colours';
+  import { centred, turned, WHOLE, zoomOf, type Crop } from './crop';
   import CropFrame from './CropFrame.svelte';
 
   interface Props {
@@ -28,6 +29,11 @@
   let straighten = $state(0);
   let crop = $state.raw<Crop>(WHOLE);
   let tone = $state.raw<ToneBody | null>(null);
+  let channels = $state.raw<NonNullable<Adjustments['channels']> | null>(null);
+  const amounts = $state({ brightness: 0, contrast: 0, warmth: 0 });
+  /** The light and colour of the picture that was asked for last. */
+  let requested = $state('none');
+  let isLoading = $state(true);
   let chosen = $state<(typeof SHAPES)[number]>('free');
   /** The adjustments that the photo has, as JSON. Null until they are loaded. */
   let saved = $state<string | null>(null);
@@ -46,9 +52,24 @@
     const [across = 1, down = 1] = chosen.split(':').map(Number);
     return (across / down) * (upright.height / upright.width);
   });
-  const adjustments = $derived<Adjustments>({ rotate, straighten, crop: [...crop], tone });
+  const adjustments = $derived<Adjustments>({
+    rotate,
+    straighten,
+    crop: [...crop],
+    tone,
+    channels,
+    ...amounts,
+  });
+  const colours = $derived(withColours(adjustments));
   const isChanged = $derived(saved !== null && JSON.stringify(adjustments) !== saved);
-  const isPlain = $derived(rotate === 0 && straighten === 0 && tone === null && crop.join() === WHOLE.join());
+  const isPlain = $derived(
+    rotate === 0 && straighten === 0 && colours === 'none' && crop.join() === WHOLE.join(),
+  );
+
+  // The library draws one picture at a time, so that a moving slider does not pile up requests.
+  $effect(() => {
+    if (!isLoading && requested !== colours) [requested, isLoading] = [colours, true];
+  });
 
   onMount(() => void act(load));
 
@@ -57,6 +78,7 @@
   async function load() {
     show((await backend.photo(row.id)).adjustments ?? {});
     saved = JSON.stringify(adjustments);
+    requested = colours;
   }
 
   function show(these: Adjustments) {
@@ -64,6 +86,8 @@
     straighten = these.straighten ?? 0;
     crop = (these.crop as Crop | null | undefined) ?? WHOLE;
     tone = these.tone ?? null;
+    channels = these.channels ?? null;
+    for (const name of AMOUNTS) amounts[name] = these[name] ?? 0;
     chosen = 'free';
   }
 
@@ -74,8 +98,13 @@
     if (!SHAPES.includes(chosen)) chosen = 'free';
   }
 
+  // Both are worked out from the original, so together they would stretch it twice.
   async function improve() {
-    tone = tone ? null : await backend.improvement(row.id);
+    [tone, channels] = tone ? [null, channels] : [await backend.improvement(row.id), null];
+  }
+
+  async function restore() {
+    [tone, channels] = channels ? [tone, null] : [null, await backend.restoration(row.id)];
   }
 
   async function save() {
@@ -93,7 +122,7 @@
       <div class="frame" style:width="{frame.width}px" style:height="{frame.height}px">
         <div class="picture">
           <img
-            src={backend.thumbnailUrl(row.id, 1080, withTone(tone))}
+            src={backend.thumbnailUrl(row.id, 1080, requested)}
             alt=""
             draggable="false"
             data-testid="editor-picture"
@@ -103,7 +132,9 @@
               picture,
               straighten,
             )})"
+            onerror={() => (isLoading = false)}
             onload={({ target }) => {
+              isLoading = false;
               if (target instanceof HTMLImageElement)
                 picture = { width: target.naturalWidth, height: target.naturalHeight };
             }}
@@ -150,19 +181,41 @@
     >
       <Icon name="improve" size={18} filled={tone !== null} />{t('edit.improve')}
     </button>
-    <label>
-      <span>{t('edit.straighten')}</span>
-      <input
-        type="range"
-        data-testid="edit-straighten"
-        min="-45"
-        max="45"
-        step="0.1"
-        bind:value={straighten}
-        ondblclick={() => (straighten = 0)}
-      />
-      <span class="degrees" aria-hidden="true">{texts.number(straighten)}°</span>
-    </label>
+    <button
+      class="button"
+      data-testid="edit-restore"
+      aria-pressed={channels !== null}
+      onclick={() => void act(restore)}>{t('edit.restore')}</button
+    >
+    <div class="sliders">
+      <label>
+        <span>{t('edit.straighten')}</span>
+        <input
+          type="range"
+          data-testid="edit-straighten"
+          min="-45"
+          max="45"
+          step="0.1"
+          bind:value={straighten}
+          ondblclick={() => (straighten = 0)}
+        />
+        <span class="value" aria-hidden="true">{texts.number(straighten)}°</span>
+      </label>
+      {#each AMOUNTS as name (name)}
+        <label>
+          <span>{t(`edit.${name}`)}</span>
+          <input
+            type="range"
+            data-testid="edit-{name}"
+            min="-100"
+            max="100"
+            bind:value={amounts[name]}
+            ondblclick={() => (amounts[name] = 0)}
+          />
+          <span class="value" aria-hidden="true">{texts.number(amounts[name])}</span>
+        </label>
+      {/each}
+    </div>
   </fieldset>
   {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
   <div class="end">
@@ -230,23 +283,28 @@
     width: auto;
   }
 
+  .sliders {
+    display: grid;
+    flex-basis: 100%;
+    grid-template-columns: repeat(auto-fit, minmax(min(270px, 100%), 1fr));
+    column-gap: var(--space-3);
+  }
+
   label {
-    display: flex;
-    flex: 0 1 400px;
+    display: grid;
+    grid-template-columns: 6.5em 1fr 3.2em;
     align-items: center;
     gap: var(--space-2);
     min-width: 0;
   }
 
   input {
-    flex: 1;
     min-width: 0;
     height: 44px;
     accent-color: var(--accent);
   }
 
-  .degrees {
-    width: 3.2em;
+  .value {
     font-variant-numeric: tabular-nums;
   }
 

@@ -1,5 +1,4 @@
 /** The geometry of the editor. Pure. A crop is `[left, top, right, bottom]`, each from 0 to 1 of the frame. */
-import type { ToneBody } from '../backend/types';
 import type { Size } from '../viewer/zoom';
 
 export type Crop = readonly [number, number, number, number];
@@ -50,9 +49,4 @@ export function dragged(crop: Crop, handle: Handle, dx: number, dy: number, shap
 export function zoomOf({ width, height }: Size, degrees: number): number {
   const angle = (Math.abs(degrees) * Math.PI) / 180;
   return Math.cos(angle) + (Math.sin(angle) * Math.max(width, height)) / Math.min(width, height);
-}
-
-/** The value of `adjusted` for the whole photo with only this tone. */
-export function withTone(tone: ToneBody | null): string {
-  return tone ? `0_0_0_0_10000_10000_${tone.black}_${tone.white}_${Math.round(tone.gamma * 100)}` : 'none';
 }

@@ -5,6 +5,7 @@ import { position } from '../viewer/facts';
 
 const FIELDS = [
   'caption',
+  'title',
   'rating',
   'favorite',
   'taken_at',
@@ -86,12 +87,23 @@ export function valueText(field: string, value: unknown): string {
 }
 
 /** Such as "rotated and cropped". */
-function adjustmentsText({ rotate, straighten, crop, tone }: Adjustments): string {
+function adjustmentsText({
+  rotate,
+  straighten,
+  crop,
+  tone,
+  channels,
+  brightness,
+  contrast,
+  warmth,
+}: Adjustments): string {
   const done = [
     rotate && t('edited.rotated'),
     straighten && t('edited.straightened'),
     crop && t('edited.cropped'),
     tone && t('edited.improved'),
+    channels && t('edited.restored'),
+    [brightness, contrast, warmth].some(Boolean) && t('edited.light'),
   ];
   return (
     texts.list(

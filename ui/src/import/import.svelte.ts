@@ -93,10 +93,17 @@ export class ImportState {
     const ask = (event: BeforeUnloadEvent) => event.preventDefault();
     addEventListener('beforeunload', ask);
     try {
-      await uploadAll(this.backend, id, found, controller.signal, (job) => {
-        this.accept(job);
-        this.onAdded();
-      });
+      await uploadAll(
+        this.backend,
+        id,
+        found,
+        controller.signal,
+        (job) => {
+          this.accept(job);
+          this.onAdded();
+        },
+        (job) => this.present(job),
+      );
     } finally {
       removeEventListener('beforeunload', ask);
     }

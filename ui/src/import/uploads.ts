@@ -32,13 +32,14 @@ export function fromList(files: Iterable<File>): Found[] {
   return [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 }
 
-/** Uploads files and reports every step as an import job. */
+/** Uploads files and reports every step as an import job. ZIP files become an import of their own, to `present`. */
 export async function uploadAll(
   backend: Backend,
   id: string,
   found: readonly Found[],
   signal: AbortSignal,
   report: (job: ImportJob) => void,
+  present: (job: ImportJob) => Promise<void>,
 ): Promise<void> {
   const began = performance.now();
   const job: ImportJob = {
@@ -79,6 +80,17 @@ export async function uploadAll(
   }
   const left_out = leftOut(found, queue);
   tell({ left_out, left_out_count: left_out.length, processed: left_out.length });
+  const archives = queue.flatMap(({ file }) => (file && /\.zip$/i.test(file.name) ? [file] : []));
+  if (archives.length > 0) {
+    tell({ current: archives.map(({ name }) => name).join(', ') });
+    const started = await backend.importArchives(archives, signal).catch(() => null);
+    // Otherwise they are uploaded like other files, whose results say what became of each.
+    if (started) {
+      await present(started).catch(() => undefined);
+      queue = queue.filter(({ file }) => !file || !archives.includes(file));
+      tell({ found: job.found - archives.length });
+    }
+  }
   const name = randomId();
   const worker = async () => {
     for (let next = queue.shift(); next && !signal.aborted; next = queue.shift()) {

@@ -179,7 +179,9 @@ function libraryRequests(script: Script) {
     original: new Blob(['original']),
     exported: unscripted,
     improvement: unscripted,
+    restoration: unscripted,
     prepareVideo: 'ready',
+    videoSound: 'common',
     suggestions: [],
     searches: [],
     saveSearch: 'committed',
@@ -249,6 +251,7 @@ function libraryRequests(script: Script) {
     prepareZip: () => '/photos.zip',
     planUploads: (paths) => paths.map((_, file) => ({ file })),
     upload: sample.anUpload,
+    importArchives: sample.RUNNING_IMPORT,
   });
 }
 

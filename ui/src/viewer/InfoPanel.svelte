@@ -9,7 +9,7 @@
   import { ageText } from '../people/faces';
   import Findings from '../people/Findings.svelte';
   import PhotoFaces from '../people/PhotoFaces.svelte';
-  import Caption from './Caption.svelte';
+  import PhotoText from './PhotoText.svelte';
   import { exposure, offset, pixels, position, takenSource, typeName } from './facts';
   import Labels from './Labels.svelte';
   import OtherFiles from './OtherFiles.svelte';
@@ -53,7 +53,8 @@
           <Icon name="warning" size={16} />{texts.messages(photo.warning_said, photo.warning)}
         </p>
       {/if}
-      <Caption {record} />
+      <PhotoText {record} name="title" />
+      <PhotoText {record} name="caption" />
       <div class="marks">
         <Stars rating={record.rating} onrate={(rating) => void record.setRating(rating)} />
         <button
@@ -96,6 +97,8 @@
               <span class="soft line">{t('info.altitude', { metres: Math.round(photo.altitude_m) })}</span>
             {/if}
             <SmallMap position={[photo.position[0] ?? 0, photo.position[1] ?? 0]} />
+          {:else if photo.place}
+            <span data-testid="info-place" dir="auto">{photo.place}</span>
           {:else}
             <span class="soft">{t('info.position.none')}</span>
           {/if}

@@ -36,6 +36,7 @@
   /** If a browser does not support the video codec, it plays only the sound. */
   function onMetadata({ currentTarget }: Event & { currentTarget: HTMLVideoElement }) {
     if (currentTarget.videoWidth === 0) void playback.onUnplayable();
+    else if (!hovered) void playback.checkSound(currentTarget);
   }
 </script>
 

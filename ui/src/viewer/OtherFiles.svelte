@@ -8,8 +8,9 @@
   }
 
   const { photo }: Props = $props();
-  const { actions } = getApp();
+  const { actions, backend } = getApp();
 
+  const withoutPreview = $state<string[]>([]);
   const files = $derived(photo.files ?? []);
   /** The files that would be shown on their own. Notes of other programs never are. */
   const others = $derived.by(() => {
@@ -26,6 +27,14 @@
       <li>
         <span class="name" dir="auto" title={file.name}>{file.name}</span>
         <span class="soft">{texts.bytes(file.size)}</span>
+        {#if (file.role === 'photo' || file.role === 'file') && !withoutPreview.includes(file.id)}
+          <img
+            src={backend.thumbnailUrl(file.id, 1080)}
+            alt={file.name}
+            loading="lazy"
+            onerror={() => withoutPreview.push(file.id)}
+          />
+        {/if}
       </li>
     {/each}
   </ul>
@@ -53,8 +62,15 @@
   li {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    gap: var(--space-3);
+    gap: var(--space-1) var(--space-3);
     padding: 2px 0;
+  }
+
+  img {
+    grid-column: 1 / -1;
+    max-width: 100%;
+    margin-bottom: var(--space-2);
+    border-radius: var(--radius-control);
   }
 
   .name {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { getApp } from '../app.svelte';
   import { t } from '../i18n/i18n';
   import { Playback } from './playback.svelte';
@@ -58,9 +59,14 @@
     if (lost) appear();
   });
 
+  $effect(() => {
+    if (playback?.fault) untrack(() => show.onFailed(id));
+  });
+
   /** If a browser does not support the video codec, it plays only the sound. */
   function onMetadata() {
     if (video?.videoWidth === 0) void playback?.onUnplayable();
+    else if (video) void playback?.checkSound(video);
   }
 
   function appear() {

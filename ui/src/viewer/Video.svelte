@@ -56,9 +56,12 @@
       onFault();
       return;
     }
+    void playback?.checkSound(currentTarget);
     const { at, playing } = resume;
     resume = { at: 0, playing: false };
-    if (at > 0) currentTarget.currentTime = at;
+    // After a silent original the video begins anew, so that nothing stays unheard.
+    const isAnew = playback?.wasSilent && playback.version === 0;
+    if (at > 0 && !isAnew) currentTarget.currentTime = at;
     if (playing) currentTarget.play().catch(() => undefined);
   }
 

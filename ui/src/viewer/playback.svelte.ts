@@ -19,6 +19,8 @@ export class Playback {
   version = $state(0);
   /** Whether the converted version plays, because the browser does not play the original. */
   converted = $state(false);
+  /** Whether the original has played, but without its sound. */
+  wasSilent = false;
   /** Whether the video is being converted. It may play already. */
   converting = $state(false);
   /** Why it does not play. `unplayable`: the browser plays neither version. */
@@ -62,6 +64,19 @@ export class Playback {
     this.tries += 1;
     this.converted = true;
     await this.start();
+  }
+
+  /** Called when a player has read the header. Browsers report no error for sound that they cannot play. */
+  async checkSound(player: HTMLVideoElement & { mozHasAudio?: boolean }): Promise<void> {
+    if (this.converted || this.inside) return;
+    const { url } = this;
+    // Without an answer, the original plays on.
+    const sound = await this.backend.videoSound(this.id).catch(() => null);
+    // Firefox lacks some common codecs, but tells whether it has found sound.
+    const isSilent = sound === 'rare' || (sound === 'common' && player.mozHasAudio === false);
+    if (!isSilent || this.url !== url) return;
+    this.wasSilent = true;
+    await this.onUnplayable();
   }
 
   stop(): void {

@@ -11,7 +11,14 @@ export interface Chip {
   state: 'saved' | 'saving';
 }
 
-export type CaptionState = 'idle' | 'saving' | 'saved' | 'failed';
+export type TextField = 'title' | 'caption';
+
+/** How saving a text went. It `waits` if it failed because the library does not respond. */
+interface TextStatus {
+  state: 'idle' | 'saving' | 'saved' | 'failed';
+  fault?: string;
+  waits?: boolean;
+}
 
 /** Values that change on a key press or a click. */
 type Mark = 'favorite' | 'rating';
@@ -33,10 +40,10 @@ export class PhotoRecord {
   missing = $state.raw<{ kind: 'gone' } | { kind: 'failed'; reason: string } | null>(null);
   labels = $state.raw<Record<LabelList, readonly Chip[]>>({ tags: [], albums: [], people: [] });
   labelFaults = $state.raw<Partial<Record<LabelList, string>>>({});
-  captionState = $state<CaptionState>('idle');
-  captionFault = $state<string | null>(null);
-  /** Whether the caption was not saved because the library does not respond. */
-  captionWaits = $state(false);
+  textStatus = $state<Record<TextField, TextStatus>>({
+    title: { state: 'idle' },
+    caption: { state: 'idle' },
+  });
   /** Why the favourite or rating was reverted. */
   markFault = $state<string | null>(null);
   /** Custom fields that are being saved, and the errors of those that were rejected. */
@@ -163,29 +170,22 @@ export class PhotoRecord {
     );
   }
 
-  /** Returns the current caption afterwards, which is the old one if saving failed. */
-  async saveCaption(text: string): Promise<string> {
-    const old = this.photo?.caption ?? '';
-    const caption = text.trim();
-    if (this.captionState === 'failed') this.captionState = 'idle';
-    this.captionFault = null;
-    this.captionWaits = false;
-    if (caption === old) return old;
-    this.captionState = 'saving';
+  async saveText(field: TextField, typed: string): Promise<void> {
+    const text = typed.trim();
+    if (this.textStatus[field].state === 'failed') this.textStatus[field] = { state: 'idle' };
+    if (text === (this.photo?.[field] ?? '')) return;
+    this.textStatus[field] = { state: 'saving' };
     await this.inTurn(
       async () => {
-        await this.send({ caption });
-        this.captionState = 'saved';
+        await this.send({ [field]: text });
+        this.textStatus[field] = { state: 'saved' };
       },
       (reason, code) => {
-        this.captionState = 'failed';
-        this.captionWaits = code === 'unreachable';
-        this.captionFault = this.captionWaits
-          ? t('info.caption.waits')
-          : t('info.caption.failed', { reason });
+        const waits = code === 'unreachable';
+        const fault = waits ? t(`info.${field}.waits`) : t(`info.${field}.failed`, { reason });
+        this.textStatus[field] = { state: 'failed', fault, waits };
       },
     );
-    return this.photo?.caption ?? '';
   }
 
   /** Sets a custom field. An empty text removes the value. Returns whether the value was accepted. */

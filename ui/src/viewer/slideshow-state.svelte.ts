@@ -99,6 +99,13 @@ export class SlideshowState {
     if (this.playing) void this.step(1);
   }
 
+  /** A video that fails after it began has no end to wait for, so it gets the time of a photo. */
+  onFailed(id: string): void {
+    if (id !== this.row.id || !this.holding) return;
+    this.holding = false;
+    this.wind();
+  }
+
   /** Moves to the next or previous photo. After the last one comes the first. */
   async step(step: -1 | 1): Promise<void> {
     clearTimeout(this.turn);

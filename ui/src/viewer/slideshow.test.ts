@@ -95,6 +95,15 @@ describe('a slideshow', () => {
     expect(show.row.id).toBe('a');
   });
 
+  it('does not wait for a video that fails after it began', async () => {
+    await begin(rows[3]);
+    show.onShown('clip');
+    show.onPlay('clip');
+    show.onFailed('clip');
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(show.row.id).toBe('a');
+  });
+
   it('does not wait for a video that never begins', async () => {
     await begin(rows[3]);
     await pass(5000);

@@ -1,7 +1,7 @@
 //! Bursts: photos that one camera took in quick succession, detected from the rows of a month.
 //!
-//! Bursts are not stored. They follow from times, cameras and perceptual hashes, so a corrected time or a photo moved
-//! to the trash changes them at once. This module does not depend on how bursts are shown.
+//! Bursts follow from times, cameras and perceptual hashes, so a corrected time or a photo moved to the trash changes
+//! them at once. Only those of other programs are stored. This module does not depend on how bursts are shown.
 
 use std::collections::HashMap;
 
@@ -30,7 +30,14 @@ pub fn of(rows: &[TimelineRow]) -> Vec<Option<PhotoId>> {
     let mut bursts = vec![None; rows.len()];
     let mut running: HashMap<u32, Vec<usize>> = HashMap::new();
     let mut close = |burst: &[usize]| {
-        let first = burst.last().filter(|_| burst.len() >= PHOTOS_MIN);
+        let least = |first: usize| {
+            if rows[first].is_in_burst {
+                2
+            } else {
+                PHOTOS_MIN
+            }
+        };
+        let first = burst.last().filter(|&&first| burst.len() >= least(first));
         if let Some(&first) = first {
             burst
                 .iter()
@@ -58,6 +65,9 @@ pub fn of(rows: &[TimelineRow]) -> Vec<Option<PhotoId>> {
 
 /// Whether one photo was taken right after another and looks similar.
 fn follows(after: &TimelineRow, before: &TimelineRow) -> bool {
+    if after.is_in_burst && before.is_in_burst {
+        return true;
+    }
     let pause = after.taken_at.wall_ms - before.taken_at.wall_ms;
     let (Some(one), Some(other)) = (after.likeness, before.likeness) else {
         return false;
@@ -67,15 +77,17 @@ fn follows(after: &TimelineRow, before: &TimelineRow) -> bool {
 
 /// A number that identifies a photo's camera as far as possible; 0 if it is unknown.
 pub(crate) fn camera(metadata: &Metadata) -> u32 {
-    if metadata.camera_model.is_empty() {
-        return 0;
-    }
+    let texts: &[&String] = match &metadata.grouping.burst {
+        burst if !burst.is_empty() => &[burst],
+        _ if metadata.camera_model.is_empty() => return 0,
+        _ => &[
+            &metadata.camera_make,
+            &metadata.camera_model,
+            &metadata.lens,
+        ],
+    };
     let mut hash = Sha256::new();
-    for text in [
-        &metadata.camera_make,
-        &metadata.camera_model,
-        &metadata.lens,
-    ] {
+    for text in texts {
         hash.update((text.len() as u64).to_be_bytes());
         hash.update(text);
     }
@@ -101,6 +113,7 @@ mod tests {
             thumbhash: Vec::new(),
             camera,
             likeness,
+            is_in_burst: false,
             has_motion: false,
             duration_ms: None,
             parts: Vec::new(),

@@ -1,14 +1,14 @@
 //! Which files belong together: a Live Photo and its video, a RAW file and its JPEG, a video and its small copies.
 //!
 //! This follows from what the records of the files say, so all devices agree and nothing is written about it. A file
-//! belongs to at most one other file, which comes before it in the order of [`Role`]. The result does not depend on
-//! the order in which the files arrived. This module does not know where records are stored, or what people do with
-//! an item.
+//! belongs to at most one other file, which comes before it in the order of [`Role`] and [`Variant`]. The result does
+//! not depend on the order in which the files arrived. This module does not know where records are stored, or what
+//! people do with an item.
 //!
 //! An uploader chooses all that a file says. So its files belong only to each other: it is part of each of their
 //! hashes.
 
-use kinfolio_metadata::{Kind, Metadata, Precision, Taken, TakenSource};
+use kinfolio_metadata::{Kind, Metadata, Precision, Taken, TakenSource, Variant};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -25,6 +25,8 @@ const PHOTO_TOLERANCE_MS: i64 = 2_000;
 /// How far the times of a photo and its video may differ. The video starts before the photo, and its file may have
 /// the time at which it was finished.
 const VIDEO_TOLERANCE_MS: i64 = 5_000;
+/// How far the times of two variants in one folder may differ. A scanner saves one after the other.
+const VARIANT_TOLERANCE_MS: i64 = 60_000;
 /// The video of a Live Photo takes about three seconds. One above this limit stands for itself.
 const LIVE_MS_MAX: u64 = 7_000;
 /// The same for a video whose length was not recorded.
@@ -36,7 +38,7 @@ const PERIOD_MS: i64 = 26 * 3_600_000;
 /// Keys start with so many bits of the folder or the period, so that those of one import are near each other.
 const PREFIX_BITS: u32 = 16;
 
-/// What a file is within an item. Each file can only belong to one with an earlier role.
+/// What a file is within an item. No file belongs to one with a later role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Role {
     /// A photo that the phone saved beside the original after somebody edited it (`IMG_E1234.HEIC`).
@@ -59,6 +61,15 @@ impl Role {
     /// The role that a file of this name and kind has.
     pub fn of(name: &str, kind: Kind) -> Role {
         role_and_stem(name, kind).0
+    }
+
+    /// The role of such a file if it is this variant.
+    pub(crate) fn as_variant(self, variant: Variant) -> Role {
+        match (self, variant) {
+            (_, Variant::Notes) => Role::Notes,
+            (Role::Photo, Variant::Edited) => Role::Edited,
+            _ => self,
+        }
     }
 }
 
@@ -84,6 +95,9 @@ pub(crate) struct Clues {
     is_long: bool,
     /// Whether an editor has put it aside as the original of a photo in the folder above. `place` is that folder then.
     is_put_aside: bool,
+    variant: Variant,
+    /// Whether another program has said which photo it belongs to. `place` is a hash of that id then.
+    has_asset: bool,
 }
 
 /// Where to look for the files that may belong together with one.
@@ -96,7 +110,12 @@ pub(crate) struct Keys {
 
 impl Clues {
     pub(crate) fn of(photo: &PhotoAdded) -> Clues {
-        let (role, stem) = role_and_stem(&photo.name, photo.metadata.kind);
+        let (role, mut stem) = role_and_stem(&photo.name, photo.metadata.kind);
+        let grouping = &photo.metadata.grouping;
+        if !grouping.stem.is_empty() {
+            stem = role_and_stem(&format!("{}.", grouping.stem), Kind::File).1;
+        }
+        let has_asset = !grouping.asset.is_empty();
         let import = photo.import.to_string();
         let (above, last) = photo.folder.rsplit_once('/').unwrap_or(("", &photo.folder));
         let is_put_aside = kinfolio_metadata::ORIGINALS_FOLDERS
@@ -106,10 +125,15 @@ impl Clues {
         let hash = |texts: &[&str]| hash(photo.uploader, texts);
         let folder = hash(&["folder", &import, path]);
         let mut clues = Clues {
-            role,
+            role: role.as_variant(grouping.variant),
+            variant: grouping.variant,
+            has_asset,
             uploader: photo.uploader,
             stem: hash(&["stem", &stem]),
-            place: prefixed(folder, hash(&["place", &import, path, &stem])),
+            place: match has_asset {
+                true => hash(&["asset", &grouping.asset]),
+                false => prefixed(folder, hash(&["place", &import, path, &stem])),
+            },
             camera: 0,
             content: 0,
             taken: None,
@@ -145,6 +169,14 @@ impl Clues {
             (source == TakenSource::Xmp && at.precision != Precision::Time).then_some(at.wall_ms);
     }
 
+    /// Its role for people. The back of a print is no version of the photo.
+    pub(crate) fn role_as_part(&self) -> Role {
+        match self.variant {
+            Variant::Extra => Role::File,
+            _ => self.role,
+        }
+    }
+
     /// The number of a camera for bursts, which also have the photos of only one uploader.
     pub(crate) fn own_camera(&self, camera: u32) -> u32 {
         match self.uploader {
@@ -162,7 +194,7 @@ impl Clues {
             near: [None; 2],
         };
         let content = (self.content != 0).then(|| alone(self.content));
-        let place = (self.role != Role::File).then(|| alone(self.place));
+        let place = (self.role != Role::File || self.has_asset).then(|| alone(self.place));
         let time = self.taken.map(|(wall_ms, _)| {
             let period = wall_ms.div_euclid(PERIOD_MS);
             let key = |by: i64| prefixed((period + by).cast_unsigned(), self.stem);
@@ -176,19 +208,39 @@ impl Clues {
 
     /// How well the evidence says that this file belongs to `head`; the lowest value is the best. `None`: it does not.
     fn belongs_to(&self, head: &Clues) -> Option<(u8, i64)> {
+        let order = |file: &Clues| (file.role, file.variant, file.is_put_aside);
         // The hashes are too short to rule out a name that was made to match.
-        if head.uploader != self.uploader
-            || (head.role, head.is_put_aside) >= (self.role, self.is_put_aside)
+        if head.uploader != self.uploader || order(head) >= order(self) || head.role == Role::Notes
         {
             return None;
         }
         let is_beside = self.place == head.place;
+        if self.has_asset && head.has_asset {
+            return is_beside.then_some((0, 0));
+        }
         let is_dated_together =
             is_beside && self.period_ms.is_some() && self.period_ms == head.period_ms;
         let apart_ms = self.apart_ms(head).or(is_dated_together.then_some(0));
         let near = |tolerance| apart_ms.filter(|apart| *apart <= tolerance);
         let is_same_camera = self.camera != 0 && self.camera == head.camera;
+        let has_variant = (self.variant, head.variant) != (Variant::Plain, Variant::Plain);
+        let as_variant = |rank: u8| match is_beside {
+            // Programs often save a copy without its capture time.
+            true => apart_ms
+                .map_or(Some(i64::MAX), |_| near(VARIANT_TOLERANCE_MS))
+                .map(|apart| (rank, apart)),
+            false => near(PHOTO_TOLERANCE_MS)
+                .filter(|_| self.stem == head.stem && is_same_camera)
+                .map(|apart| (rank + 1, apart)),
+        };
         match (self.role, head.role) {
+            // Without the plain file, `_a` and `_b` may just number two pictures.
+            _ if self.variant == Variant::Extra => {
+                (is_beside && head.role == self.role).then_some((0, 0))
+            }
+            (Role::Edited | Role::Photo | Role::Raw, _) if has_variant => as_variant(1),
+            // The videos of a Live Photo belong to the photo first.
+            (Role::Video, Role::Video) if has_variant => as_variant(4),
             (Role::Photo, Role::Photo) if is_beside => Some((0, 0)),
             (Role::Photo | Role::Raw, Role::Edited | Role::Photo) => {
                 let apart = near(PHOTO_TOLERANCE_MS)?;

@@ -68,6 +68,10 @@ impl FeatureLevel {
     pub const FOLDERS: Self = Self(3);
     /// Guessed values and answers to proposals are supported.
     pub const PROPOSALS: Self = Self(3);
+    /// [`Change::title`](crate::Change::title) is supported, and so is a title in a file that is read again.
+    pub const TITLES: Self = Self(3);
+    /// [`Adjustments::colours`](crate::Adjustments::colours) is supported.
+    pub const COLOURS: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

@@ -23,9 +23,9 @@ mod upload_note;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
-    Adjustments, AdjustmentsError, Area, Crop, EmbeddedVideo, Exposure, FaceMark, Kind, Metadata,
-    PeopleInPhoto, Position, Precision, READING_REVISION, Taken, TakenSource, Tone, Verdict,
-    WallTime, YearMonth,
+    Adjustments, AdjustmentsError, Area, Colours, Crop, EmbeddedVideo, Exposure, FaceMark,
+    Grouping, Kind, Metadata, PeopleInPhoto, Position, Precision, READING_REVISION, Taken,
+    TakenSource, Tone, Variant, Verdict, WallTime, YearMonth,
 };
 
 pub use catalog::{

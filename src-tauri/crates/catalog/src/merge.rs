@@ -177,6 +177,7 @@ pub(crate) struct Annotations {
     albums: LabelSet,
     people: LabelSet,
     caption: Register<String>,
+    title: Register<String>,
     rating: Register<u8>,
     favorite: Register<bool>,
     taken_at: Register<WallTime>,
@@ -250,6 +251,9 @@ impl Annotations {
         if let Some(caption) = &change.caption {
             self.caption.offer(author, caption.clone());
         }
+        if let Some(title) = &change.title {
+            self.title.offer(author, title.clone());
+        }
         if let Some(rating) = change.rating {
             self.rating.offer(author, rating);
         }
@@ -285,6 +289,9 @@ impl Annotations {
         };
         if let Some(caption) = &change.caption {
             note(Field::Caption, self.caption.write(author, caption.clone()));
+        }
+        if let Some(title) = &change.title {
+            note(Field::Title, self.title.write(author, title.clone()));
         }
         if let Some(rating) = change.rating {
             note(Field::Rating, self.rating.write(author, rating));
@@ -342,6 +349,11 @@ impl Annotations {
         self.caption.value().map_or("", String::as_str)
     }
 
+    /// The title, if a user set or removed one.
+    pub(crate) fn title(&self) -> Option<&String> {
+        self.title.value()
+    }
+
     pub(crate) fn rating(&self) -> u8 {
         self.rating.value().copied().unwrap_or(0)
     }
@@ -396,6 +408,7 @@ impl Annotations {
     pub(crate) fn conflicts(&self) -> Vec<Conflict> {
         let conflicts = [
             self.caption.conflict(Field::Caption),
+            self.title.conflict(Field::Title),
             self.rating.conflict(Field::Rating),
             self.favorite.conflict(Field::Favorite),
             self.taken_at.conflict(Field::TakenAt),

@@ -58,6 +58,8 @@ pub struct Photo {
     pub fields: Vec<(String, String)>,
     /// Its caption, or empty.
     pub caption: String,
+    /// Its title, or empty.
+    pub title: String,
     /// 1 to 5, or 0 for none.
     pub rating: u8,
     /// Whether it is a favourite.
@@ -109,6 +111,17 @@ impl Photo {
         Some(&self.own_places.first()?.name)
     }
 
+    /// The names of its place that came with its file. They count until it gets a position, or somebody removes that.
+    pub fn typed_place(&self) -> Option<&str> {
+        let counts = self.position.is_none() && !self.position_by_hand;
+        Some(&*self.metadata.typed_place).filter(|names| counts && !names.is_empty())
+    }
+
+    /// What it is among the files of its photo.
+    pub fn role(&self) -> Role {
+        Role::of(&self.name, self.metadata.kind).as_variant(self.metadata.grouping.variant)
+    }
+
     /// Whether it is a picture, which can have adjustments.
     pub fn is_picture(&self) -> bool {
         matches!(self.metadata.kind, Kind::Photo | Kind::Raw)
@@ -131,6 +144,8 @@ pub struct Conflict {
 pub enum Field {
     /// [`Change::caption`].
     Caption,
+    /// [`Change::title`].
+    Title,
     /// [`Change::rating`].
     Rating,
     /// [`Change::favorite`].
@@ -161,7 +176,7 @@ pub struct Written {
 /// The value of a [`Field`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, derive_more::From)]
 pub enum FieldValue {
-    /// A caption.
+    /// A caption or a title.
     Text(String),
     /// A rating.
     Rating(u8),
@@ -203,6 +218,8 @@ pub struct TimelineRow {
     pub thumbhash: Vec<u8>,
     /// A number that distinguishes cameras, see [`burst`](crate::burst); 0 if the camera is unknown.
     pub camera: u32,
+    /// Whether another program had it in a burst. `camera` then stands for that burst.
+    pub is_in_burst: bool,
     /// Its perceptual hash, see [`Metadata::likeness`].
     pub likeness: Option<u64>,
     /// Whether its file contains a short video.

@@ -135,6 +135,7 @@ fn by_file(added: PhotoAdded) -> Change {
         add_people: added.people,
         sidecar: Some(added.sidecar).filter(|sidecar| !sidecar.is_empty()),
         caption: Some(added.caption).filter(|caption| !caption.is_empty()),
+        title: Some(added.metadata.title).filter(|title| !title.is_empty()),
         rating: Some(added.rating).filter(|rating| *rating > 0),
         favorite: added.favorite.then_some(true),
         hidden: added.hidden.then_some(true),

@@ -42,6 +42,8 @@ pub async fn photo(core: &Core, id: PhotoId) -> Result<At<WithDeviceNames<Photo>
 /// The own place, town or landmark where a photo was taken, with its region and country. `None` on the open sea, and if
 /// the position is unknown.
 pub fn place(photo: &Photo) -> Option<String> {
-    let at = photo.position?;
+    let Some(at) = photo.position else {
+        return photo.typed_place().map(str::to_owned);
+    };
     kinfolio_places::place(at.lat, at.lon).name(photo.own_place())
 }

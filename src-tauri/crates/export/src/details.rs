@@ -210,6 +210,7 @@ fn current(photo: &Photo, past: &Past) -> CurrentDetails {
         albums: photo.albums.clone(),
         people: photo.people.clone(),
         caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
+        title: Some(photo.title.clone()).filter(|title| !title.is_empty()),
         rating: Some(photo.rating).filter(|rating| *rating > 0),
         favorite: photo.favorite,
         hidden: photo.hidden,
@@ -267,9 +268,13 @@ fn removed(photo: &Photo, past: &Past) -> Removed {
         people: labels(LabelKind::People, &photo.people),
         fields: fields.cloned().collect(),
         caption: photo.caption.is_empty() && had(|by| by.caption.is_some()),
+        title: photo.title.is_empty()
+            && (!photo.metadata.title.is_empty() || had(|by| by.title.is_some())),
         rating: photo.rating == 0 && had(|by| by.rating.is_some()),
         favorite: !photo.favorite && had(|by| by.favorite.is_some()),
-        position: photo.position.is_none() && had(|by| by.position.is_some()),
+        position: photo.position.is_none()
+            && (had(|by| by.position.is_some())
+                || photo.position_by_hand && !photo.metadata.typed_place.is_empty()),
     }
 }
 

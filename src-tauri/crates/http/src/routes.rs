@@ -2,6 +2,7 @@
 
 mod albums;
 mod alike;
+mod archives;
 pub(crate) mod backup;
 mod changes;
 mod checks;
@@ -74,13 +75,14 @@ macro_rules! api {
 
 api! {
     files: upload;
+    archives: import_archives;
     uploads: create_upload, upload_options, upload_progress, continue_upload, cancel_upload,
         override_upload;
     upload_plan: plan_uploads;
     photos: record, change, original, motion, sidecar, history;
-    pictures: thumbnail, picture, improvement, rotate;
+    pictures: thumbnail, picture, improvement, restoration, rotate;
     downloads: exported, prepare_download, download;
-    videos: video, prepare;
+    videos: video, prepare, sound;
     edits: apply, shift, purge, foresee_purge, names;
     hidden: unlock_hidden, lock_hidden;
     undo: undo, preview_changes, redo;

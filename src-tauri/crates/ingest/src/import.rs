@@ -5,6 +5,7 @@
 //! or until the user gives it up. A file enters the ledger only after its bytes are durable, and
 //! never twice.
 
+mod archives;
 mod download;
 mod journal;
 pub mod path_text;
@@ -29,6 +30,7 @@ use crate::file_list::FileList;
 use journal::Plan;
 use source_snapshot::SourceSnapshot;
 
+pub use archives::UploadedArchives;
 pub use download::Download;
 pub use room::Needed;
 
@@ -49,6 +51,8 @@ pub struct Request {
     pub albums: Vec<String>,
     /// Whether files that are only in OneDrive or iCloud are downloaded.
     pub download: bool,
+    /// Whether archives of photos are unpacked.
+    pub unpack: bool,
     /// Whether files stay where they are, as this device's originals.
     pub in_place: bool,
 }
@@ -191,7 +195,10 @@ impl Job {
             error_code: None,
             ids: Vec::new(),
             in_place: plan.in_place,
-            paths: plan.paths.clone(),
+            paths: match plan.uploaded_to {
+                Some(_) => Vec::new(),
+                None => plan.paths.clone(),
+            },
             waiting_for: Vec::new(),
             notes: Vec::new(),
         }
@@ -240,6 +247,8 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
             }
             let plan = Plan {
                 download: request.download,
+                unpack: request.unpack,
+                uploaded_to: None,
                 in_place: request.in_place,
                 id,
                 seen: SourceSnapshot::at(&request.paths),
@@ -292,6 +301,7 @@ pub(crate) async fn automatically(
         tags,
         albums,
         download,
+        unpack,
         in_place,
     }: Request,
 ) -> Job {
@@ -301,6 +311,8 @@ pub(crate) async fn automatically(
         tags,
         albums,
         download,
+        unpack,
+        uploaded_to: None,
         in_place,
         seen: SourceSnapshot::default(),
         is_automatic: true,

@@ -58,6 +58,7 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> Change {
         add_albums: united(LabelKind::Albums, &[], &described.albums),
         add_people: united(LabelKind::People, &[], &described.people),
         caption: described.caption.filter(|caption| !caption.is_empty()),
+        title: described.title,
         rating: described.rating.filter(|rating| *rating > 0),
         favorite: described.favorite.then_some(true),
         hidden: described.hidden.then_some(true),
@@ -173,32 +174,17 @@ impl MetadataMerger {
             };
             for Told {
                 path,
-                change,
+                mut change,
                 asked,
             } in told
             {
-                let (mut change, visibility) = split_visibility(view, &id, change)?;
-                if let adjustments @ Some(_) = change.adjustments.take()
-                    && photo.is_picture()
-                    && level >= FeatureLevel::ADJUSTMENTS
-                    && !Past::of(view, &id)?.said(|by| by.adjustments.is_some())
-                {
-                    let (photos, change) = (
-                        vec![id],
-                        Change {
-                            adjustments,
-                            ..Change::default()
-                        },
-                    );
-                    united
-                        .edits
-                        .push(LibraryEdit::Change { photos, change }.encode_on(context));
-                }
-                if visibility.sets_visibility() {
-                    let (photos, change) = (view.item(&id)?, visibility);
-                    united
-                        .edits
-                        .push(LibraryEdit::Change { photos, change }.encode_on(context));
+                change.title.take_if(|_| level < FeatureLevel::TITLES);
+                for (photos, change) in take_decisions(view, &photo, &mut change)? {
+                    if change != Change::default() && level >= change.level() {
+                        united
+                            .edits
+                            .push(LibraryEdit::Change { photos, change }.encode_on(context));
+                    }
                 }
                 let mut news = news(view, &photo, change)?;
                 let asked = asked.iter().filter(|_| !photo.trashed);
@@ -236,6 +222,7 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
     }
     let own = other.fields.iter();
     let fit = fits(to.caption.as_ref(), other.caption.as_ref())
+        && fits(to.title.as_ref(), other.title.as_ref())
         && fits(to.rating.as_ref(), other.rating.as_ref())
         && fits(to.taken_at.as_ref(), other.taken_at.as_ref())
         && fits(to.position.as_ref(), other.position.as_ref())
@@ -258,9 +245,11 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
         }
     }
     to.caption = to.caption.take().or(other.caption);
+    to.title = to.title.take().or(other.title);
     to.rating = to.rating.or(other.rating);
     to.favorite = to.favorite.or(other.favorite);
     to.adjustments = to.adjustments.or(other.adjustments);
+    to.separate = to.separate.or(other.separate);
     to.hidden = to.hidden.or(other.hidden);
     to.archived = to.archived.or(other.archived);
     to.taken_at = to.taken_at.or(other.taken_at);
@@ -270,22 +259,40 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
     None
 }
 
-/// Splits off whether a file hides or archives its photo, unless somebody has decided that before. It becomes an edit
-/// of its own, because older devices skip it.
-fn split_visibility(view: &View, id: &PhotoId, mut told: Change) -> Result<(Change, Change)> {
-    let mut visibility = Change::default();
-    if told.sets_visibility() {
-        let past = Past::of(view, id)?;
-        visibility.hidden = told
+/// Takes out how a photo is shown, with the files that each change is for. What somebody has decided before is dropped.
+/// Each becomes an edit of its own, because older devices skip those that hide or archive.
+fn take_decisions(
+    view: &View,
+    photo: &Photo,
+    told: &mut Change,
+) -> Result<Vec<(Vec<PhotoId>, Change)>> {
+    if !told.sets_visibility() && told.adjustments.is_none() && told.separate.is_none() {
+        return Ok(Vec::new());
+    }
+    let past = Past::of(view, &photo.id)?;
+    let visibility = Change {
+        hidden: told
             .hidden
             .take()
-            .filter(|_| !past.said(|by| by.hidden.is_some()));
-        visibility.archived = told
+            .filter(|_| !past.said(|by| by.hidden.is_some())),
+        archived: told
             .archived
             .take()
-            .filter(|_| !past.said(|by| by.archived.is_some()));
-    }
-    Ok((told, visibility))
+            .filter(|_| !past.said(|by| by.archived.is_some())),
+        ..Change::default()
+    };
+    let picture = Change {
+        adjustments: told
+            .adjustments
+            .take()
+            .filter(|_| photo.is_picture() && !past.said(|by| by.adjustments.is_some())),
+        separate: told.separate.take(),
+        ..Change::default()
+    };
+    Ok(vec![
+        (vec![photo.id], picture),
+        (view.item(&photo.id)?, visibility),
+    ])
 }
 
 /// The new part of a file's metadata. Values that the photo had at any time before are not new: the
@@ -325,6 +332,15 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
             false => fills.caption = Some(caption.clone()),
         }
         all.caption = Some(caption);
+    }
+    if let Some(title) = told
+        .title
+        .filter(|one| !past.said(|by| by.title.as_ref() == Some(one)))
+    {
+        match !photo.title.is_empty() || past.said(|by| by.title.is_some()) {
+            true => differing.push(messages::TITLE_DIFFERS.with("told", &title)),
+            false => (fills.title, all.title) = (Some(title.clone()), Some(title)),
+        }
     }
     if let Some(rating) = told
         .rating
@@ -392,6 +408,9 @@ fn without(mut told: Change, photo: &Photo) -> Change {
     told.add_people
         .retain(|label| !photo.people.contains(label));
     told.caption = told.caption.filter(|one| *one != photo.caption);
+    told.title = told
+        .title
+        .filter(|one| *one != photo.title && *one != photo.caption);
     told.rating = told.rating.filter(|one| *one != photo.rating);
     told.favorite = told.favorite.filter(|one| *one != photo.favorite);
     let shown = photo.taken_at.wall_ms;

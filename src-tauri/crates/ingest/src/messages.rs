@@ -3,6 +3,7 @@
 kinfolio_messages::messages! {
     PURGED = "its original was being purged: import it again";
     CAPTION_DIFFERS = "its caption stays as it is here; the file says: {told}";
+    TITLE_DIFFERS = "its title was not changed; the file says: {told}";
     RATING_DIFFERS = "its rating stays as it is here; the file says {told}";
     FAVORITE_DIFFERS = "it stays no favourite here; the file says that it is one";
     DATE_DIFFERS = "its date stays as it is here; the file says {told}";

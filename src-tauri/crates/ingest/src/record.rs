@@ -47,6 +47,8 @@ pub(crate) fn added(
         size,
         metadata: Metadata {
             taken,
+            title: described.title.unwrap_or_default(),
+            typed_place: described.typed_place.unwrap_or_default(),
             // Ignore positions that do not exist on Earth.
             position: metadata
                 .position

@@ -16,6 +16,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Result, preview_error};
+use kinfolio_core::past::Past;
 use kinfolio_core::settings;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
 use kinfolio_photos::{OriginalError, PreviewError, Recorded, read_again};
@@ -95,7 +96,7 @@ async fn is_ready(ingest: &Ingest) -> Result<bool> {
     }
     let look = ingest.read(|view| {
         let snapshot = view.snapshot();
-        let is_supported = snapshot.levels()?.level() >= FeatureLevel::READ_AGAIN;
+        let is_supported = snapshot.levels()?.level() >= FeatureLevel::TITLES;
         Ok(is_supported && !snapshot.outdated(None, 1)?.is_empty())
     });
     look.await
@@ -108,7 +109,7 @@ pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
     let members = ingest.node().status().members.into_iter();
     let ahead = members.filter(|member| {
         let level = levels.announced_by(member.id);
-        member.reachable && member.id < here && level >= Some(FeatureLevel::READ_AGAIN)
+        member.reachable && member.id < here && level >= Some(FeatureLevel::TITLES)
     });
     Ok(ahead.map(|member| member.id).collect())
 }
@@ -134,18 +135,19 @@ async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
     let here = ingest.clone();
     let began = Instant::now();
     let read = ingest.blocking(move || {
-        let Some(mut photo) = here.shown().view().photo(&id)? else {
+        let view = here.shown().view();
+        let (Some(photo), Some(added)) = (view.photo(&id)?, view.added(&id)?) else {
             return Ok(None);
         };
-        if kinfolio_core::features::level(&here)? < FeatureLevel::WHOLE_PHOTOS {
-            // Older devices would skip the whole result.
-            photo.metadata.duration_ms = None;
-        }
+        let past = Past::of(&view, &id)?;
+        drop(view);
         let recorded = Recorded {
             id,
             name: &photo.name,
             metadata: &photo.metadata,
             added_ms: photo.added_ms.unwrap_or(0),
+            caption: &added.caption,
+            sidecar: past.sidecar(),
         };
         let read = read_again(here.originals(), here.previews(), &recorded, &zone(&here));
         match read {

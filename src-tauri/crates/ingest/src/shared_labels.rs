@@ -2,14 +2,16 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use kinfolio_catalog::{Change, Photo, PhotoId, View};
+use kinfolio_catalog::{Change, Grouping, Photo, PhotoId, TakenSource, Variant, View};
 use kinfolio_core::error::Result;
+use kinfolio_core::labels::shared_albums;
 use kinfolio_core::photo::GUEST_FOLDER;
 
-/// The labels, caption and stars that some files lack and others of the same item have, as changes. Only for items
+/// The labels, texts and stars that some files lack and others of the same item have, as changes. Only for items
 /// with one of `files`.
 pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(PhotoId, Change)>> {
     let (mut met, mut changes) = (HashSet::new(), Vec::new());
+    let new: HashSet<_> = files.iter().collect();
     for file in files {
         if met.contains(file) {
             continue;
@@ -33,15 +35,36 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         );
         // 088a1b0 recorded no uploader. Its guests' files must not take the household's into a shared album.
         photos.retain(|photo| photo.folder != GUEST_FOLDER);
+        if let [shown, others @ ..] = &photos[..]
+            && shown.metadata.grouping != Grouping::default()
+        {
+            if new.contains(&shown.id) && would_replace_work(view, shown, others)? {
+                changes.push((
+                    shown.id,
+                    Change {
+                        separate: Some(true),
+                        ..Change::default()
+                    },
+                ));
+                continue;
+            }
+            changes.push((shown.id, date_and_place(shown, others)));
+        }
         let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
             photos.iter().flat_map(labels).cloned().collect()
         };
         let (tags, albums) = (all(|photo| &photo.tags), all(|photo| &photo.albums));
         let people = all(|photo| &photo.people);
+        // Visitors see captions, and not the back of a print.
         let caption = photos
             .iter()
+            .filter(|photo| photo.metadata.grouping.variant != Variant::Extra)
             .map(|photo| &photo.caption)
             .find(|caption| !caption.is_empty());
+        let title = photos
+            .iter()
+            .map(|photo| &photo.title)
+            .find(|title| !title.is_empty());
         let rating = photos
             .iter()
             .map(|photo| photo.rating)
@@ -57,6 +80,7 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
                 add_albums: missing(&albums, &photo.albums),
                 add_people: missing(&people, &photo.people),
                 caption: caption.filter(|_| photo.caption.is_empty()).cloned(),
+                title: title.filter(|_| photo.title.is_empty()).cloned(),
                 rating: rating.filter(|_| photo.rating == 0),
                 favorite: (is_favorite && !photo.favorite).then_some(true),
                 ..Change::default()
@@ -67,4 +91,52 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         }
     }
     Ok(changes)
+}
+
+/// Whether a new file would be shown in the place of an earlier one that people have corrected, or share by a link.
+fn would_replace_work(view: &View, shown: &Photo, others: &[Photo]) -> Result<bool> {
+    for earlier in others.iter().filter(|other| other.import != shown.import) {
+        let shared = shared_albums(view)?;
+        if !earlier.adjustments.is_none()
+            || earlier.taken_by_hand && earlier.taken_at.wall_ms != shown.taken_at.wall_ms
+            || earlier.position_by_hand && earlier.position != shown.position
+            || earlier
+                .fields
+                .iter()
+                .any(|field| !shown.fields.contains(field))
+            || earlier
+                .albums
+                .iter()
+                .any(|album| shared.contains_key(album))
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The date and the position of the original, for a copy that was saved without them.
+fn date_and_place(shown: &Photo, others: &[Photo]) -> Change {
+    use TakenSource::{ExifModified, FileName, FileTime, FolderName};
+    let is_dated = |photo: &&Photo| {
+        photo.taken_by_hand
+            || !matches!(
+                photo.metadata.taken.source,
+                FileTime | FolderName | ExifModified | FileName
+            )
+    };
+    let lacks_position = shown.position.is_none() && !shown.position_by_hand;
+    Change {
+        taken_at: others
+            .iter()
+            .find(is_dated)
+            .filter(|_| !is_dated(&shown))
+            .map(|original| original.taken_at),
+        position: others
+            .iter()
+            .find_map(|original| original.position)
+            .filter(|_| lacks_position)
+            .map(Some),
+        ..Change::default()
+    }
 }

@@ -97,6 +97,7 @@ fn says_no_more(part: &Photo, whole: &Photo) -> bool {
         .iter()
         .all(|(ours, theirs)| ours.iter().all(|label| theirs.contains(label)))
         && whole.caption.contains(&part.caption)
+        && whole.title.contains(&part.title)
         && (!is_dated || part.taken_at == whole.taken_at)
         && part.position.is_none_or(|at| whole.position == Some(at))
         && part.rating <= whole.rating

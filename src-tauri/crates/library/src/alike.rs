@@ -10,7 +10,9 @@ pub(crate) mod gains;
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
 
-use kinfolio_catalog::{Change, ChangeError, Kind, LibraryEdit, Photo, PhotoId, Role, View};
+use kinfolio_catalog::{
+    Change, ChangeError, Kind, LibraryEdit, Photo, PhotoId, Role, Variant, View,
+};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::known;
@@ -225,9 +227,19 @@ fn is_replaced(
     };
     let has_frames =
         |one: &Photo| frames::may_have_several(&originals.path(&one.id), &one.metadata.mime);
-    let is_edited = |one: &Photo| Role::of(&one.name, one.metadata.kind) == Role::Edited;
+    let is_edited = |one: &Photo| one.role() == Role::Edited;
     let is_part = view.is_part(&file.id)?;
-    Ok(match Role::of(&file.name, file.metadata.kind) {
+    let item = view.photos(&view.item(&file.id)?)?;
+    let has_variants = item.iter().any(|one| {
+        !matches!(
+            one.metadata.grouping.variant,
+            Variant::Plain | Variant::Notes
+        )
+    });
+    Ok(match file.role() {
+        // Nobody has compared the back of a print, or the video from which a part was cut. Without the file that is
+        // shown, they would take its place in albums and links.
+        Role::Edited | Role::Photo | Role::Video if item.len() > 1 && has_variants => false,
         Role::Raw => of_kind(Kind::Raw).next().is_some(),
         Role::Video if is_part => has_motion,
         Role::Video => of_kind(Kind::Video).any(is_as_long),
@@ -244,8 +256,8 @@ fn is_replaced(
         }
         // These stay if any file that they may be about does.
         Role::Companion | Role::Notes => {
-            let mut main = view.photos(&view.item(&file.id)?)?;
-            main.retain(|one| Role::of(&one.name, one.metadata.kind) < Role::Companion);
+            let mut main = item;
+            main.retain(|one| one.role() < Role::Companion);
             return main.iter().try_fold(true, |all, one| {
                 Ok(all && is_replaced(view, originals, one, kept)?)
             });

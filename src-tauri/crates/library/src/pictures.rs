@@ -87,6 +87,7 @@ pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Resul
             adjustments: Some(adjustments),
             ..Change::default()
         };
+        features::need(library, change.level()).await?;
         edits.extend(payloads(&files, &change, context));
     }
     write(library, edits, count).await
@@ -133,6 +134,17 @@ pub async fn improvement(library: &Library, id: PhotoId) -> Result<Tone> {
     let stored = stored_preview(library, id, PreviewSize::Small).await?;
     library
         .blocking(move || preview::improvement(&stored).map_err(|why| undrawn(id, &why)))
+        .await
+}
+
+/// The levels for red, green and blue that restore a faded photo. This changes nothing.
+///
+/// # Errors
+/// Those of [`browse::preview`].
+pub async fn restoration(library: &Library, id: PhotoId) -> Result<[Tone; 3]> {
+    let stored = stored_preview(library, id, PreviewSize::Small).await?;
+    library
+        .blocking(move || preview::restoration(&stored).map_err(|why| undrawn(id, &why)))
         .await
 }
 

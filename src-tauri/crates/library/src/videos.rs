@@ -11,13 +11,14 @@ use std::time::Duration;
 use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
-use kinfolio_catalog::{EmbeddedVideo, Kind, PhotoId};
+use kinfolio_catalog::{EmbeddedVideo, Kind, Photo, PhotoId};
 use kinfolio_common::files::is_disk_full;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_node::OpenedFile;
 use kinfolio_photos::converted_videos::Draft;
 use kinfolio_photos::ffmpeg::FfmpegError;
 use kinfolio_photos::playback;
+pub use kinfolio_photos::playback::Sound;
 use kinfolio_replication::reading::fetch_original;
 use kinfolio_replication::video;
 use parking_lot::Mutex;
@@ -83,17 +84,7 @@ pub(crate) struct Conversions {
 /// # Errors
 /// There is no such video, its original is on no device that is online, or it cannot be converted.
 pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
-    let photo = library
-        .find_photo(id)
-        .await?
-        .ok_or(LibraryError::PhotoUnknown { id })?;
-    if photo.purged {
-        return Err(LibraryError::Purged { id });
-    }
-    if photo.metadata.kind != Kind::Video && photo.metadata.motion.is_none() {
-        let reason = "it is not a video".to_owned();
-        return Err(LibraryError::NoPreview { id, reason });
-    }
+    let photo = find_video(library, id).await?;
     if let Some(ready) = ready(library, id).await? {
         return Ok(ready);
     }
@@ -114,6 +105,41 @@ pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
         Ok(State::Done) => ready(library, id).await?.ok_or(LibraryError::Closing),
         Err(_) => Err(LibraryError::Closing),
     }
+}
+
+/// The sound of the original of the video `id`, if it has any that can be converted.
+///
+/// # Errors
+/// There is no such video, its original is on no device that is online, or ffmpeg is missing.
+pub async fn sound(library: &Library, id: PhotoId) -> Result<Option<Sound>> {
+    let photo = find_video(library, id).await?;
+    let originals = library.originals();
+    if !originals.can_read(&id) {
+        // A video that is being watched arrives only as fast as it plays, so its end would come too late.
+        if let Some(beginning) = originals.arriving(&id)
+            && let Ok(Some(sound)) = playback::sound(&beginning).await
+        {
+            return Ok(Some(sound));
+        }
+        fetch_original(library.replication(), &photo).await?;
+    }
+    let sound = playback::sound(&originals.path(&id)).await;
+    sound.map_err(|error| failed(library, &Arc::new(error)))
+}
+
+async fn find_video(library: &Library, id: PhotoId) -> Result<Photo> {
+    let photo = library
+        .find_photo(id)
+        .await?
+        .ok_or(LibraryError::PhotoUnknown { id })?;
+    if photo.purged {
+        return Err(LibraryError::Purged { id });
+    }
+    if photo.metadata.kind != Kind::Video && photo.metadata.motion.is_none() {
+        let reason = "it is not a video".to_owned();
+        return Err(LibraryError::NoPreview { id, reason });
+    }
+    Ok(photo)
 }
 
 async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>> {

@@ -18,8 +18,23 @@ pub struct Adjustments {
     pub tilt: i16,
     /// The part of that frame to show.
     pub crop: Crop,
-    /// Brightness and contrast.
+    /// The levels that improve it.
     pub tone: Tone,
+    /// Light and colour.
+    pub colours: Colours,
+}
+
+/// Corrections of light and colour. The amounts are from -100 to 100.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Colours {
+    /// More is brighter.
+    pub brightness: i8,
+    /// More sets light and dark further apart.
+    pub contrast: i8,
+    /// More is redder, and less is bluer.
+    pub warmth: i8,
+    /// Levels for red, green and blue, which restore a faded print. They apply before [`Adjustments::tone`].
+    pub channels: Option<[Tone; 3]>,
 }
 
 /// The edges of a part of a picture, from 0 to [`Crop::FULL`].
@@ -61,6 +76,9 @@ pub enum AdjustmentsError {
     /// No tones would be left.
     #[error("the tone is not valid: black must be less than white, and gamma between 0.2 and 5")]
     Tone,
+    /// Too much.
+    #[error("brightness, contrast and warmth must be between -100 and 100")]
+    Amount,
     /// Not what [`Adjustments`] prints.
     #[error(
         "these are not the adjustments of a photo: use the value of `adjusted` in its record, or `none`"
@@ -87,6 +105,18 @@ impl Default for Crop {
             right: Self::FULL,
             bottom: Self::FULL,
         }
+    }
+}
+
+impl Tone {
+    fn is_valid(self) -> bool {
+        self.black < self.white && (20..=500).contains(&self.gamma)
+    }
+}
+
+impl fmt::Display for Tone {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}_{}_{}", self.black, self.white, self.gamma)
     }
 }
 
@@ -119,14 +149,30 @@ impl Adjustments {
             right,
             bottom,
         } = self.crop;
+        let Colours {
+            brightness,
+            contrast,
+            warmth,
+            channels,
+        } = self.colours;
         if self.turns > 3 {
             Err(AdjustmentsError::Turns)
         } else if self.tilt.unsigned_abs() > Self::TILT_MAX {
             Err(AdjustmentsError::Tilt)
         } else if left >= right || top >= bottom || right.max(bottom) > Crop::FULL {
             Err(AdjustmentsError::Crop)
-        } else if self.tone.black >= self.tone.white || !(20..=500).contains(&self.tone.gamma) {
+        } else if !channels
+            .into_iter()
+            .flatten()
+            .chain([self.tone])
+            .all(Tone::is_valid)
+        {
             Err(AdjustmentsError::Tone)
+        } else if [brightness, contrast, warmth]
+            .iter()
+            .any(|amount| amount.unsigned_abs() > 100)
+        {
+            Err(AdjustmentsError::Amount)
         } else {
             Ok(self)
         }
@@ -243,16 +289,21 @@ impl fmt::Display for Adjustments {
             right,
             bottom,
         } = self.crop;
-        let Tone {
-            black,
-            white,
-            gamma,
-        } = self.tone;
-        let (turns, tilt) = (self.turns, self.tilt);
-        write!(
-            f,
-            "{turns}_{tilt}_{left}_{top}_{right}_{bottom}_{black}_{white}_{gamma}"
-        )
+        let (turns, tilt, tone) = (self.turns, self.tilt, self.tone);
+        write!(f, "{turns}_{tilt}_{left}_{top}_{right}_{bottom}_{tone}")?;
+        let Colours {
+            brightness,
+            contrast,
+            warmth,
+            channels,
+        } = self.colours;
+        if self.colours != Colours::default() {
+            write!(f, "_{brightness}_{contrast}_{warmth}")?;
+        }
+        channels
+            .iter()
+            .flatten()
+            .try_for_each(|tone| write!(f, "_{tone}"))
     }
 }
 
@@ -260,28 +311,47 @@ impl FromStr for Adjustments {
     type Err = AdjustmentsError;
 
     fn from_str(text: &str) -> Result<Self, AdjustmentsError> {
-        fn number<T: FromStr>(text: &str) -> Result<T, AdjustmentsError> {
-            text.parse().map_err(|_| AdjustmentsError::Text)
+        type Parts<'a> = std::iter::Peekable<std::str::Split<'a, char>>;
+        fn number<T: FromStr>(parts: &mut Parts<'_>) -> Result<T, AdjustmentsError> {
+            parts
+                .next()
+                .and_then(|text| text.parse().ok())
+                .ok_or(AdjustmentsError::Text)
         }
-        match *text.splitn(10, '_').collect::<Vec<_>>() {
-            ["none"] => Ok(Self::default()),
-            [turns, tilt, left, top, right, bottom, black, white, gamma] => Self {
-                turns: number(turns)?,
-                tilt: number(tilt)?,
-                crop: Crop {
-                    left: number(left)?,
-                    top: number(top)?,
-                    right: number(right)?,
-                    bottom: number(bottom)?,
-                },
-                tone: Tone {
-                    black: number(black)?,
-                    white: number(white)?,
-                    gamma: number(gamma)?,
-                },
-            }
-            .checked(),
-            _ => Err(AdjustmentsError::Text),
+        fn tone(parts: &mut Parts<'_>) -> Result<Tone, AdjustmentsError> {
+            Ok(Tone {
+                black: number(parts)?,
+                white: number(parts)?,
+                gamma: number(parts)?,
+            })
+        }
+        if text == "none" {
+            return Ok(Self::default());
+        }
+        let parts = &mut text.split('_').peekable();
+        let mut all = Self {
+            turns: number(parts)?,
+            tilt: number(parts)?,
+            crop: Crop {
+                left: number(parts)?,
+                top: number(parts)?,
+                right: number(parts)?,
+                bottom: number(parts)?,
+            },
+            tone: tone(parts)?,
+            colours: Colours::default(),
+        };
+        if parts.peek().is_some() {
+            all.colours.brightness = number(parts)?;
+            all.colours.contrast = number(parts)?;
+            all.colours.warmth = number(parts)?;
+        }
+        if parts.peek().is_some() {
+            all.colours.channels = Some([tone(parts)?, tone(parts)?, tone(parts)?]);
+        }
+        match parts.next() {
+            Some(_) => Err(AdjustmentsError::Text),
+            None => all.checked(),
         }
     }
 }
@@ -292,11 +362,25 @@ mod tests {
 
     #[test]
     fn adjustments_round_trip_or_are_rejected() {
-        for text in ["none", "3_-450_1_2_9000_10000_10_240_120"] {
+        for text in [
+            "none",
+            "3_-450_1_2_9000_10000_10_240_120",
+            "0_0_0_0_10000_10000_0_255_100_-5_0_100",
+            "0_0_0_0_10000_10000_0_255_100_0_0_0_1_200_90_2_210_100_3_220_110",
+        ] {
             assert_eq!(text.parse::<Adjustments>().unwrap().to_string(), text);
         }
         for (text, error) in [
             ("", AdjustmentsError::Text),
+            ("0_0_0_0_10000_10000_0_255_100_1", AdjustmentsError::Text),
+            (
+                "0_0_0_0_10000_10000_0_255_100_0_-101_0",
+                AdjustmentsError::Amount,
+            ),
+            (
+                "0_0_0_0_10000_10000_0_255_100_0_0_0_0_9_100_9_0_100_0_9_100",
+                AdjustmentsError::Tone,
+            ),
             ("4_0_0_0_10000_10000_0_255_100", AdjustmentsError::Turns),
             ("0_-32768_0_0_10000_10000_0_255_100", AdjustmentsError::Tilt),
             ("0_0_5000_0_5000_10000_0_255_100", AdjustmentsError::Crop),

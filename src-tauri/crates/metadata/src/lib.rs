@@ -4,21 +4,23 @@
 mod adjustments;
 mod area;
 mod face_mark;
+mod grouping;
 mod photo_id;
 mod wall_time;
 
 use kinfolio_messages::Message;
 use serde::{Deserialize, Serialize};
 
-pub use adjustments::{Adjustments, AdjustmentsError, Crop, Tone};
+pub use adjustments::{Adjustments, AdjustmentsError, Colours, Crop, Tone};
 pub use area::{Area, AreaError};
 pub use face_mark::{FaceMark, PeopleInPhoto, Verdict};
+pub use grouping::{Grouping, Variant};
 pub use photo_id::PhotoId;
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 
 /// The revision of the rules by which this version reads dates, places and sizes from files. Increase it if they give
 /// better values for existing photos, and increase the catalogue's format with it.
-pub const READING_REVISION: u32 = 1;
+pub const READING_REVISION: u32 = 2;
 
 /// Names of the JSON about an album in a Takeout, without `.json`, in the languages of Google Photos.
 pub const ALBUM_JSONS: [&str; 16] = [
@@ -83,6 +85,12 @@ pub struct Metadata {
     pub motion: Option<EmbeddedVideo>,
     /// The length of a video in milliseconds. The released versions did not record it.
     pub duration_ms: Option<u64>,
+    /// The title, or empty.
+    pub title: String,
+    /// The names of its place that a person typed, such as "Lisbon, Portugal", or empty.
+    pub typed_place: String,
+    /// What is known about the other files of its photo.
+    pub grouping: Grouping,
     /// Problems that did not prevent the import, for the user.
     pub warnings: Vec<Message>,
     /// The [`READING_REVISION`] that read the file; 0 for the first released version.

@@ -57,6 +57,10 @@ pub struct Described {
     pub people: Vec<String>,
     /// A caption of at most `limits::CAPTION_CHARS_MAX` characters.
     pub caption: Option<String>,
+    /// The title. One that comes without a caption becomes the caption, as in the released versions.
+    pub title: Option<String>,
+    /// The names of the place that a person typed, from the smallest to the largest.
+    pub typed_place: Option<String>,
     /// One to five stars; `None` for rejected and unrated photos.
     pub rating: Option<u8>,
     /// Whether it is a favourite.
@@ -94,6 +98,8 @@ pub(crate) struct Account {
     pub(crate) albums: Vec<String>,
     pub(crate) people: Vec<String>,
     pub(crate) caption: Option<String>,
+    pub(crate) title: Option<String>,
+    pub(crate) typed_place: Option<String>,
     pub(crate) rating: Option<u8>,
     pub(crate) favorite: bool,
     pub(crate) hidden: bool,
@@ -147,6 +153,13 @@ impl Account {
         }
     }
 
+    /// The caption, or else the title, unless Kinfolio has written that there is no caption.
+    pub(crate) fn caption_or_title(&self) -> Option<&String> {
+        self.caption
+            .as_ref()
+            .or(self.title.as_ref().filter(|_| !self.removed.caption))
+    }
+
     /// Fills missing values from a source with lower precedence.
     pub(crate) fn or(mut self, mut weaker: Account) -> Account {
         self.removed.apply(&mut weaker);
@@ -162,6 +175,8 @@ impl Account {
             self.album_places = weaker.album_places;
         }
         self.caption = self.caption.or(weaker.caption);
+        self.title = self.title.or(weaker.title);
+        self.typed_place = self.typed_place.or(weaker.typed_place);
         self.rating = self.rating.or(weaker.rating);
         self.favorite |= weaker.favorite;
         self.hidden |= weaker.hidden;
@@ -185,13 +200,17 @@ impl DetailSources {
     /// Combines all sources.
     pub(crate) fn united(self) -> Described {
         let all = self.sidecar.or(self.embedded).or(self.takeout);
+        let caption = all.caption_or_title().cloned();
         let mut tags = words::united_tags(all.tags, all.keywords);
         tags.retain(|tag| !all.people_tags.contains(tag));
         Described {
             tags,
             albums: words::distinct(all.albums),
             people: words::distinct(all.people),
-            caption: all.caption,
+            // Windows writes the same text into both.
+            title: all.title.filter(|title| Some(title) != caption.as_ref()),
+            caption,
+            typed_place: all.typed_place,
             rating: all.rating,
             favorite: all.favorite,
             hidden: all.hidden,

@@ -16,6 +16,7 @@ use serde_json::Value;
 use crate::described::sidecar_finder::read_bounded;
 use crate::described::words;
 use crate::other_libraries::LibraryEntry;
+use crate::position::json_number as number;
 
 const FORMATS: [Format; 3] = [icloud::FORMAT, meta::FORMAT, flickr::FORMAT];
 
@@ -42,22 +43,28 @@ struct Descriptions {
 #[derive(Default)]
 pub(crate) struct Exports {
     by_key: [HashMap<String, LibraryEntry>; FORMATS.len()],
-    /// The text files, each with its fault.
-    files: HashMap<PathBuf, Option<String>>,
+    /// The text files, each with its own entry and its fault. They are stored too, because they have more than is read.
+    files: HashMap<PathBuf, (LibraryEntry, Option<String>)>,
 }
 
 impl Exports {
     /// Whether a file may belong to an export.
     pub(crate) fn may_concern(path: &Path) -> bool {
-        let concerns =
-            |format: &Format| (format.may_describe)(path) || !(format.keys)(path).is_empty();
-        FORMATS.iter().any(concerns)
+        Self::may_describe(path) || FORMATS.iter().any(|format| !(format.keys)(path).is_empty())
+    }
+
+    /// Whether a file may be a text file of an export.
+    pub(crate) fn may_describe(path: &Path) -> bool {
+        FORMATS.iter().any(|format| (format.may_describe)(path))
     }
 
     /// Reads those of the files that describe photos.
     pub(crate) fn read(files: impl Iterator<Item = PathBuf>) -> Exports {
         let mut all = Exports::default();
         for path in files {
+            if all.files.contains_key(&path) {
+                continue;
+            }
             let mut formats = FORMATS.iter().zip(&mut all.by_key);
             let Some((format, by_key)) = formats.find(|(format, _)| (format.may_describe)(&path))
             else {
@@ -66,26 +73,40 @@ impl Exports {
             let read = match read_bounded(&path, SIDECAR_BYTES_MAX as u64) {
                 Ok(bytes) => (format.read)(
                     &path,
-                    words::decoded(&bytes, false).trim_start_matches('\u{feff}'),
+                    &kinfolio_common::text::decode(&bytes)
+                        .unwrap_or_else(|_| words::decoded(&bytes, false)),
                 ),
                 Err(fault) => Some(Descriptions::failed(fault)),
             };
             let Some(read) = read else { continue };
+            let mut own = LibraryEntry::of_notes();
             for (key, entry) in read.by_key {
-                by_key.entry(key).or_default().add(entry);
+                // It has the names of the hidden photos.
+                own.hidden |= entry.hidden;
+                let known = by_key.entry(key).or_insert_with(|| LibraryEntry {
+                    is_deleted: true,
+                    ..LibraryEntry::default()
+                });
+                // Two photos can have the same name, and only one of them be deleted.
+                let is_deleted = known.is_deleted && entry.is_deleted;
+                known.add(entry);
+                known.is_deleted = is_deleted;
             }
-            all.files.insert(path, read.fault);
+            all.files.insert(path, (own, read.fault));
         }
         all
     }
 
-    /// For a text file of an export: whether all of it could be used.
-    pub(crate) fn outcome(&self, path: &Path) -> Option<Result<(), &str>> {
-        Some(self.files.get(path)?.as_deref().map_or(Ok(()), Err))
+    /// Why some or all of a text file could not be used.
+    pub(crate) fn fault(&self, path: &Path) -> Option<&str> {
+        self.files.get(path)?.1.as_deref()
     }
 
-    /// What they say about a photo.
+    /// What they say about a file.
     pub(crate) fn entry(&self, path: &Path) -> Option<LibraryEntry> {
+        if let Some((own, _)) = self.files.get(path) {
+            return Some(own.clone());
+        }
         let entries = FORMATS
             .iter()
             .zip(&self.by_key)
@@ -120,13 +141,6 @@ fn name(path: &Path) -> String {
 fn has_extension(path: &Path, extension: &str) -> bool {
     path.extension()
         .is_some_and(|own| own.eq_ignore_ascii_case(extension))
-}
-
-/// A number, also if it is written as text.
-fn number(value: &Value) -> Option<f64> {
-    value
-        .as_f64()
-        .or_else(|| value.as_str()?.trim().parse().ok())
 }
 
 fn list(value: &Value) -> impl Iterator<Item = &Value> {

@@ -27,6 +27,7 @@ pub mod preview_store;
 pub mod sample;
 pub mod sniff;
 pub mod taken;
+mod variants;
 
 mod budget;
 mod containers;

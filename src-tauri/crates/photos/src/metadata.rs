@@ -17,7 +17,7 @@ use memchr::memmem;
 pub use reread::{Recorded, read_again};
 
 use crate::containers::movie::{self, Movie};
-use crate::containers::{chunks, length, motion, other_video};
+use crate::containers::{chunks, length, motion, other_video, tiff};
 use crate::described::sidecar_finder::SidecarDetails;
 use crate::described::{Account, Described, DetailSources, embedded, kept};
 use crate::exif;
@@ -42,6 +42,7 @@ pub(crate) fn inspect(
     beside: SidecarDetails,
     renderer: &preview::Renderer,
 ) -> Inspected {
+    let listed = beside.grouping.clone();
     let Read {
         sniffed,
         mut facts,
@@ -79,7 +80,7 @@ pub(crate) fn inspect(
         sidecar: kept,
         ..details.united()
     };
-    let metadata = Metadata {
+    let mut metadata = Metadata {
         kind: sniffed.kind,
         mime: sniffed.mime.to_owned(),
         width: rendered.width,
@@ -97,6 +98,7 @@ pub(crate) fn inspect(
         revision: READING_REVISION,
         ..facts.metadata
     };
+    metadata.grouping = crate::variants::grouping(file.name, &metadata, listed);
     Inspected {
         metadata,
         described,
@@ -153,6 +155,7 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
         mut warnings,
         mut kept,
         recorded,
+        grouping: _,
     } = beside;
     let sniffed = classify(source, &mut warnings);
     let is_sound = sniffed.mime.starts_with("audio/");
@@ -288,12 +291,24 @@ pub(crate) fn whole_picture(
     renderer.whole(&mut source, sniffed, how)
 }
 
-/// Whether the first released version drew a file of this type in other colours, or turned it otherwise.
-pub(crate) fn is_drawn_differently(mime: &str, source: &Source) -> bool {
+/// Whether a file has a larger picture than the one that the released versions drew.
+fn has_better_picture(mime: &str, source: &mut Source) -> bool {
+    let mut bytes = || source.load().ok().flatten();
     match mime {
+        "image/tiff" => bytes().is_some_and(|bytes| preview::begins_with_small_copy(&bytes)),
+        "image/x-adobe-dng" => bytes().is_some_and(|bytes| !tiff::survey(&bytes).jxls.is_empty()),
+        _ => false,
+    }
+}
+
+/// Whether a preview of this revision shows a file of this type smaller, in other colours, or turned otherwise.
+pub(crate) fn is_drawn_differently(revision: u8, mime: &str, source: &mut Source) -> bool {
+    match mime {
+        _ if has_better_picture(mime, source) => true,
+        _ if revision > 1 => false,
         "image/avif" => true,
-        // It took Adobe RGB without a profile for sRGB, and so every profile that names sRGB, such as "Display P3 Gamut
-        // with sRGB Transfer".
+        // The first one took Adobe RGB without a profile for sRGB, and so every profile that names sRGB, such as
+        // "Display P3 Gamut with sRGB Transfer".
         "image/jpeg" | "image/png" | "image/webp" => source.head().is_ok_and(|head| {
             let names = |name: &[u8]| memmem::find(&head, name).is_some();
             preview::is_adobe_rgb(&head)
@@ -355,5 +370,12 @@ fn movie(source: &Source, format: Format) -> Option<Movie> {
         return None;
     }
     let mut file = BufReader::new(File::open(source.path()).ok()?);
-    movie::read(&mut file).ok().flatten()
+    let mut movie = movie::read(&mut file).ok().flatten()?;
+    // iMovie copies tapes into QuickTime files, whose header has the day of the copy.
+    if let Ok(head) = source.head()
+        && head.get(8..12) == Some(b"qt  ")
+    {
+        movie.created = other_video::dv(&head).or(movie.created);
+    }
+    Some(movie)
 }

@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_common::limits::DATABASE_TIME_MAX;
 use kinfolio_messages::Message;
-use kinfolio_metadata::Position;
+use kinfolio_metadata::{Grouping, Position, Variant};
 
 use crate::described::{Account, words};
 use crate::names::escaped_path;
@@ -39,6 +39,10 @@ pub struct LibraryEntry {
     pub people: Vec<String>,
     /// The caption.
     pub caption: Option<String>,
+    /// The title.
+    pub title: Option<String>,
+    /// What it knows about the other files of the photo.
+    pub grouping: Grouping,
     /// One to five stars.
     pub rating: Option<f64>,
     /// Whether it is a favourite.
@@ -58,6 +62,19 @@ pub struct LibraryEntry {
 }
 
 impl LibraryEntry {
+    /// The entry for a catalogue or the text file of an export. It belongs to no photo, even to one with its name.
+    pub(crate) fn of_notes() -> Self {
+        let grouping = Grouping {
+            stem: "/".to_owned(),
+            variant: Variant::Notes,
+            ..Grouping::default()
+        };
+        Self {
+            grouping,
+            ..Self::default()
+        }
+    }
+
     /// Takes the labels of another entry for the same photo, and the values that this one lacks.
     pub(crate) fn add(&mut self, other: LibraryEntry) {
         self.tags.extend(other.tags);
@@ -65,6 +82,7 @@ impl LibraryEntry {
         self.people.extend(other.people);
         self.name = self.name.take().or(other.name);
         self.caption = self.caption.take().or(other.caption);
+        self.title = self.title.take().or(other.title);
         self.taken = self.taken.take().or(other.taken);
         self.rating = self.rating.or(other.rating);
         self.dated_ms = self.dated_ms.or(other.dated_ms);
@@ -89,6 +107,7 @@ impl LibraryEntry {
             albums: names(&self.albums),
             people: names(&self.people),
             caption: self.caption.as_deref().and_then(words::caption),
+            title: self.title.as_deref().and_then(words::caption),
             rating: self.rating.and_then(words::stars),
             favorite: self.favorite,
             position: self
@@ -134,7 +153,7 @@ impl Libraries {
                 let (faults, folders) = (all.faults.len(), all.open(&path, scratch, read));
                 let is_counted = match &folders {
                     Some(folders) => is_in(&path, folders),
-                    None => all.faults.len() > faults,
+                    None => all.faults.len() > faults && is_of_digikam(&path),
                 };
                 paths.extend(folders.into_iter().flatten());
                 if is_counted {
@@ -236,6 +255,15 @@ impl Libraries {
         let failed = |error: Failure| {
             let reason = match error.downcast_ref().is_some_and(database::is_excess) {
                 true => messages::DATABASE_TOO_LARGE.into(),
+                false
+                    if error.to_string().starts_with("no such ")
+                        || matches!(
+                            error.downcast_ref(),
+                            Some(rusqlite::Error::QueryReturnedNoRows)
+                        ) =>
+                {
+                    messages::DATABASE_VERSION.into()
+                }
                 false => messages::DATABASE_UNREADABLE.with("error", error),
             };
             (escaped_path(file), reason)
@@ -276,10 +304,20 @@ fn reader(path: &Path) -> Option<Reader<Vec<PathBuf>>> {
     }
 }
 
-/// Whether a file is such a database, or another one of digiKam's.
+/// Whether a file is such a database.
 pub(crate) fn is_database(path: &Path) -> bool {
-    let is_of_digikam = digikam::OWN_FILES.iter().any(|own| path.ends_with(own));
-    reader(path).is_some() || (is_of_digikam && path.with_file_name(digikam::FILE).is_file())
+    reader(path).is_some()
+}
+
+/// Whether a file is one of digiKam's databases, which are only read.
+pub(crate) fn is_of_digikam(path: &Path) -> bool {
+    digikam::OWN_FILES.iter().any(|own| path.ends_with(own))
+        && path.with_file_name(digikam::FILE).is_file()
+}
+
+/// Whether the photos around this file need it to be imported correctly.
+pub(crate) fn is_any_database(path: &Path) -> bool {
+    is_database(path) || path.ends_with(apple::FILE)
 }
 
 /// The first of the candidates that has the most of these files.
@@ -300,6 +338,16 @@ fn folder_with<'a>(
         }
     }
     Ok(best.1)
+}
+
+/// The latitude in a column and the longitude in the next one, also if they are written as text.
+fn position(row: &rusqlite::Row<'_>, at: usize) -> Option<(f64, f64)> {
+    let degrees = |at| {
+        row.get(at)
+            .ok()
+            .or_else(|| crate::position::degrees(&row.get::<_, String>(at).ok()?))
+    };
+    degrees(at).zip(degrees(at + 1))
 }
 
 /// Nothing for a query whose table or column some versions of a program lack.

@@ -95,6 +95,7 @@ pub struct Pipeline {
     skipped: Option<Arc<Known>>,
     entry: Option<LibraryEntry>,
     downloads: bool,
+    unpacks: bool,
     in_place: bool,
     options: PipelineOptions,
 }
@@ -131,7 +132,7 @@ fn advice(path: &Path, name: &str, folder: &str, metadata: &Metadata) -> Option<
         return None;
     }
     if archives::has_any_ending(Path::new(name), &archives::ALL_ENDINGS) {
-        return Some(messages::ARCHIVE_KEPT.into());
+        return Some(archives::survey::advice(path, Path::new(name)));
     }
     late_json::read(path, folder).map(|_| messages::PHOTO_ABSENT.into())
 }
@@ -300,6 +301,7 @@ impl Pipeline {
             earlier: None,
             entry: None,
             downloads: false,
+            unpacks: false,
             in_place: false,
             skipped: None,
             options,
@@ -325,6 +327,11 @@ impl Pipeline {
     /// The same pipeline, which does or does not read files that are only in OneDrive or iCloud.
     pub fn downloading(self, downloads: bool) -> Self {
         Self { downloads, ..self }
+    }
+
+    /// The same pipeline, which does or does not unpack archives of photos. It always unpacks those of a Takeout.
+    pub fn unpacking(self, unpacks: bool) -> Self {
+        Self { unpacks, ..self }
     }
 
     /// The same pipeline, which does or does not leave files in place. Those in archives are always stored.

@@ -1,4 +1,5 @@
-//! What a player needs to know about a video before it plays: its length, and whether browsers play it.
+//! What a player needs to know about a video before it plays: its length, and whether browsers play its picture
+//! and its sound.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
@@ -6,15 +7,68 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::containers::movie;
+use crate::ffmpeg::FfmpegError;
+use crate::ffmpeg::video::Video;
 
 /// Codecs of MP4 and QuickTime files that browsers play: H.264, VP8, VP9 and AV1.
 const PLAYED: [&[u8; 4]; 5] = [b"avc1", b"avc3", b"vp08", b"vp09", b"av01"];
+
+/// Codecs of sound that most browsers play, by ffmpeg's names.
+const HEARD: [&str; 10] = [
+    "aac",
+    "mp3",
+    "opus",
+    "vorbis",
+    "flac",
+    "pcm_u8",
+    "pcm_s16le",
+    "pcm_s16be",
+    "pcm_s24le",
+    "pcm_s24be",
+];
+
+/// How nearly all phones and cameras mark their sound in MP4 and QuickTime files: AAC or PCM.
+const USUAL_SOUND: [&[u8; 4]; 3] = [b"mp4a", b"sowt", b"twos"];
+
+const OPEN_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Boxes around the description of a track.
 const AROUND: [&[u8; 4]; 5] = [b"moov", b"trak", b"mdia", b"minf", b"stbl"];
 
 /// Maximum number of boxes that are read.
 const BOXES_MAX: usize = 4096;
+
+/// The sound of a video.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sound {
+    /// Most browsers play it.
+    Common,
+    /// Most browsers play the video in silence, and report no error.
+    Rare,
+}
+
+/// The sound of a video in any container; `None` if a converted version would be silent too.
+///
+/// # Errors
+/// ffmpeg is missing, or does not answer.
+pub async fn sound(path: &Path) -> Result<Option<Sound>, FfmpegError> {
+    let video = Video::open(path, None, OPEN_TIMEOUT).await?;
+    Ok(video
+        .sound_codec()
+        .map(|codec| match HEARD.contains(&codec) {
+            true => Sound::Common,
+            false => Sound::Rare,
+        }))
+}
+
+/// Whether an MP4 or QuickTime file has several tracks, but not the usual sound. Unlike [`sound`], this is quick enough
+/// for all videos of a library.
+pub fn may_have_rare_sound(path: &Path) -> bool {
+    let codecs = File::open(path).and_then(|mut file| codecs(&mut file));
+    codecs.is_ok_and(|codecs| {
+        codecs.len() > 1 && !codecs.iter().any(|codec| USUAL_SOUND.contains(&codec))
+    })
+}
 
 /// How long a video lasts, if it is an MP4 or a QuickTime file. Reads only its header.
 pub fn duration(path: &Path) -> Option<Duration> {
@@ -23,7 +77,7 @@ pub fn duration(path: &Path) -> Option<Duration> {
     movie.duration_ms.map(Duration::from_millis)
 }
 
-/// Whether browsers play a video of this media type.
+/// Whether browsers play the picture of a video of this media type.
 pub fn plays_in_browsers(path: &Path, mime: &str) -> bool {
     match mime {
         "video/webm" => true,
@@ -90,6 +144,21 @@ mod tests {
                 &[boxed(b"mdhd", &[0; 24]), boxed(b"minf", &table)].concat(),
             ),
         )
+    }
+
+    #[test]
+    fn only_unusual_tracks_may_be_rare_sound() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("video");
+        for (second, expected) in [
+            (vec![], false),
+            (track(b"mp4a"), false),
+            (track(b"ac-3"), true),
+            (track(b"samr"), true),
+        ] {
+            std::fs::write(&path, boxed(b"moov", &[track(b"avc1"), second].concat())).unwrap();
+            assert_eq!(may_have_rare_sound(&path), expected);
+        }
     }
 
     #[test]

@@ -29,6 +29,7 @@ pub(crate) use jxl::exif as jxl_exif;
 pub(crate) use raw::raf_jpeg;
 pub(crate) use video::tone_table;
 
+pub(crate) use self::tiff::begins_with_small_copy;
 use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Adjustments, Tone};
@@ -247,6 +248,14 @@ pub fn adjusted(preview: &[u8], adjustments: Adjustments, edge: u32) -> Result<V
 /// It is not a JPEG.
 pub fn improvement(preview: &[u8]) -> Result<Tone, Message> {
     caught(|| Ok(jpeg::decode_tile(preview)?.improvement()))
+}
+
+/// The levels for red, green and blue that restore a faded photo, from its stored preview.
+///
+/// # Errors
+/// It is not a JPEG.
+pub fn restoration(preview: &[u8]) -> Result<[Tone; 3], Message> {
+    caught(|| Ok(jpeg::decode_tile(preview)?.restoration()))
 }
 
 /// Runs a decoder, and turns errors and panics into a warning.

@@ -29,7 +29,7 @@ const PREVIEWS: &str = "thumbs";
 /// The revision of the rules by which previews are drawn. It is part of their addresses, because browsers keep each of
 /// these for a year. The first released version had revision 1. If you increase it, say in
 /// `metadata::is_drawn_differently` which previews change.
-pub const PREVIEW_REVISION: u8 = 2;
+pub const PREVIEW_REVISION: u8 = 3;
 
 /// The file in [`PREVIEWS`] with the revision of all previews, and up to which block of the ledger.
 const RENEWED: &str = "renewed";
@@ -274,8 +274,8 @@ impl PreviewStore {
         let length = originals.len(id)?;
         if let Some(small) = small.filter(|_| has_large) {
             let is_different = |length| {
-                let source = Source::new(&originals.path(id), length, None);
-                metadata::is_drawn_differently(&recorded.mime, &source)
+                let mut source = Source::new(&originals.path(id), length, None);
+                metadata::is_drawn_differently(revision(&small), &recorded.mime, &mut source)
             };
             if revision(&small) >= PREVIEW_REVISION || !length.is_some_and(is_different) {
                 return Ok(Renewed::Current);

@@ -17,7 +17,7 @@ use crate::words::{self, WordCache, Words};
 use crate::{calendar, cameras, fold, geo, own, place_terms};
 
 /// Version of the schema, of [`fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 16 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 17 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -46,9 +46,9 @@ pub(crate) struct Fields {
     /// The photo's [`short_id`], used to replace its document.
     id: Field,
     id_parts: [Field; 4],
-    /// All words in the name, caption, tags, albums, people, camera, lens and custom fields.
+    /// All words in the name, title, caption, tags, albums, people, camera, lens and custom fields.
     pub(crate) text: Field,
-    /// The words in the caption, tags and albums, see [`crate::forms`].
+    /// The words in the title, caption, tags and albums, see [`crate::forms`].
     pub(crate) described: Field,
     /// The first one to three letters of each of those words. Short prefixes match so many words that checking each
     /// of them would take too long.
@@ -64,8 +64,8 @@ pub(crate) struct Fields {
     pub(crate) area: Field,
     pub(crate) place_path: Field,
     place_leaf: Field,
-    /// The words of a position with [`Naming::Former`]. The index on disk has none.
-    pub(crate) former_place: Field,
+    /// Names of places that are no areas: those that a person typed, and those of [`Naming::Former`].
+    pub(crate) place_words: Field,
     /// Normalised tags, with all their parent tags.
     pub(crate) tag: Field,
     tag_name: Field,
@@ -132,7 +132,7 @@ impl Fields {
             area: schema.add_text_field("area", STRING),
             place_path: schema.add_text_field("place_path", STRING),
             place_leaf: schema.add_text_field(PLACE_LEAF, column.clone()),
-            former_place: schema.add_text_field("former_place", words.clone()),
+            place_words: schema.add_text_field("place_words", words.clone()),
             person: schema.add_text_field("person", words.clone()),
             own: schema.add_text_field("own", words),
             own_values: schema.add_text_field("own_values", STRING),
@@ -293,7 +293,7 @@ impl Fields {
                 .map(|name| cache.words(name))
                 .collect();
             document.add_text(self.text, whole(&names));
-            document.add_text(self.former_place, whole(&names));
+            document.add_text(self.place_words, whole(&names));
             return document.add_text(self.beginning, words::beginnings(names.iter()));
         }
         let (place, own) = (kinfolio_places::place(lat, lon), photo.own_place());
@@ -320,7 +320,7 @@ impl Fields {
             .tags
             .iter()
             .chain(&photo.albums)
-            .chain([&photo.caption]);
+            .chain([&photo.caption, &photo.title]);
         document.add_text(self.described, cache.described(described));
         let people: Vec<_> = photo.people.iter().map(|name| cache.words(name)).collect();
         for (name, value) in &photo.fields {
@@ -332,13 +332,18 @@ impl Fields {
             );
         }
         let values = photo.fields.iter().map(|(_, value)| value);
-        let texts = [&photo.name, &photo.caption]
+        let texts = [&photo.name, &photo.caption, &photo.title]
             .into_iter()
             .chain(&photo.tags)
             .chain(&photo.albums)
             .chain(values);
         let mut texts: Vec<_> = texts.map(|text| cache.words(text)).collect();
         texts.extend(cameras.iter().chain(&lens).cloned());
+        if let Some(names) = photo.typed_place() {
+            let names = [cache.words(names)];
+            document.add_text(self.place_words, whole(&names));
+            texts.extend(names);
+        }
         // Names of people have no parts: Johanna is not Anna.
         let people_text = whole(&people);
         document.add_text(self.text, whole_and_parts(&texts) + &people_text);

@@ -105,6 +105,7 @@ impl Shot {
                 || photo.rating > 0
                 || has_labels
                 || has_caption
+                || !photo.title.is_empty()
                 || !photo.adjustments.is_none(),
             has_parts: has_parts || metadata.motion.is_some(),
             is_damaged: metadata

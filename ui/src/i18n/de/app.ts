@@ -30,6 +30,7 @@ export const app: In<typeof english> = {
   'label.made': '{kind} „{to}“ angelegt',
   'label.renamed': '{kind} „{from}“ in „{to}“ umbenannt',
   'label.removed': '{kind} „{from}“ entfernt',
+  'field.title': 'Titel',
   'field.caption': 'Beschreibung',
   'field.rating': 'Bewertung',
   'field.favorite': 'Favorit',

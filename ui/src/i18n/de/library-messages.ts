@@ -104,6 +104,20 @@ export const libraryMessages: Record<MessageText, string> = {
     'ein anderer Pfad führt zum selben Ordner, der nur einmal gelesen wird',
   'the download of this archive is not finished: wait for it, or download it again':
     'der Download dieses Archivs ist nicht abgeschlossen: warten Sie darauf, oder laden Sie es erneut herunter',
+  'this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack':
+    'dieses Archiv enthält {count} Fotos oder Videos und wird als eine Datei aufbewahrt. Um sie zu sehen, ziehen Sie es auf die App',
+  'this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder':
+    'dieses Archiv liegt in einem anderen Archiv und wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie das äußere und importieren Sie den Ordner',
+  'this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder':
+    'dieses Archiv hat ein Passwort, deshalb lassen sich seine Fotos nicht zeigen: Entpacken Sie es mit einem anderen Programm und importieren Sie den Ordner',
+  'this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder':
+    'dieses Archiv ist so komprimiert, dass Kinfolio es nicht lesen kann: Entpacken Sie es mit einem anderen Programm und importieren Sie den Ordner',
+  'this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not':
+    'dieses Archiv enthält die Mediathek eines anderen Programms und wird als eine Datei aufbewahrt. Entpacken Sie es und importieren Sie den Ordner, damit die Alben mitkommen und der Papierkorb nicht',
+  'its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete':
+    'der Name kann falsch sein, weil das Archiv nicht angibt, welchen Zeichensatz seine Namen haben. Die Datei selbst ist vollständig',
+  'this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars':
+    'diese Datenbank ist nicht lesbar, deshalb fehlen ihre Alben, Tags und Personen. Vielleicht stammt sie aus einer Programmversion, die Kinfolio nicht kennt: Aktualisieren Sie Kinfolio, oder exportieren Sie die Fotos dort mit Begleitdateien',
   'this archive is kept as one file. To see its photos, unpack it and import the folder':
     'dieses Archiv wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie es und importieren Sie den Ordner',
   'not all details in this file of an export could be used ({error}): download the export again, and import it unchanged':
@@ -211,6 +225,8 @@ export const libraryMessages: Record<MessageText, string> = {
   'no preview: ffmpeg reads only a tile of this AVIF':
     'keine Vorschau: ffmpeg liest nur einen Teil dieses AVIF',
   'no preview: it could not be drawn ({error})': 'keine Vorschau: sie konnte nicht erstellt werden ({error})',
+  'its title was not changed; the file says: {told}':
+    'der Titel wurde nicht geändert; in der Datei steht: {told}',
   'its caption stays as it is here; the file says: {told}':
     'die Beschreibung bleibt unverändert; in der Datei steht: {told}',
   'its rating stays as it is here; the file says {told}':

@@ -18,6 +18,11 @@ export const viewer: In<typeof english> = {
   'viewer.nopreview': 'Keine Vorschau verfügbar.',
   'viewer.notshown': 'Das Foto konnte nicht angezeigt werden. Seine Informationen sind weiter verfügbar.',
   'info.label': 'Informationen zu diesem Foto',
+  'info.title': 'Titel',
+  'info.title.hint': 'Titel hinzufügen',
+  'info.title.waits':
+    'Noch nicht gespeichert: Kinfolio antwortet nicht. Der Titel wird gespeichert, sobald es wieder antwortet.',
+  'info.title.failed': 'Der Titel wurde nicht gespeichert: {reason}',
   'info.caption': 'Beschreibung',
   'info.caption.hint': 'Beschreibung hinzufügen',
   'info.saving': 'Wird gespeichert …',

@@ -27,6 +27,7 @@ export const app = {
   'label.made': 'created the {kind} “{to}”',
   'label.renamed': 'renamed the {kind} “{from}” to “{to}”',
   'label.removed': 'removed the {kind} “{from}”',
+  'field.title': 'title',
   'field.caption': 'caption',
   'field.rating': 'rating',
   'field.favorite': 'favourite',

@@ -39,6 +39,8 @@ export const libraryMessages: Partial<Record<MessageText, string>> = {
   'no preview: videos and AVIF pictures take ffmpeg, which is not installed':
     'no preview: videos and AVIF pictures need ffmpeg; install it on this device',
   'no preview: it could not be drawn ({error})': 'no preview: it could not be created ({error})',
+  'this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack':
+    'this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app',
   'its caption stays as it is here; the file says: {told}':
     'its caption was not changed; the file says: {told}',
   'its rating stays as it is here; the file says {told}': 'its rating was not changed; the file says {told}',

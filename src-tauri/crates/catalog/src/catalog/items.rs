@@ -12,9 +12,10 @@ use super::row::PhotoRow;
 use crate::item::{self, ALIKE_MAX, Clues, Keys, Role};
 use crate::photo::Part;
 use crate::photo_id::PhotoId;
+use kinfolio_metadata::Variant;
 
-/// Each file belongs to one with an earlier role, so no chain is longer.
-const CHAIN_MAX: usize = Role::File as usize + 1;
+/// Each file belongs to one with an earlier role or variant, or that is not put aside, so no chain is longer.
+const CHAIN_MAX: usize = (Role::File as usize + 1) * (Variant::Notes as usize + 1) * 2;
 
 /// Reads which files belong together.
 pub(super) trait ReadItems {
@@ -54,7 +55,9 @@ pub(super) trait ReadItems {
         let mut parts = Vec::new();
         for id in self.item(shown)?.into_iter().skip(1) {
             let row = self.file(&id)?.ok_or(CatalogError::Row("parts"))?;
-            let role = row.standing().map_or(Role::File, |one| one.clues.role);
+            let role = row
+                .standing()
+                .map_or(Role::File, |one| one.clues.role_as_part());
             parts.push(Part { id, role });
         }
         parts.sort_by_key(|part| (part.role, part.id));

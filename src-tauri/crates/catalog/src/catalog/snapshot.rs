@@ -450,6 +450,7 @@ fn record(
         position_guess: guessed.map(|guess| guess.source),
         answers: annotations.answers().collect(),
         own_places: OwnPlace::around(places, position),
+        title: annotations.title().unwrap_or(&facts.metadata.title).clone(),
         metadata: facts.metadata,
         tags: labels(LabelKind::Tags),
         albums: labels(LabelKind::Albums),

@@ -13,7 +13,7 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 30;
+pub(super) const FORMAT: u64 = 31;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];

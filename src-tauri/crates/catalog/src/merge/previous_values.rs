@@ -22,6 +22,7 @@ use kinfolio_metadata::{Adjustments, Position, WallTime};
 pub(crate) struct PreviousValues {
     labels: Vec<(LabelKind, String, LabelState)>,
     caption: Option<Register<String>>,
+    title: Option<Register<String>>,
     rating: Option<Register<u8>>,
     favorite: Option<Register<bool>>,
     taken_at: Option<Register<WallTime>>,
@@ -53,6 +54,7 @@ impl PreviousValues {
             labels,
             fields: fields.map(|name| (name.clone(), own(name))).collect(),
             caption: change.caption.as_ref().map(|_| annotations.caption.clone()),
+            title: change.title.as_ref().map(|_| annotations.title.clone()),
             rating: change.rating.map(|_| annotations.rating.clone()),
             favorite: change.favorite.map(|_| annotations.favorite.clone()),
             taken_at: change.taken_at.map(|_| annotations.taken_at.clone()),
@@ -120,6 +122,7 @@ impl PreviousValues {
                 change.caption.as_ref(),
                 Some(&String::new()),
             )
+            && same(self.title.as_ref(), change.title.as_ref(), None)
             && same(self.rating.as_ref(), change.rating.as_ref(), Some(&0))
             && flags
                 .iter()
@@ -189,6 +192,7 @@ impl Annotations {
             forgets,
         );
         any |= put_back(&mut self.caption, stamp, before.caption, forgets);
+        any |= put_back(&mut self.title, stamp, before.title, forgets);
         any |= put_back(&mut self.rating, stamp, before.rating, forgets);
         any |= put_back(&mut self.favorite, stamp, before.favorite, forgets);
         any |= put_back(&mut self.taken_at, stamp, before.taken_at, forgets);

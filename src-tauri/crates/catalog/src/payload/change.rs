@@ -10,7 +10,7 @@ use crate::guess::{Answer, Guess};
 use crate::label::{LabelError, LabelFault, LabelKind};
 use crate::level::FeatureLevel;
 use crate::people::MARKS_MAX;
-use kinfolio_metadata::{Adjustments, AdjustmentsError, FaceMark, Position, WallTime};
+use kinfolio_metadata::{Adjustments, AdjustmentsError, Colours, FaceMark, Position, WallTime};
 
 /// A change of photos; `None` or empty fields keep the current value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -29,6 +29,8 @@ pub struct Change {
     pub remove_people: Vec<String>,
     /// The caption; an empty one removes it.
     pub caption: Option<String>,
+    /// The title; an empty one removes it. Needs [`FeatureLevel::TITLES`].
+    pub title: Option<String>,
     /// The rating, 1 to 5, or 0 for none.
     pub rating: Option<u8>,
     /// Whether it is a favourite.
@@ -82,6 +84,9 @@ pub enum ChangeError {
     /// A caption is too long.
     #[error("the caption is {0} characters long; at most {CAPTION_CHARS_MAX} are allowed")]
     Caption(usize),
+    /// A title is too long.
+    #[error("the title is {0} characters long; at most {CAPTION_CHARS_MAX} are allowed")]
+    Title(usize),
     /// A rating is out of range.
     #[error("the rating must be between 0 and {RATING_MAX}, not {0}")]
     Rating(u64),
@@ -104,7 +109,12 @@ impl Change {
     /// The lowest feature level that has all of its fields.
     pub fn level(&self) -> FeatureLevel {
         let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
-        let adjustments = self.adjustments.map(|_| FeatureLevel::ADJUSTMENTS);
+        let adjustments = self
+            .adjustments
+            .map(|all| match all.colours == Colours::default() {
+                true => FeatureLevel::ADJUSTMENTS,
+                false => FeatureLevel::COLOURS,
+            });
         let faces = self.faces.first().map(|_| FeatureLevel::RECOGNITION);
         let is_mixed = self.sets_visibility() && !self.sets_only_visibility();
         let is_proposed =
@@ -114,6 +124,7 @@ impl Change {
             .max(is_mixed.then_some(FeatureLevel::HIDING))
             .max(adjustments)
             .max(faces)
+            .max(self.title.as_ref().map(|_| FeatureLevel::TITLES))
             .unwrap_or(FeatureLevel::FIRST)
     }
 
@@ -192,11 +203,14 @@ impl Change {
         if self == Change::default() {
             return Err(ChangeError::Nothing);
         }
-        if let Some(caption) = &self.caption {
-            let chars = caption.chars().count();
-            if chars > CAPTION_CHARS_MAX {
-                return Err(ChangeError::Caption(chars));
-            }
+        let excess = |text: &Option<String>| {
+            Some(text.as_ref()?.chars().count()).filter(|chars| *chars > CAPTION_CHARS_MAX)
+        };
+        if let Some(chars) = excess(&self.caption) {
+            return Err(ChangeError::Caption(chars));
+        }
+        if let Some(chars) = excess(&self.title) {
+            return Err(ChangeError::Title(chars));
         }
         if let Some(rating) = self.rating
             && rating > RATING_MAX

@@ -6,6 +6,7 @@
 mod added;
 mod album;
 mod change;
+mod grouping;
 mod guess;
 mod place;
 mod reread;

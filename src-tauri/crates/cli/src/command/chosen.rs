@@ -49,10 +49,10 @@ pub(super) enum NameMatch {
 }
 
 /// Extensions of photos and their sidecar files. Query words seldom end in one.
-const ENDINGS: [&str; 38] = [
-    "3gp", "arw", "avi", "avif", "bmp", "cr2", "cr3", "crw", "dng", "gif", "heic", "heif", "jpe",
-    "jpeg", "jpg", "jxl", "m4v", "mkv", "mov", "mp4", "mpeg", "mpg", "mts", "nef", "orf", "pdf",
-    "pef", "png", "raf", "rw2", "srw", "svg", "tif", "tiff", "txt", "webm", "webp", "wmv",
+const ENDINGS: [&str; 39] = [
+    "3gp", "arw", "avi", "avif", "bmp", "cr2", "cr3", "crw", "dng", "dv", "gif", "heic", "heif",
+    "jpe", "jpeg", "jpg", "jxl", "m4v", "mkv", "mov", "mp4", "mpeg", "mpg", "mts", "nef", "orf",
+    "pdf", "pef", "png", "raf", "rw2", "srw", "svg", "tif", "tiff", "txt", "webm", "webp", "wmv",
 ];
 
 /// The fields of the search language, and the prefix of custom fields.

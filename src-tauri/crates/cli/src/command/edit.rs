@@ -54,6 +54,9 @@ pub(crate) struct EditArgs {
     /// Set the caption; an empty one removes it
     #[arg(long, value_name = "S", allow_hyphen_values = true)]
     pub(crate) caption: Option<String>,
+    /// Set the title; an empty one removes it
+    #[arg(long, value_name = "S", allow_hyphen_values = true)]
+    pub(crate) title: Option<String>,
     /// Set the rating, 0 (none) to 5
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(0..=5))]
     pub(crate) rating: Option<u8>,
@@ -124,6 +127,7 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone>
         add_people: args.add_people.clone(),
         remove_people: args.remove_people.clone(),
         caption: args.caption.clone(),
+        title: args.title.clone(),
         rating: args.rating,
         favorite: args.favorite.map(Into::into),
         taken_at: args.taken.clone(),

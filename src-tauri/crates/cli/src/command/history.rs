@@ -95,6 +95,7 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         remove_people,
         fields,
         caption,
+        title,
         rating,
         favorite,
         taken_at,
@@ -138,6 +139,7 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
             .as_ref()
             .map(|caption| format!("caption “{caption}”")),
     );
+    parts.extend(title.as_ref().map(|title| format!("title “{title}”")));
     parts.extend(rating.map(|rating| format!("rating {rating}")));
     parts.extend(favorite.map(|on| if on { "favourite" } else { "not a favourite" }.to_owned()));
     parts.extend(taken_at.as_ref().map(|at| format!("taken {at}")));
@@ -173,6 +175,11 @@ fn adjusted(how: kinfolio_http::dto::adjustments::AdjustmentsBody) -> String {
         (how.straighten.abs() > 0.0).then(|| format!("straightened by {}°", how.straighten)),
         how.crop.map(|_| "cropped".to_owned()),
         how.tone.map(|_| "improved".to_owned()),
+        how.channels.map(|_| "colours restored".to_owned()),
+        how.brightness
+            .map(|amount| format!("brightness {amount:+}")),
+        how.contrast.map(|amount| format!("contrast {amount:+}")),
+        how.warmth.map(|amount| format!("warmth {amount:+}")),
     ];
     let text = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
     if text.is_empty() {
@@ -192,6 +199,7 @@ pub(super) fn conflict(id: &str, conflict: &ConflictBody) -> String {
     );
     let option = match conflict.field.as_str() {
         "caption" => Some("--caption".to_owned()),
+        "title" => Some("--title".to_owned()),
         "rating" => Some("--rating".to_owned()),
         "taken_at" => Some("--taken".to_owned()),
         "position" => Some("--position".to_owned()),

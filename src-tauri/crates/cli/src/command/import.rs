@@ -32,6 +32,9 @@ pub(crate) struct ImportArgs {
     /// Also import files that are only in OneDrive or iCloud, which downloads them
     #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) download: bool,
+    /// Import the files inside ZIP and .tgz archives of photos, instead of storing each archive as one file
+    #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
+    pub(crate) unpack: bool,
     /// Leave the files where they are, and use them as this device's originals; they do not count as copies
     #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) in_place: bool,
@@ -102,6 +105,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         tags: args.tags.clone(),
         albums: args.albums.clone(),
         download: args.download,
+        unpack: args.unpack,
         in_place: args.in_place,
         immich: immich.transpose()?,
     };

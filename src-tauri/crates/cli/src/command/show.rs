@@ -84,6 +84,7 @@ fn describe(photo: &PhotoRecord) -> String {
         ));
     }
     rows.push(("place", photo.place.clone().unwrap_or_default()));
+    rows.push(("title", photo.title.clone()));
     rows.push(("caption", photo.caption.clone()));
     rows.push(("tags", photo.tags.join(", ")));
     rows.push(("albums", photo.albums.join(", ")));

@@ -41,6 +41,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
         &[
             "photos/{id}",
             "edits",
+            "archives",
             "shift",
             "rotate",
             "undo",

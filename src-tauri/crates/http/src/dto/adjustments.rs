@@ -1,7 +1,7 @@
 //! How a photo is shown: rotated, straightened, cropped, and its tone.
 
 use kinfolio_library::LibraryError;
-use kinfolio_library::catalog::{Adjustments, AdjustmentsError, Crop, PhotoId, Tone};
+use kinfolio_library::catalog::{Adjustments, AdjustmentsError, Colours, Crop, PhotoId, Tone};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -15,8 +15,32 @@ pub struct AdjustmentsBody {
     pub straighten: f64,
     /// The part of that frame: `[left, top, right, bottom]`, each from 0 to 1.
     pub crop: Option<[f64; 4]>,
-    /// Brightness and contrast. `GET /photos/{id}/improvement` suggests them.
+    /// Levels that restore faded colours. `GET /photos/{id}/restoration` suggests them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub channels: Option<ChannelsBody>,
+    /// Levels for all colours. `GET /photos/{id}/improvement` suggests them.
     pub tone: Option<ToneBody>,
+    /// From -100 to 100. More is brighter.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub brightness: Option<i32>,
+    /// From -100 to 100. More is redder, and less is bluer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warmth: Option<i32>,
+    /// From -100 to 100. More sets light and dark further apart.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub contrast: Option<i32>,
+}
+
+/// Levels for each colour.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ChannelsBody {
+    /// For red.
+    pub red: ToneBody,
+    /// For green.
+    pub green: ToneBody,
+    /// For blue.
+    pub blue: ToneBody,
 }
 
 /// Levels, as in other photo editors.
@@ -75,6 +99,7 @@ impl TryFrom<AdjustmentsBody> for Adjustments {
             white,
             gamma: (gamma * 100.0).round() as u16,
         };
+        let amount = |amount: Option<i32>| amount.unwrap_or(0).try_into().unwrap_or(i8::MAX);
         Ok(Self {
             turns: turns(body.rotate)?,
             tilt: (body.straighten * 10.0).round() as i16,
@@ -85,6 +110,14 @@ impl TryFrom<AdjustmentsBody> for Adjustments {
                 bottom,
             },
             tone: body.tone.map(tone).unwrap_or_default(),
+            colours: Colours {
+                brightness: amount(body.brightness),
+                contrast: amount(body.contrast),
+                warmth: amount(body.warmth),
+                channels: body
+                    .channels
+                    .map(|all| [all.red, all.green, all.blue].map(tone)),
+            },
         })
     }
 }
@@ -96,8 +129,10 @@ impl From<Adjustments> for AdjustmentsBody {
             tilt,
             crop,
             tone,
+            colours,
         }: Adjustments,
     ) -> Self {
+        let amount = |amount: i8| (amount != 0).then_some(amount.into());
         let edges = [crop.left, crop.top, crop.right, crop.bottom]
             .map(|edge| f64::from(edge) / f64::from(Crop::FULL));
         Self {
@@ -105,6 +140,10 @@ impl From<Adjustments> for AdjustmentsBody {
             straighten: f64::from(tilt) / 10.0,
             crop: (crop != Crop::default()).then_some(edges),
             tone: (tone != Tone::default()).then(|| tone.into()),
+            channels: colours.channels.map(Into::into),
+            brightness: amount(colours.brightness),
+            warmth: amount(colours.warmth),
+            contrast: amount(colours.contrast),
         }
     }
 }
@@ -116,5 +155,12 @@ impl From<Tone> for ToneBody {
             white: tone.white,
             gamma: f64::from(tone.gamma) / 100.0,
         }
+    }
+}
+
+impl From<[Tone; 3]> for ChannelsBody {
+    fn from(tones: [Tone; 3]) -> Self {
+        let [red, green, blue] = tones.map(Into::into);
+        Self { red, green, blue }
     }
 }

@@ -40,6 +40,9 @@ pub struct ChangeBody {
     /// The new caption; empty removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub caption: Option<String>,
+    /// The new title; empty removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
     /// The new rating, 0 (none) to 5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 5)]
@@ -137,6 +140,7 @@ impl TryFrom<ChangeBody> for Change {
             add_people: body.add_people,
             remove_people: body.remove_people,
             caption: body.caption,
+            title: body.title,
             rating: body.rating,
             favorite: body.favorite,
             hidden: body.hidden,

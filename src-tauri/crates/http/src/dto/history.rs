@@ -178,6 +178,7 @@ impl From<&Change> for ChangeBody {
             remove_people: change.remove_people.clone(),
             fields: change.fields.clone(),
             caption: change.caption.clone(),
+            title: change.title.clone(),
             rating: change.rating,
             favorite: change.favorite,
             hidden: change.hidden,
@@ -226,6 +227,7 @@ fn name(field: &Field) -> String {
     let name = match field {
         Field::Own(name) => return format!("fields.{name}"),
         Field::Caption => "caption",
+        Field::Title => "title",
         Field::Rating => "rating",
         Field::Favorite => "favorite",
         Field::TakenAt => "taken_at",

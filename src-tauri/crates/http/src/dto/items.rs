@@ -1,6 +1,6 @@
 //! Files that belong together, and what a list shows about them.
 
-use kinfolio_library::catalog::{Part, Photo, PhotoId, Role};
+use kinfolio_library::catalog::{Kind, Part, Photo, PhotoId, Role};
 use kinfolio_library::items::Item;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
@@ -24,7 +24,7 @@ pub enum Badge {
     Motion,
     /// A camera RAW file.
     Raw,
-    /// The photo as it was before somebody edited it on the phone.
+    /// The photo or video as it was before another program edited it.
     Edited,
     /// Only files for other programs: the edits of an iPhone, or a camera's small copies.
     Extras,
@@ -112,8 +112,11 @@ pub(crate) struct ItemFacts {
 }
 
 impl ItemFacts {
-    pub(crate) fn new(id: PhotoId, has_motion: bool, parts: &[Part]) -> Self {
-        let video = parts.iter().find(|part| part.role == Role::Video);
+    pub(crate) fn new(id: PhotoId, kind: Kind, has_motion: bool, parts: &[Part]) -> Self {
+        let is_video = kind == Kind::Video;
+        let video = parts
+            .iter()
+            .find(|part| part.role == Role::Video && !is_video);
         let has = |role| parts.iter().any(|part| part.role == role);
         let moving = match (has_motion, video) {
             (true, _) => Some((Badge::Motion, id)),
@@ -122,7 +125,8 @@ impl ItemFacts {
         };
         let mut badges = Vec::from_iter(moving.map(|(badge, _)| badge));
         badges.extend(has(Role::Raw).then_some(Badge::Raw));
-        badges.extend(has(Role::Photo).then_some(Badge::Edited));
+        badges
+            .extend(has(if is_video { Role::Video } else { Role::Photo }).then_some(Badge::Edited));
         if badges.is_empty() && !parts.is_empty() {
             badges.push(Badge::Extras);
         }

@@ -142,7 +142,12 @@ impl PhotoCard {
     /// A photo with the files that belong to it.
     pub(crate) fn of_item(photo: &Photo, parts: &[Part]) -> Self {
         let (width, height) = photo.shown_size();
-        let item = ItemFacts::new(photo.id, photo.metadata.motion.is_some(), parts);
+        let item = ItemFacts::new(
+            photo.id,
+            photo.metadata.kind,
+            photo.metadata.motion.is_some(),
+            parts,
+        );
         Self {
             id: photo.id.to_string(),
             name: photo.name.clone(),
@@ -260,6 +265,9 @@ pub struct PhotoRecord {
     pub exif: BTreeMap<String, String>,
     /// The caption.
     pub caption: String,
+    /// The title.
+    #[serde(default)]
+    pub title: String,
     /// Values of custom fields, by name.
     pub fields: BTreeMap<String, String>,
     /// Albums that contain it.
@@ -406,6 +414,7 @@ impl PhotoRecord {
             },
             exif: metadata.exif.iter().cloned().collect(),
             caption: photo.caption.clone(),
+            title: photo.title.clone(),
             fields: photo.fields.iter().cloned().collect(),
             albums: photo.albums.clone(),
             people: photo.people.clone(),

@@ -166,7 +166,7 @@ impl Row {
     }
 
     pub(crate) fn new(row: &catalog::TimelineRow, burst: Option<catalog::PhotoId>) -> Self {
-        let item = ItemFacts::new(row.id, row.has_motion, &row.parts);
+        let item = ItemFacts::new(row.id, row.kind, row.has_motion, &row.parts);
         Self {
             id: row.id.to_string(),
             taken_at: row.taken_at.to_string(),

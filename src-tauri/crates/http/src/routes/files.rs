@@ -1,6 +1,6 @@
 //! Streamed uploads of any kind of file.
 
-mod form;
+pub(super) mod form;
 
 use std::time::Duration;
 

@@ -77,6 +77,7 @@ pub(crate) async fn start(
         Request {
             paths,
             download: body.download,
+            unpack: body.unpack,
             in_place: body.in_place,
             tags: body.tags,
             albums: body.albums,

@@ -14,7 +14,7 @@ use utoipa::IntoParams;
 use super::conditions::not_modified;
 use super::edits::selected;
 use super::photos::{ASK_AGAIN, FOR_GOOD};
-use crate::dto::adjustments::{RotateBody, ToneBody, turns};
+use crate::dto::adjustments::{ChannelsBody, RotateBody, ToneBody, turns};
 use crate::dto::change::EditsDone;
 use crate::extract::{self, Query, Segment};
 use crate::problem::Problem;
@@ -164,6 +164,23 @@ pub(crate) async fn improvement(
     Segment(id): Segment<PhotoId>,
 ) -> Result<Json<ToneBody>, Problem> {
     Ok(Json(pictures::improvement(&library, id).await?.into()))
+}
+
+/// Suggests levels that restore faded colours
+///
+/// Changes nothing. To apply them, send them as `channels` in the photo's `adjustments`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/restoration",
+    tag = "photos",
+    params(("id" = String, Path, description = "SHA-256 of the original, hex")),
+    responses((status = 200, body = ChannelsBody))
+)]
+pub(crate) async fn restoration(
+    State(library): State<Library>,
+    Segment(id): Segment<PhotoId>,
+) -> Result<Json<ChannelsBody>, Problem> {
+    Ok(Json(pictures::restoration(&library, id).await?.into()))
 }
 
 /// Rotates many photos

@@ -9,7 +9,7 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::PhotoId;
-use kinfolio_library::videos::{self, Playable};
+use kinfolio_library::videos::{self, Playable, Sound};
 use serde::{Deserialize, Serialize};
 use tokio::fs::File;
 use tokio::io::{AsyncReadExt, AsyncSeekExt};
@@ -41,6 +41,48 @@ pub enum VideoState {
 pub(crate) struct Prepared {
     /// Whether it is finished.
     state: VideoState,
+}
+
+/// Whether browsers play the sound of a video's original.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum SoundKind {
+    /// It has no sound, or none that can be converted.
+    None,
+    /// Most browsers play it, such as AAC.
+    Common,
+    /// Most browsers need the converted video, such as for Dolby, ADPCM or AMR.
+    Rare,
+}
+
+/// The sound of a video.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct VideoSound {
+    /// Whether browsers play it.
+    sound: SoundKind,
+}
+
+/// Tells whether browsers play the sound of a video
+///
+/// A browser that knows only the picture's codec plays the original in silence, and reports no error. If the sound is
+/// `rare`, play `/photos/{id}/video` instead.
+#[utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/sound",
+    tag = "photos",
+    params(("id" = String, Path, description = "SHA-256 of the original, hex")),
+    responses((status = 200, body = VideoSound), (status = 409, response = Problem))
+)]
+pub(crate) async fn sound(
+    State(library): State<Library>,
+    Segment(id): Segment<PhotoId>,
+) -> Result<Json<VideoSound>, Problem> {
+    let sound = match videos::sound(&library, id).await? {
+        None => SoundKind::None,
+        Some(Sound::Common) => SoundKind::Common,
+        Some(Sound::Rare) => SoundKind::Rare,
+    };
+    Ok(Json(VideoSound { sound }))
 }
 
 /// Converts a video for browsers

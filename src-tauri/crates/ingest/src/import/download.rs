@@ -39,6 +39,8 @@ impl Download {
             tags: Vec::new(),
             albums: Vec::new(),
             download: false,
+            unpack: false,
+            uploaded_to: None,
             in_place: false,
             seen,
             is_automatic: false,

@@ -21,6 +21,9 @@ pub(super) struct Plan {
     pub(super) tags: Vec<String>,
     pub(super) albums: Vec<String>,
     pub(super) download: bool,
+    pub(super) unpack: bool,
+    /// The temporary folder that has its files, if they were uploaded.
+    pub(super) uploaded_to: Option<PathBuf>,
     pub(super) in_place: bool,
     /// What was found at the paths at the start.
     pub(super) seen: SourceSnapshot,
@@ -29,10 +32,28 @@ pub(super) struct Plan {
 }
 
 impl Plan {
+    /// An escaped path for the receipt, where the temporary folder of an upload would mean nothing.
+    pub(super) fn shown(&self, path: String) -> String {
+        let folder = self
+            .uploaded_to
+            .as_deref()
+            .map(kinfolio_photos::names::escaped_path);
+        let inside = folder.and_then(|folder| {
+            Some(
+                path.strip_prefix(&folder)?
+                    .splitn(3, ['/', '\\'])
+                    .nth(2)?
+                    .to_owned(),
+            )
+        });
+        inside.unwrap_or(path)
+    }
+
     /// Whether both describe the same import.
     pub(super) fn is_like(&self, other: &Plan) -> bool {
         (&self.paths, &self.tags, &self.albums) == (&other.paths, &other.tags, &other.albums)
-            && (self.download, self.in_place) == (other.download, other.in_place)
+            && (self.download, self.unpack, self.in_place)
+                == (other.download, other.unpack, other.in_place)
     }
 }
 
@@ -44,6 +65,8 @@ struct Written {
     albums: Vec<String>,
     #[serde(default)]
     download: bool,
+    #[serde(default)]
+    unpack: bool,
     #[serde(default)]
     in_place: bool,
     #[serde(default)]
@@ -62,6 +85,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         tags: plan.tags.clone(),
         albums: plan.albums.clone(),
         download: plan.download,
+        unpack: plan.unpack,
         in_place: plan.in_place,
         seen: plan.seen.written(),
     };
@@ -117,6 +141,8 @@ fn read(path: &Path) -> Option<Plan> {
         tags: written.tags,
         albums: written.albums,
         download: written.download,
+        unpack: written.unpack,
+        uploaded_to: None,
         in_place: written.in_place,
         seen: written.seen.into(),
         is_automatic: false,
@@ -146,6 +172,8 @@ mod tests {
             tags: vec!["a/b".to_owned()],
             albums: vec!["Summer".to_owned()],
             download: id == 1,
+            unpack: id == 1,
+            uploaded_to: None,
             in_place: id == 2,
             seen: seen.clone(),
             is_automatic: false,

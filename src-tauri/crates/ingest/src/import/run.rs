@@ -153,6 +153,7 @@ impl Import<'_> {
             .admission
             .pipeline(None)
             .downloading(self.plan.download)
+            .unpacking(self.plan.unpack)
             .leaving_in_place(self.plan.in_place);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
         self.unread = self
@@ -216,7 +217,7 @@ impl Import<'_> {
     async fn take(&mut self, outcome: Outcome) -> Result<()> {
         match outcome {
             Outcome::Ready(prepared) => {
-                let path = escaped_path(&prepared.path);
+                let path = self.plan.shown(escaped_path(&prepared.path));
                 self.admit(prepared.id, path, File::Read(prepared)).await?;
             }
             Outcome::Duplicate {
@@ -228,7 +229,7 @@ impl Import<'_> {
                 in_place,
                 ..
             } => {
-                let described = described.unwrap_or_default();
+                let (path, described) = (self.plan.shown(path), described.unwrap_or_default());
                 self.warn(&path, &described.warnings);
                 self.change(|job| job.repaired += u64::from(repaired));
                 self.admit(
@@ -247,9 +248,10 @@ impl Import<'_> {
             }
             Outcome::Rejected { path, reason } => {
                 self.change(|job| job.online_only += u64::from(reason == ONLINE_ONLY.into()));
-                self.reject(path, reason);
+                self.reject(self.plan.shown(path), reason);
             }
             Outcome::LeftOut { path, reason } => {
+                let path = self.plan.shown(path);
                 self.note_read(&path);
                 self.change(|job| {
                     job.left_out

@@ -76,7 +76,7 @@ impl<'a> Space<'a> {
 }
 
 /// Reserves bytes for an upload of the household, or fails as a full disk does.
-pub(super) async fn reserve(ingest: &Ingest, bytes: u64) -> Result<Arc<Reservation>> {
+pub(crate) async fn reserve(ingest: &Ingest, bytes: u64) -> Result<Arc<Reservation>> {
     let space = Space::measure(ingest).await?;
     let kept_free = FREE_BYTES_MIN.min(space.total / SMALL_DISK_PARTS);
     if bytes > space.unreserved.saturating_sub(kept_free) {

@@ -20,10 +20,11 @@ pub(crate) fn edits(
     others: &[Photo],
 ) -> Result<Vec<LibraryEdit>> {
     let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
-    let (level, change) = (
+    let (level, mut change) = (
         view.snapshot().levels()?.level(),
         for_all_files(&photo, others),
     );
+    change.title.take_if(|_| level < FeatureLevel::TITLES);
     let mut edits = vec![LibraryEdit::Change {
         photos: files,
         change: change.clone(),
@@ -87,15 +88,18 @@ fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
         labels.dedup();
         labels
     };
-    let mut caption = photo.caption.clone();
-    for other in others {
-        let both = format!("{caption} / {}", other.caption);
-        if other.caption.contains(&caption) {
-            caption.clone_from(&other.caption);
-        } else if !caption.contains(&other.caption) && both.chars().count() <= CAPTION_CHARS_MAX {
-            caption = both;
+    let joined = |of: fn(&Photo) -> &String| {
+        let mut text = of(photo).clone();
+        for other in others.iter().map(of) {
+            let both = format!("{text} / {other}");
+            if other.contains(&text) {
+                text.clone_from(other);
+            } else if !text.contains(other) && both.chars().count() <= CAPTION_CHARS_MAX {
+                text = both;
+            }
         }
-    }
+        (text != *of(photo)).then_some(text)
+    };
     let all = || [photo].into_iter().chain(others);
     let position = all()
         .find_map(entered_position)
@@ -115,7 +119,8 @@ fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
             .max()
             .filter(|rating| *rating > photo.rating),
         favorite: (!photo.favorite && others.iter().any(|other| other.favorite)).then_some(true),
-        caption: (caption != photo.caption).then_some(caption),
+        caption: joined(|one| &one.caption),
+        title: joined(|one| &one.title),
         taken_at: better_date(photo, others),
         position: (position != photo.position).then_some(position),
         fields: fields

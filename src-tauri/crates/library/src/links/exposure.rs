@@ -261,6 +261,9 @@ fn apply(change: &Change, photo: &mut Photo) {
     if let Some(caption) = &change.caption {
         photo.caption.clone_from(caption);
     }
+    if let Some(title) = &change.title {
+        photo.title.clone_from(title);
+    }
     photo.rating = change.rating.unwrap_or(photo.rating);
     photo.favorite = change.favorite.unwrap_or(photo.favorite);
     if let Some(taken_at) = change

@@ -10,7 +10,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::query::{self, Wanted};
 use kinfolio_photos::{ffmpeg, playback};
 
-use super::{BYTES_MAX, State, convert};
+use super::{BYTES_MAX, Sound, State, convert};
 use crate::Library;
 
 /// Videos that are looked up at once.
@@ -107,10 +107,21 @@ async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
     }
     let here = library.clone();
     let look = move || {
-        let is_converted = here.converted_videos().path(&id).is_file();
-        Ok(!is_converted && !playback::plays_in_browsers(&here.originals().path(&id), &mime))
+        let path = here.originals().path(&id);
+        if here.converted_videos().path(&id).is_file() {
+            return Ok((false, false));
+        }
+        Ok((
+            !playback::plays_in_browsers(&path, &mime),
+            playback::may_have_rare_sound(&path),
+        ))
     };
-    library.blocking(look).await
+    let (is_unplayable, may_be_silent) = library.blocking(look).await?;
+    if is_unplayable || !may_be_silent {
+        return Ok(is_unplayable);
+    }
+    let sound = playback::sound(&library.originals().path(&id)).await;
+    Ok(matches!(sound, Ok(Some(Sound::Rare))))
 }
 
 /// Whether there is space for another video without deleting one.

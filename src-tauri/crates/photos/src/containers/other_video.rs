@@ -56,7 +56,7 @@ pub(crate) fn is_dv_frame(bytes: &[u8]) -> bool {
 
 /// The camera's clock in the first frame of a MiniDV tape that has it. The blocks about the recording have entries of
 /// a number and four bytes: decimal digits in half bytes, beside flags.
-fn dv(head: &[u8]) -> Option<Evidence> {
+pub(crate) fn dv(head: &[u8]) -> Option<Evidence> {
     find_iter(head, b"\x1f\x07\0").find_map(|at| {
         let blocks = head
             .get(at..at + 480)

@@ -96,9 +96,9 @@ fn said<'a>(find: impl FnOnce() -> Packets<'a>, exif: Account) -> (Account, Opti
     let (account, fault) = catch_unwind(reading)
         .unwrap_or_else(|_| (Account::default(), Some(messages::XMP_LOST.into())));
     let mut account = account.or(exif);
-    account
-        .caption
-        .take_if(|caption| words::is_camera_default(caption));
+    for text in [&mut account.caption, &mut account.title] {
+        text.take_if(|text| words::is_camera_default(text));
+    }
     (account, fault)
 }
 

@@ -13,6 +13,8 @@ const CHARSET: (u8, u8) = (1, 90);
 const TITLE: (u8, u8) = (2, 5);
 const KEYWORD: (u8, u8) = (2, 25);
 const CAPTION: (u8, u8) = (2, 120);
+/// The spot, the city, the region and the country.
+const PLACE: [(u8, u8); 4] = [(2, 92), (2, 90), (2, 95), (2, 101)];
 /// Date and time, each in its own data set: when the image was created, and when it was digitised.
 const CREATED: [(u8, u8); 2] = [(2, 55), (2, 60)];
 const DIGITISED: [(u8, u8); 2] = [(2, 62), (2, 63)];
@@ -42,7 +44,9 @@ pub(super) fn read(bytes: &[u8]) -> Account {
         original: date(CREATED),
         created: date(DIGITISED),
         keywords: words::distinct(keywords.collect()),
-        caption: caption(CAPTION).or_else(|| caption(TITLE)),
+        caption: caption(CAPTION),
+        title: caption(TITLE),
+        typed_place: words::place(PLACE.map(caption)),
         ..Account::default()
     }
 }
@@ -54,6 +58,7 @@ pub(super) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
     let kept = sets.into_iter().filter_map(|(name, value)| match name {
         CHARSET => None,
         CAPTION if corrections.caption.is_some() => None,
+        TITLE if corrections.title.is_some() => None,
         (2, 26 | 27 | 90 | 92 | 95 | 100 | 101) if corrections.position.is_some() => None,
         _ if CREATED.contains(&name) && corrections.taken.is_some() => None,
         // The others are not text.
@@ -61,12 +66,9 @@ pub(super) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
         _ => Some((name, value.to_vec())),
     });
     let mut sets: Vec<_> = kept.chain([(CHARSET, b"\x1b%G".to_vec())]).collect();
-    sets.extend(
-        corrections
-            .caption
-            .flatten()
-            .map(|caption| (CAPTION, caption.into())),
-    );
+    for (name, text) in [(TITLE, corrections.title), (CAPTION, corrections.caption)] {
+        sets.extend(text.flatten().map(|text| (name, text.into())));
+    }
     if let Some(taken) = corrections.taken {
         let text = kinfolio_metadata::WallTime {
             wall_ms: taken.wall_ms.div_euclid(1000) * 1000,
@@ -123,7 +125,7 @@ mod tests {
         fn check(sets: &[Vec<u8>], keywords: &[&str], caption: Option<&str>) {
             let account = read(&sets.concat());
             assert_eq!(account.keywords, keywords);
-            assert_eq!(account.caption.as_deref(), caption);
+            assert_eq!(account.caption_or_title().map(String::as_str), caption);
         }
         let utf8 = set(CHARSET, b"\x1b%G");
         let cafe = "Café".as_bytes();

@@ -5,6 +5,7 @@ use super::{Account, words};
 
 /// The names of values in the list, beside those of labels and fields.
 const CAPTION: &str = "caption";
+const TITLE: &str = "title";
 const RATING: &str = "rating";
 const FAVORITE: &str = "favorite";
 const POSITION: &str = "position";
@@ -22,6 +23,8 @@ pub struct Removed {
     pub fields: Vec<String>,
     /// The caption.
     pub caption: bool,
+    /// The title.
+    pub title: bool,
     /// The rating.
     pub rating: bool,
     /// The mark as a favourite.
@@ -45,6 +48,7 @@ impl Removed {
         });
         let values = [
             (CAPTION, self.caption),
+            (TITLE, self.title),
             (RATING, self.rating),
             (FAVORITE, self.favorite),
             (POSITION, self.position),
@@ -67,6 +71,7 @@ impl Removed {
                 Some(_) => {}
                 None => match entry {
                     CAPTION => removed.caption = true,
+                    TITLE => removed.title = true,
                     RATING => removed.rating = true,
                     FAVORITE => removed.favorite = true,
                     POSITION => removed.position = true,
@@ -98,6 +103,7 @@ impl Removed {
             *list = words::distinct(std::mem::take(list));
         }
         self.caption |= other.caption;
+        self.title |= other.title;
         self.rating |= other.rating;
         self.favorite |= other.favorite;
         self.position |= other.position;
@@ -117,7 +123,13 @@ impl Removed {
             .fields
             .retain(|(name, _)| !self.fields.contains(name));
         if self.caption {
-            account.caption = None;
+            // A title without a caption was the caption.
+            if account.caption.take().is_none() {
+                account.title = None;
+            }
+        }
+        if self.title {
+            account.title = None;
         }
         if self.rating {
             account.rating = None;
@@ -127,6 +139,7 @@ impl Removed {
         }
         if self.position {
             (account.position, account.altitude_m) = (None, None);
+            account.typed_place = None;
         }
     }
 }

@@ -47,6 +47,8 @@ pub(crate) struct DescribingFiles {
     pub(crate) picasa: Option<Arc<Account>>,
     /// What the database of another program or the export of a service says about it.
     pub(crate) entry: Option<Box<LibraryEntry>>,
+    /// What the receipt says about the file.
+    pub(crate) advice: Option<kinfolio_messages::Message>,
 }
 
 /// The content of these files.
@@ -60,6 +62,8 @@ pub(crate) struct SidecarDetails {
     pub(crate) kept: Option<Bytes>,
     /// When a camcorder recorded the video.
     pub(crate) recorded: Option<Evidence>,
+    /// What another program's library says about the other files of the photo.
+    pub(crate) grouping: kinfolio_metadata::Grouping,
 }
 
 impl DescribingFiles {
@@ -99,6 +103,7 @@ impl SidecarDetails {
         if let Some(entry) = entry {
             self.details.sidecar = entry.account().or(self.details.sidecar);
             self.details.takeout.created = entry.dated_ms.map(Evidence::Instant);
+            self.grouping = entry.grouping.clone();
         }
         self
     }
@@ -288,6 +293,7 @@ impl Listing {
         let is_photo = Photo::at(Path::new(name)).is_some();
         DescribingFiles {
             entry: None,
+            advice: None,
             xmp: sidecars.xmp,
             json: sidecars.json,
             moi: self.mois.get(&self.path(name)).cloned(),

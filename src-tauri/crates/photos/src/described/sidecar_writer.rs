@@ -6,6 +6,7 @@
 
 pub(super) mod drawn;
 pub(super) mod regions;
+mod texts;
 
 use quick_xml::escape::escape;
 
@@ -155,9 +156,7 @@ fn update(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
     if !is_same_set(&said.tags, &facts.tags) || !is_same_set(&said.people, &facts.people) {
         labels(packet, account, now);
     }
-    if said.caption != facts.caption {
-        caption(packet, facts.caption.as_deref());
-    }
+    texts::update(packet, &said, now);
     if said.rating != facts.rating || (removed.rating && facts.rating.is_none()) {
         packet.remove(|namespace, local| {
             local == "Rating" && (namespace == XMP || namespace.starts_with(MICROSOFT))
@@ -262,7 +261,10 @@ fn still_removed(mut removed: Removed, facts: &Described) -> Removed {
     removed.people.retain(|name| !facts.people.contains(name));
     let has = |name: &String| facts.fields.iter().any(|field| field.0 == *name);
     removed.fields.retain(|name| !has(name));
+    // Otherwise an import would take the title for the caption.
+    removed.caption |= facts.title.is_some();
     removed.caption &= facts.caption.is_none();
+    removed.title &= facts.title.is_none();
     removed.rating &= facts.rating.is_none();
     removed.favorite &= !facts.favorite;
     removed.position &= facts.position.is_none();
@@ -327,27 +329,6 @@ fn face(name: &str, now: &CurrentDetails) -> Face {
         _ if has(name) => Face::Keep,
         Some((_, new)) => Face::Rename(new.clone()),
         None => Face::Remove,
-    }
-}
-
-fn caption(packet: &mut Packet, caption: Option<&str>) {
-    // digiKam writes captions into all of these.
-    packet.remove(|namespace, local| {
-        [
-            (DC, "description"),
-            (EXIF, "UserComment"),
-            (TIFF, "ImageDescription"),
-            (ACDSEE, "notes"),
-        ]
-        .contains(&(namespace, local))
-    });
-    if let Some(caption) = caption {
-        let text = escaped(caption);
-        add(
-            packet,
-            "dc:description",
-            &format!("<rdf:Alt><rdf:li xml:lang=\"x-default\">{text}</rdf:li></rdf:Alt>"),
-        );
     }
 }
 

@@ -63,6 +63,18 @@ pub(crate) fn caption(text: &str) -> Option<String> {
     (!caption.is_empty()).then_some(caption)
 }
 
+/// The names of a spot, its city, its region and its country as one text, as far as they are given.
+pub(crate) fn place(names: [Option<impl AsRef<str>>; 4]) -> Option<String> {
+    let names = distinct(
+        names
+            .into_iter()
+            .flatten()
+            .filter_map(|text| name(text.as_ref()))
+            .collect(),
+    );
+    (!names.is_empty()).then(|| names.join(", "))
+}
+
 /// Default captions of cameras and phones, normalised.
 const CAMERA_DEFAULTS: [&str; 17] = [
     "sony dsc",

@@ -96,8 +96,8 @@ fn declared_encoding(bytes: &[u8]) -> Option<&str> {
 
 fn is_wanted(namespace: Namespace, local: &str) -> bool {
     use Namespace::{
-        Dc, DigiKam, Exif, Iptc, Kinfolio, Lightroom, Microsoft, MicrosoftPeople, Photoshop,
-        Regions, Tiff, Xmp,
+        Dc, DigiKam, Exif, Iptc, IptcCore, Kinfolio, Lightroom, Microsoft, MicrosoftPeople,
+        Photoshop, Regions, Tiff, Xmp,
     };
     matches!(
         (namespace, local),
@@ -116,9 +116,10 @@ fn is_wanted(namespace: Namespace, local: &str) -> bool {
                     | "GPSAltitudeRef"
                     | "DateTimeOriginal"
             )
-            | (Photoshop, "DateCreated")
+            | (Photoshop, "DateCreated" | "City" | "State" | "Country")
+            | (IptcCore, "Location")
             | (Tiff, "Orientation" | "Make" | "Model")
-            | (Iptc, "PersonInImage")
+            | (Iptc, "PersonInImage" | "LocationCreated" | "LocationShown")
             | (Regions, "Regions")
             | (MicrosoftPeople, "RegionInfo")
             | (Kinfolio, _)
@@ -204,6 +205,27 @@ impl Properties {
         )
     }
 
+    fn typed_place(&self) -> Option<String> {
+        let [city, region, country] =
+            ["City", "State", "Country"].map(|local| self.text(Namespace::Photoshop, local));
+        let structured = |local| {
+            let place = self
+                .all(Namespace::Iptc, local)
+                .flat_map(Node::items)
+                .next()?;
+            let names = ["Sublocation", "City", "ProvinceState", "CountryName"];
+            words::place(names.map(|local| place.field(Namespace::Iptc, local).map(Node::value)))
+        };
+        words::place([
+            self.text(Namespace::IptcCore, "Location"),
+            city,
+            region,
+            country,
+        ])
+        .or_else(|| structured("LocationCreated"))
+        .or_else(|| structured("LocationShown"))
+    }
+
     fn altitude_m(&self) -> Option<f64> {
         let height = self.number(Namespace::Exif, "GPSAltitude")?;
         let below = self.text(Namespace::Exif, "GPSAltitudeRef") == Some("1");
@@ -275,7 +297,6 @@ fn account(xmp: &Properties) -> Account {
     let albums = xmp.list(Namespace::Kinfolio, "Albums");
     let removed = Removed::from_entries(xmp.list(Namespace::Kinfolio, "Removed"));
     let corrected: Vec<&str> = xmp.list(Namespace::Kinfolio, "Corrected").collect();
-    let title = || xmp.caption(Namespace::Dc, "title");
     let people_tags = xmp
         .list(Namespace::Kinfolio, "PeopleTags")
         .filter_map(|tag| words::tag(tag.split('/')));
@@ -285,9 +306,9 @@ fn account(xmp: &Properties) -> Account {
         keywords: words::distinct(subjects.chain(windows).collect()),
         albums: words::distinct(albums.filter_map(words::name).collect()),
         people: xmp.people(),
-        caption: xmp
-            .caption(Namespace::Dc, "description")
-            .or_else(|| title().filter(|_| !removed.caption)),
+        caption: xmp.caption(Namespace::Dc, "description"),
+        title: xmp.caption(Namespace::Dc, "title"),
+        typed_place: xmp.typed_place().filter(|_| !removed.position),
         rating: xmp.rating(),
         camera_make: xmp.text(Namespace::Tiff, "Make").and_then(words::name),
         camera_model: xmp.text(Namespace::Tiff, "Model").and_then(words::name),
@@ -318,30 +339,16 @@ fn account(xmp: &Properties) -> Account {
     }
 }
 
-/// Parses `DD,MM.mmmmN`, `DD,MM,SSN`, and plain degrees with or without a letter.
-fn coordinate(text: &str, [positive, negative]: [char; 2]) -> Option<f64> {
-    let text = text.trim();
-    let letter = text.chars().last()?.to_ascii_uppercase();
-    let (numbers, sign) = if letter == positive {
-        (&text[..text.len() - 1], 1.0)
-    } else if letter == negative {
-        (&text[..text.len() - 1], -1.0)
-    } else {
-        (text, 1.0)
+/// Degrees, unless the text ends with the letter of the other axis.
+fn coordinate(text: &str, letters: [char; 2]) -> Option<f64> {
+    let last = text.trim().chars().last()?.to_ascii_uppercase();
+    // Here `52,30` has minutes even without its letter.
+    let text = match last.is_ascii_digit() && !text.contains('-') {
+        true => format!("{text}{}", letters[0]),
+        false => text.to_owned(),
     };
-    let mut degrees = 0.0;
-    let mut unit = 1.0;
-    let mut parts = numbers.split(',');
-    for part in parts.by_ref().take(3) {
-        let part = part.trim().parse::<f64>().ok()?;
-        // Only plain degrees can have a minus sign.
-        if !part.is_finite() || (part < 0.0 && numbers.contains(',')) {
-            return None;
-        }
-        degrees += part / unit;
-        unit *= 60.0;
-    }
-    parts.next().is_none().then_some(sign * degrees)
+    crate::position::degrees(&text)
+        .filter(|_| !last.is_ascii_alphabetic() || letters.contains(&last))
 }
 
 #[cfg(test)]

@@ -22,6 +22,8 @@ pub(crate) struct Corrections<'a> {
     pub(crate) taken: Option<WallTime>,
     pub(crate) position: Option<Option<Position>>,
     pub(crate) caption: Option<Option<&'a str>>,
+    /// Only IPTC has one.
+    pub(crate) title: Option<Option<&'a str>>,
 }
 
 /// The block with these corrections; `None` if it is damaged.

@@ -6,6 +6,7 @@ use super::Tags;
 use crate::described::{Account, words};
 
 const RATING: Tag = Tag(Context::Tiff, 0x4746);
+const XP_TITLE: Tag = Tag(Context::Tiff, 0x9C9B);
 const XP_COMMENT: Tag = Tag(Context::Tiff, 0x9C9C);
 const XP_KEYWORDS: Tag = Tag(Context::Tiff, 0x9C9E);
 /// The type of texts in UTF-8 since EXIF 3.0.
@@ -23,14 +24,15 @@ pub(super) fn read(tags: &Tags) -> Account {
     };
     let description = description
         .filter(|caption| !words::is_camera_default(caption) && !names_camera(tags, caption));
-    let comment = || words::caption(&wide(tags.get(XP_COMMENT)?)?);
+    let [title, comment] = [XP_TITLE, XP_COMMENT].map(|tag| words::caption(&wide(tags.get(tag)?)?));
     let keywords = tags.get(XP_KEYWORDS).and_then(wide).unwrap_or_default();
     let keywords = keywords
         .split(';')
         .filter_map(|keyword| words::tag(keyword.split('/')));
     Account {
         keywords: words::distinct(keywords.collect()),
-        caption: description.or_else(comment),
+        caption: description.or(comment),
+        title,
         rating: rating(tags).and_then(words::stars),
         ..Account::default()
     }

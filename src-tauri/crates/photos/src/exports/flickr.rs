@@ -128,17 +128,40 @@ fn photo(json: &Value) -> LibraryEntry {
         |title: &String| !title.contains(' ') && title.matches(char::is_numeric).count() > 2;
     let geo = list(&json["geo"]).next().unwrap_or(&json["geo"]);
     // Newer exports have millionths of a degree.
-    let degrees =
-        |key: &str| number(&geo[key]).map(|one| if one.abs() > 180.0 { one / 1e6 } else { one });
+    let position = number(&geo["latitude"])
+        .zip(number(&geo["longitude"]))
+        .map(|(lat, lon)| match lat.abs().max(lon.abs()) > 180.0 {
+            true => (lat / 1e6, lon / 1e6),
+            false => (lat, lon),
+        });
     LibraryEntry {
-        caption: text("description").or_else(|| text("name").filter(|title| !is_file_name(title))),
+        caption: text("description").map(|html| plain(&html)),
+        title: text("name").filter(|title| !is_file_name(title)),
         taken: text("date_taken"),
         tags: texts("tags", "tag")
             .into_iter()
             .map(|tag| vec![tag])
             .collect(),
         albums: texts("albums", "title"),
-        position: degrees("latitude").zip(degrees("longitude")),
+        position,
         ..LibraryEntry::default()
     }
+}
+
+/// A description without its HTML.
+fn plain(html: &str) -> String {
+    let mut parts = html.split('<');
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part
+            .split_once('>')
+            .filter(|_| part.starts_with(|first: char| first == '/' || first.is_ascii_alphabetic()))
+        {
+            Some((tag, rest)) => text.extend([if tag.starts_with("br") { "\n" } else { "" }, rest]),
+            None => text.extend(["<", part]),
+        }
+    }
+    quick_xml::escape::unescape(&text)
+        .map(String::from)
+        .unwrap_or(text)
 }

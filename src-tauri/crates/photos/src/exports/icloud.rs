@@ -1,12 +1,14 @@
 //! Apple's copy of iCloud Photos. Each part has `Photos/Photo Details.csv` about the photos beside it, and one part
 //! has a list of names for each album. A spreadsheet program may have saved these again.
 
+use std::collections::HashMap;
 use std::path::Path;
 
 use csv::{ReaderBuilder, StringRecord};
 use jiff::civil::DateTime;
 
 use super::{Descriptions, Format, has_extension, name};
+use crate::arriving::has_media_name;
 use crate::described::sidecar_finder::folded;
 use crate::other_libraries::LibraryEntry;
 
@@ -16,9 +18,17 @@ pub(super) const FORMAT: Format = Format {
     keys,
 };
 
-const DETAILS: &str = "Photo Details.csv";
+const DETAILS: [&str; 2] = ["Photo Details.csv", "Photo Details-1.csv"];
 /// The names of the folder with the albums, in lower case.
 const ALBUMS: [&str; 6] = ["albums", "alben", "álbumes", "álbuns", "album", "albumy"];
+
+/// Apple writes the first. The others are for a list that was translated, or saved again.
+const YES: [&str; 10] = [
+    "yes", "true", "1", "ja", "wahr", "oui", "sí", "sì", "sim", "tak",
+];
+const NO: [&str; 11] = [
+    "no", "false", "0", "nein", "falsch", "non", "não", "nie", "nee", "nej", "",
+];
 
 /// How Apple writes dates, and then the ways of spreadsheet programs. A list has only one of them, so the others in it
 /// tell whether `3/9/2019` is in March.
@@ -37,13 +47,15 @@ const DATES: [&str; 10] = [
 
 /// Whether a file is in a folder of one of the export's parts.
 fn is_in_part(path: &Path) -> bool {
-    path.ancestors().nth(2).is_some_and(|part| {
-        name(part).contains("icloud")
-            || path.parent().is_some_and(|folder| {
-                matches!(&*name(folder), "photos" | "albums" | "memories")
-                    && part.join("Photos").join(DETAILS).exists()
-            })
-    })
+    let has_details = |folder: &Path| DETAILS.iter().any(|file| folder.join(file).exists());
+    path.parent().is_some_and(has_details)
+        || path.ancestors().nth(2).is_some_and(|part| {
+            name(part).contains("icloud")
+                || path.parent().is_some_and(|folder| {
+                    matches!(&*name(folder), "photos" | "albums" | "memories")
+                        && has_details(&part.join("Photos"))
+                })
+        })
 }
 
 fn may_describe(path: &Path) -> bool {
@@ -63,6 +75,12 @@ fn beside(path: &Path, name: &str) -> String {
 }
 
 fn read(path: &Path, text: &str) -> Option<Descriptions> {
+    // Excel reads the delimiter from such a line.
+    let text = text
+        .strip_prefix("sep=")
+        .and_then(|rest| rest.get(1..))
+        .unwrap_or(text)
+        .trim_start();
     let first_line = text.split(['\r', '\n']).next()?;
     let delimiter = first_line.bytes().find(|byte| b",;\t".contains(byte));
     // A list with one column does not show its delimiter, and no name has a slash.
@@ -96,8 +114,16 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
                 fault: None,
             })
         }
-        _ if name(path).starts_with("photo details") => {
-            Some(Descriptions::failed("its first column is not imgName"))
+
+        _ if name(path).starts_with("photo details")
+            || rows
+                .first()
+                .and_then(|row| row.get(0))
+                .is_some_and(|first| has_media_name(Path::new(first))) =>
+        {
+            Some(Descriptions::failed(
+                "its columns do not have the English names, such as imgName, so hidden photos are shown",
+            ))
         }
         _ => None,
     }
@@ -120,7 +146,7 @@ fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Description
     .map(column);
     let dates = dates(&created);
     let entry = |at: usize| {
-        let is = |column: &[&str]| column[at].eq_ignore_ascii_case("yes");
+        let is = |column: &[&str]| YES.contains(&&*column[at].to_lowercase());
         LibraryEntry {
             favorite: is(&favorite),
             hidden: is(&hidden),
@@ -130,20 +156,51 @@ fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Description
             ..LibraryEntry::default()
         }
     };
-    let by_key = names
+    let (mut by_key, mut counts) = (Vec::new(), HashMap::<String, usize>::new());
+    for (at, name) in names.iter().map(|name| folded(name)).enumerate() {
+        *counts.entry(name.clone()).or_default() += 1;
+        by_key.push((beside(path, &name), entry(at)));
+    }
+    // Files with the same name get numbers, and the list does not say which of them is the hidden one.
+    for at in (0..rows.len()).filter(|at| entry(*at).hidden) {
+        let name = folded(names[at]);
+        let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
+        for number in 1..counts.remove(&name).unwrap_or(0) {
+            by_key.push((
+                beside(path, &format!("{stem}-{number}.{extension}")),
+                LibraryEntry {
+                    hidden: true,
+                    ..LibraryEntry::default()
+                },
+            ));
+        }
+    }
+    let unknown = favorite
         .iter()
-        .enumerate()
-        .map(|(at, name)| (beside(path, &folded(name)), entry(at)));
+        .chain(&hidden)
+        .chain(&deleted)
+        .map(|word| word.to_lowercase())
+        .find(|word| !YES.contains(&&**word) && !NO.contains(&&**word));
+    let fault = unknown
+        .map(|word| format!("{word:.40} is neither yes nor no, so hidden photos may be shown"));
     Descriptions {
-        by_key: by_key.collect(),
-        fault: dates.clone().err(),
+        by_key,
+        fault: fault.or(dates.clone().err()),
     }
 }
 
 /// The times in Unix milliseconds, in the format that fits the most of them.
 fn dates(texts: &[&str]) -> Result<Vec<Option<i64>>, String> {
     let parse = |format: &str, text: &str| {
-        let time = DateTime::strptime(format, text.replace(['\u{a0}', '\u{202f}'], " ")).ok()?;
+        let text = text.replace(['\u{a0}', '\u{202f}'], " ");
+        let time = DateTime::strptime(format, &text)
+            .ok()
+            .filter(|time| time.year() > 999)
+            .or_else(|| {
+                DateTime::strptime(format.replace("%Y ", "%y "), &text)
+                    .ok()
+                    .filter(|time| time.year() > 999)
+            })?;
         Some(
             jiff::tz::Offset::UTC
                 .to_timestamp(time)
@@ -176,6 +233,7 @@ mod tests {
         for texts in [
             ["Saturday March 9,2019 9:00 AM GMT", ""],
             ["09.03.2019 09:00", ""],
+            ["3/9/19 9:00 AM", ""],
             ["3/9/2019 9:00", "3/13/2019 9:00"],
             ["09/03/2019 09:00", "13/03/2019 09:00"],
         ] {

@@ -132,5 +132,18 @@ fn text(value: &Value) -> Option<String> {
     let bytes: Option<Vec<u8>> = text.chars().map(|one| u8::try_from(one).ok()).collect();
     let repaired = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
     // A post can have many photos, and each gets a copy.
-    crate::described::words::caption(repaired.as_deref().unwrap_or(text))
+    crate::described::words::caption(&with_plain_names(repaired.as_deref().unwrap_or(text)))
+}
+
+/// Facebook writes a person in a text as `@[1234:2048:Anna]`.
+fn with_plain_names(text: &str) -> String {
+    let mut parts = text.split("@[");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let named = part
+            .split_once(']')
+            .and_then(|(person, rest)| Some([person.splitn(3, ':').nth(2)?, rest]));
+        plain.extend(named.unwrap_or(["@[", part]));
+    }
+    plain
 }

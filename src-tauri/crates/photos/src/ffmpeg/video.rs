@@ -103,6 +103,12 @@ impl Video {
         self.sound().is_none() && self.tracks(": Audio: ").next().is_some()
     }
 
+    /// ffmpeg's name for the codec of the sound that is copied or encoded.
+    pub(crate) fn sound_codec(&self) -> Option<&str> {
+        let (_, about) = self.sound()?.1.split_once(": Audio: ")?;
+        about.split([' ', ',']).next()
+    }
+
     pub(crate) fn has_aac(&self) -> bool {
         self.sound()
             .is_some_and(|(_, line)| line.contains(": Audio: aac "))

@@ -1,14 +1,14 @@
 //! Reads a file again that an earlier version has imported.
 //!
-//! The sidecars and exports of that import are not at hand any more. What they said is only in the record. So a
-//! recorded value takes part as another piece of evidence, and stays unless it certainly came from the file or its
-//! name.
+//! Of the sidecars and exports of that import, only an XMP sidecar may be left. What the others said is only in the
+//! record. So a recorded value stays unless it certainly came from the file or its name.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use jiff::tz::TimeZone;
 
 use super::{Read, or, place, read};
+use crate::described::kept;
 use crate::described::sidecar_finder::SidecarDetails;
 use crate::original_store::{OriginalError, OriginalStore};
 use crate::preview_store::{PreviewError, PreviewStore};
@@ -37,6 +37,10 @@ pub struct Recorded<'a> {
     pub metadata: &'a Metadata,
     /// When it was added, in Unix milliseconds.
     pub added_ms: i64,
+    /// The caption that it came with, or empty.
+    pub caption: &'a str,
+    /// Its XMP sidecar, packed.
+    pub sidecar: Option<&'a [u8]>,
 }
 
 /// Reads a stored original again, and makes its previews if it has none. Returns `None` if nothing is better than what
@@ -57,13 +61,19 @@ pub fn read_again(
     }
     let mut source = Source::new(&originals.path(&id), size, None);
     let known = recorded.metadata;
-    let read = read(&mut source, recorded.name, SidecarDetails::default());
+    let mut read = read(&mut source, recorded.name, SidecarDetails::default());
+    let sidecar = recorded.sidecar.and_then(kept::unpack).map(Into::into);
+    read.details.sidecar = SidecarDetails::sent(recorded.name, sidecar.as_slice())
+        .details
+        .sidecar;
     let (sniffed, duration_ms) = (read.sniffed, read.movie.duration_ms);
     let mut now = combined(read, recorded, zone);
     let is_pictureless = known.thumbhash.is_empty() || known.width == 0;
-    // An earlier version showed some of these on their side.
-    let is_turned = sniffed.format == Format::Avif;
-    if sniffed.kind != Kind::File && (is_pictureless || is_turned || !known.warnings.is_empty()) {
+    let was_drawn_wrong = known.revision == 0 && sniffed.format == Format::Avif
+        || super::has_better_picture(&now.mime, &mut source);
+    if sniffed.kind != Kind::File
+        && (is_pictureless || was_drawn_wrong || !known.warnings.is_empty())
+    {
         let renderer = previews.renderer();
         let rendered = renderer.render(&mut source, sniffed, now.orientation, duration_ms);
         if let Some(made) = rendered.previews {
@@ -88,6 +98,7 @@ fn is_better(now: &Metadata, known: &Metadata) -> bool {
             (one.taken.at, one.position),
             (one.camera_make.clone(), one.camera_model.clone()),
             (one.content_id.clone(), one.motion),
+            (one.title.clone(), one.typed_place.clone()),
         )
     };
     facts(now) != facts(known)
@@ -109,6 +120,12 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
     let known = recorded.metadata;
     let (position, altitude_m) = position(known, place(&facts, &movie, &details));
     let taken = taken(facts.date_sources, recorded, position, zone);
+    let is_turned_by_sidecar = details.sidecar.orientation.is_some() && known.revision > 0;
+    let said = details.sidecar.or(details.embedded);
+    // A title that came alone has become the caption.
+    let title = said
+        .title
+        .filter(|title| !recorded.caption.is_empty() && title != recorded.caption);
     let is_known = sniffed.kind != Kind::File;
     let exif::Facts {
         metadata: read_now, ..
@@ -141,7 +158,7 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
         position,
         altitude_m,
         orientation: match known.orientation {
-            0 | 1 => read_now.orientation,
+            0 | 1 if !is_turned_by_sidecar => read_now.orientation,
             turned => turned,
         },
         exif: match known.exif.is_empty() {
@@ -151,12 +168,17 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
         warnings,
         content_id: or_known(or(read_now.content_id, movie.content_id), &known.content_id),
         motion: read_now.motion,
+        title: or(known.title.clone(), title),
+        typed_place: or(
+            known.typed_place.clone(),
+            said.typed_place.filter(|_| position.is_none()),
+        ),
         revision: READING_REVISION,
         ..known.clone()
     }
 }
 
-/// A recorded position may come from a sidecar, so it stays. Exceptions are the errors of earlier versions: they took
+/// A recorded position may come from a sidecar, so it stays. Exceptions are the errors of the first version: it took
 /// latitude 0 with longitude 0 for a place, and lost the hemisphere.
 fn position(
     known: &Metadata,
@@ -171,6 +193,7 @@ fn position(
     let is_mirrored = |one: f64, other: f64| is_same(one.abs(), other.abs());
     let is_replaced = match (known.position, now) {
         (None, _) => true,
+        (Some(_), _) if known.revision > 0 => false,
         (Some(known), _) if known.lat == 0.0 && known.lon == 0.0 => true,
         (Some(known), Some(now)) if is_same(known.lat, now.lat) && is_same(known.lon, now.lon) => {
             false
@@ -193,15 +216,26 @@ fn taken(
     zone: &TimeZone,
 ) -> Taken {
     let known = recorded.metadata.taken;
-    let instant_ms = instant_ms(known.at);
+    let is_from_elsewhere = match known.source {
+        TakenSource::Takeout => true,
+        // A file's own XMP has never counted for more than its EXIF, so beside that, the date is from a sidecar.
+        TakenSource::Xmp => sources.original.is_some() || !is_in_file(&sources, known.at),
+        TakenSource::Video => sources.video.is_none(),
+        _ => false,
+    };
+    // Only the first version misread sidecars and time zones.
+    let knew_zones = recorded.metadata.revision > 0;
+    if knew_zones && is_from_elsewhere {
+        return known;
+    }
+    let known_ms = instant_ms(known.at);
     let mut modified = None;
     match known.source {
-        TakenSource::Takeout => sources.takeout = Some(Evidence::Instant(instant_ms)),
-        // A file's own XMP has never counted for more than its EXIF, so beside that, the date is from a sidecar.
-        TakenSource::Xmp if sources.original.is_some() || !is_in_file(&sources, known.at) => {
+        TakenSource::Takeout => sources.takeout = Some(Evidence::Instant(known_ms)),
+        TakenSource::Xmp if is_from_elsewhere => {
             sources.sidecar = Some(Evidence::Local(known.at));
         }
-        TakenSource::FileTime => modified = time(instant_ms),
+        TakenSource::FileTime => modified = time(known_ms),
         _ => {}
     }
     let file = |modified| FileDates {
@@ -210,6 +244,17 @@ fn taken(
         zone,
     };
     let now = sources.best(&file(modified), position);
+    // The zone of the device that brought the file is a better guess than that of this one.
+    let is_same_moment = now.at.offset_minutes.and(known.at.offset_minutes).is_some()
+        && instant_ms(now.at) == known_ms;
+    if knew_zones
+        && is_same_moment
+        && now.source == known.source
+        && position == recorded.metadata.position
+        && !matches!(sources.video, Some(Evidence::Local(_)))
+    {
+        return known;
+    }
     let is_guess = |source| matches!(source, TakenSource::FileTime | TakenSource::ExifModified);
     let is_future = known.at.wall_ms > recorded.added_ms + APART_MS;
     match (is_guess(now.source), is_guess(known.source)) {

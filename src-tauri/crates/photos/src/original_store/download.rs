@@ -31,6 +31,16 @@ impl OriginalStore {
         fs::metadata(self.partial_path(id)).map_or(0, |found| found.len())
     }
 
+    /// The file with the most bytes of an original that is being downloaded. They are not verified yet.
+    pub fn arriving(&self, id: &PhotoId) -> Option<PathBuf> {
+        let name = id.to_string();
+        let entries = fs::read_dir(self.dir.join(STAGING)).ok()?.flatten();
+        entries
+            .map(|entry| entry.path())
+            .filter(|path| path.file_stem() == Some(name.as_ref()))
+            .max_by_key(|path| fs::metadata(path).map_or(0, |found| found.len()))
+    }
+
     /// Stores the original `id` from the first `offset` of those bytes and the `rest`. Durable on return. After
     /// [`OriginalError::Mismatch`], the bytes that were used are deleted.
     pub async fn put_download(
@@ -168,7 +178,8 @@ mod tests {
             let store = OriginalStore::open(folder.path()).unwrap();
             let broken = stream::iter([Ok(beginning.into()), Err(io::Error::other("no Wi-Fi"))]);
             assert!(store.put_download(id, 0, broken).await.is_err());
-            store.take_partial(&id, 5).unwrap().0.keep().unwrap();
+            let (_, growing) = store.take_partial(&id, 5).unwrap().0.keep().unwrap();
+            assert_eq!(store.arriving(&id), Some(growing));
             let store = OriginalStore::open(folder.path()).unwrap();
             assert_eq!(store.partial_len(&id), 5);
             let stored = store

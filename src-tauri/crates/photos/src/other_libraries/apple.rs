@@ -6,10 +6,12 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use jiff::tz::Offset;
+use kinfolio_metadata::Variant;
 use rusqlite::Row;
 use walkdir::WalkDir;
 
-use super::{Database, Libraries, LibraryEntry, pairs};
+use super::{Database, Libraries, LibraryEntry, optional, pairs};
+use crate::described::MOVIES;
 use crate::pipeline::messages;
 
 pub(super) const FILE: &str = "database/Photos.sqlite";
@@ -42,7 +44,7 @@ pub(super) fn read(
     let query = format!(
         "SELECT a.Z_PK, a.ZDIRECTORY, a.ZFILENAME, m.ZORIGINALFILENAME, a.ZFAVORITE, a.ZTRASHEDSTATE, a.ZHIDDEN,
             a.ZDATECREATED, m.ZTIMEZONEOFFSET, a.ZLATITUDE, a.ZLONGITUDE,
-            coalesce(nullif(d.ZLONGDESCRIPTION, ''), m.ZTITLE)
+            d.ZLONGDESCRIPTION, m.ZTITLE
         FROM {assets} a LEFT JOIN ZADDITIONALASSETATTRIBUTES m ON m.ZASSET = a.Z_PK
         LEFT JOIN ZASSETDESCRIPTION d ON d.Z_PK = m.ZASSETDESCRIPTION"
     );
@@ -82,6 +84,16 @@ pub(super) fn read(
     );
     add(&people, |entry, name| entry.people.push(name))?;
 
+    optional(add(
+        &format!("SELECT Z_PK, ZAVALANCHEUUID FROM {assets}"),
+        |entry, id| entry.grouping.burst = id,
+    ))?;
+    // The name of a file outside the library does not have the id, but that of its edited version does.
+    optional(add(
+        &format!("SELECT Z_PK, ZUUID FROM {assets}"),
+        |entry, id| entry.grouping.asset = id,
+    ))?;
+
     let originals = beside.with_file_name(ORIGINALS);
     if find("ZINTERNALRESOURCE", "ZDATASTORESUBTYPE").is_ok() {
         let files = WalkDir::new(&originals).max_depth(2).into_iter().flatten();
@@ -106,7 +118,12 @@ pub(super) fn read(
             }
         }
     }
-    for (folder, file, entry) in photos.into_values() {
+    for (folder, file, mut entry) in photos.into_values() {
+        if folder.len() <= 1
+            && let Some(id) = file.get(..ID_LENGTH)
+        {
+            id.clone_into(&mut entry.grouping.asset);
+        }
         let name = entry.name.clone().unwrap_or_else(|| file.clone());
         let path = originals.join(&folder).join(&file);
         match folder.len() {
@@ -121,8 +138,7 @@ pub(super) fn read(
             }
             _ => all.elsewhere.push((name, messages::SHARED_ALBUM.into())),
         }
-        all.by_id
-            .extend(file.get(..ID_LENGTH).map(|id| (id.to_owned(), entry)));
+        all.by_id.insert(entry.grouping.asset.clone(), entry);
     }
     Ok(())
 }
@@ -149,8 +165,9 @@ fn entry_of(row: &Row<'_>) -> LibraryEntry {
             )
         }),
         // Without a place, both are -180.
-        position: row.get(9).ok().zip(row.get(10).ok()),
+        position: super::position(row, 9),
         caption: row.get(11).ok(),
+        title: row.get(12).ok(),
         ..LibraryEntry::default()
     }
 }
@@ -166,6 +183,16 @@ pub(super) fn entry(by_id: &HashMap<String, LibraryEntry>, path: &Path) -> Optio
         .is_some_and(|folder| folder.ends_with("renders"));
     let ending = path.extension().unwrap_or_default().to_string_lossy();
     let is_original = path.file_stem().is_some_and(|stem| stem.len() == ID_LENGTH) && !is_edited;
+    let is_movie =
+        |name: &str| MOVIES.contains(&&*name.rsplit('.').next().unwrap_or_default().to_lowercase());
+    // An edited video can have a still picture beside it.
+    let is_notes = !crate::arriving::has_media_name(path)
+        || entry.name.as_deref().is_some_and(is_movie) && !is_movie(&ending);
+    entry.grouping.variant = match is_edited {
+        true if is_notes => Variant::Notes,
+        true => Variant::Edited,
+        false => Variant::Plain,
+    };
     if let Some(name) = entry.name.as_mut().filter(|_| !is_original) {
         let stem = name
             .rsplit_once('.')

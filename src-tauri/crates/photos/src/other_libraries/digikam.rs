@@ -34,16 +34,17 @@ pub(super) fn read(
     beside: &Path,
 ) -> rusqlite::Result<Vec<PathBuf>> {
     let mut photos = photos(database)?;
-    // Later ones replace earlier ones: captions (1) replace titles (3), and the default language replaces others.
+    // Later ones replace earlier ones: the default language replaces others. Titles have the type 3.
     for (kind, is) in [(3, "IS NOT"), (3, "IS"), (1, "IS NOT"), (1, "IS")] {
         let captions = format!(
             "SELECT imageid, comment FROM ImageComments
             WHERE type = {kind} AND language {is} 'x-default' AND trim(comment) != ''"
         );
         for (id, caption) in pairs(database, &captions)? {
-            photos
-                .entry(id)
-                .and_modify(|(.., entry)| entry.caption = Some(caption));
+            photos.entry(id).and_modify(|(.., entry)| match kind {
+                3 => entry.title = Some(caption),
+                _ => entry.caption = Some(caption),
+            });
         }
     }
     add_tags(database, &mut photos)?;
@@ -117,7 +118,7 @@ fn photos(database: &Database) -> rusqlite::Result<Photos> {
                 .get(5)
                 .ok()
                 .map(|time: String| time.trim_end_matches('Z').to_owned()),
-            position: row.get(6).ok().zip(row.get(7).ok()),
+            position: super::position(row, 6),
             ..LibraryEntry::default()
         };
         Ok((

@@ -36,19 +36,17 @@ pub(super) fn read(
     let mut change = |id: i64, change: &mut dyn FnMut(&mut LibraryEntry)| {
         photos.entry(id).and_modify(|(.., entry)| change(entry));
     };
-    for (id, caption) in optional(pairs(database, "SELECT image, caption FROM AgLibraryIPTC"))? {
+    for (id, caption) in if_table(pairs(database, "SELECT image, caption FROM AgLibraryIPTC"))? {
         change(id, &mut |entry| entry.caption = Some(caption.clone()));
     }
     let collections = "SELECT j.image, c.name FROM AgLibraryCollectionImage j
         JOIN AgLibraryCollection c ON c.id_local = j.collection
         WHERE c.creationId = 'com.adobe.ag.library.collection' AND NOT coalesce(c.systemOnly, 0)";
-    for (id, name) in optional(pairs(database, collections))? {
+    for (id, name) in if_table(pairs(database, collections))? {
         change(id, &mut |entry| entry.albums.push(name.clone()));
     }
     let places = "SELECT image, gpsLatitude, gpsLongitude FROM AgHarvestedExifMetadata WHERE gpsLatitude NOT NULL";
-    let places = database.rows(places, |row| {
-        Ok((row.get(0)?, row.get(1).ok().zip(row.get(2).ok())))
-    });
+    let places = database.rows(places, |row| Ok((row.get(0)?, super::position(row, 1))));
     for (id, position) in optional::<Vec<_>>(places)? {
         change(id, &mut |entry| entry.position = position);
     }
@@ -61,7 +59,7 @@ pub(super) fn read(
     let given = database.rows("SELECT image, tag FROM AgLibraryKeywordImage", |row| {
         Ok((row.get(0)?, row.get(1)?))
     });
-    for (id, keyword) in optional::<Vec<_>>(given)? {
+    for (id, keyword) in if_table::<Vec<_>>(given)? {
         let parts = keywords.parts(database, keyword)?;
         change(id, &mut |entry| match people.get(&keyword) {
             Some(name) => entry.people.push(name.clone()),
@@ -106,4 +104,12 @@ pub(super) fn read(
         }
     }
     Ok(folders.into_values().flatten().collect())
+}
+
+/// Nothing if a table is missing. A missing column is an error, because its values would be lost in silence.
+fn if_table<T: Default>(rows: rusqlite::Result<T>) -> rusqlite::Result<T> {
+    match rows {
+        Err(error) if error.to_string().starts_with("no such column") => Err(error),
+        rows => optional(rows),
+    }
 }

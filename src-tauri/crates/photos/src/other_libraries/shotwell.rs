@@ -29,13 +29,14 @@ pub(super) fn read(
     let mut photos = HashMap::new();
     for (table, prefix, trash) in TABLES {
         let query = format!(
-            "SELECT p.id, p.filename, p.rating, coalesce(nullif(p.comment, ''), p.title), e.name, p.flags & {trash}
+            "SELECT p.id, p.filename, p.rating, p.comment, e.name, p.flags & {trash}, p.title
             FROM {table} p LEFT JOIN EventTable e ON e.id = p.event_id"
         );
         let rows: Vec<_> = database.rows(&query, |row| {
             let entry = LibraryEntry {
                 rating: row.get(2).ok(),
                 caption: row.get(3).ok(),
+                title: row.get(6).ok(),
                 albums: Vec::from_iter(row.get(4).ok()),
                 is_deleted: row.get(5).unwrap_or(false),
                 ..LibraryEntry::default()

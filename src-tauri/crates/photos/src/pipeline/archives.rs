@@ -1,26 +1,27 @@
-//! Imports the archives of a Google Takeout without unpacking them, so that they need no room twice.
+//! Imports the files in archives a few at a time, so that they need no room twice.
 //!
-//! The first pass writes the folders of all archives with their JSON files, and with an empty file for each photo. The
+//! The first pass writes the folders of all archives with their text files, and with an empty file for each photo. The
 //! usual search pairs these. The second pass fills a few photos at a time, and empties each when it is imported.
 
 pub(crate) mod reading;
+pub(super) mod survey;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read, Seek};
+use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Sender, channel};
 use std::time::SystemTime;
 
 use kinfolio_common::files;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
-use zip::ZipArchive;
+use kinfolio_messages::Message;
 
 use super::messages;
 use super::walk::{self, Found, Walk, rejected};
 use crate::Cancel;
 use crate::names::escaped_path;
-use reading::{Excess, Visit};
+use reading::{Refusal, Visit};
 
 /// Files that are unpacked at the same time.
 const UNPACKED_MAX: usize = 6;
@@ -70,7 +71,7 @@ pub(super) fn has_any_ending(path: &Path, endings: &[&str]) -> bool {
     name.split('.').skip(1).any(is_known)
 }
 
-/// Whether a file is an archive of a Takeout, by its name or by its first file. Other archives are imported as files.
+/// Whether a file is an archive of a Takeout, by its name or by its first file.
 pub(super) fn is_takeout(path: &Path) -> bool {
     stem(path).is_some_and(|stem| {
         let mut is_takeout = false;
@@ -101,35 +102,12 @@ fn is_zip(archive: &Path) -> bool {
         .is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
 }
 
-/// Whether a ZIP may have more files than the crate `zip` shows, which reads the last of several joined archives, and
-/// keeps one file for each name.
-fn hides_files(archive: &Path) -> io::Result<bool> {
-    let zip = ZipArchive::new(BufReader::new(File::open(archive)?))?;
-    if zip.offset() > 0 {
-        return Ok(true);
-    }
-    let (shown, start, mut records, mut head) =
-        (zip.len(), zip.central_directory_start(), 0, [0; 46]);
-    let mut file = zip.into_inner();
-    file.seek(io::SeekFrom::Start(start))?;
-    while file.read_exact(&mut head).is_ok() && head.starts_with(b"PK\x01\x02") {
-        records += 1;
-        // The lengths of the name, the extra field and the comment.
-        file.seek_relative(
-            [28, 30, 32]
-                .map(|at| i64::from(u16::from_le_bytes([head[at], head[at + 1]])))
-                .iter()
-                .sum(),
-        )?;
-    }
-    Ok(records > shown)
-}
-
 /// The parts that the numbers of the others skip. A missing last part cannot be noticed.
 fn missing_parts(archives: &[PathBuf]) -> Vec<String> {
     let mut exports: BTreeMap<&str, BTreeSet<u16>> = BTreeMap::new();
     for (export, number) in archives
         .iter()
+        .filter(|path| is_takeout(path))
         .filter_map(|path| stem(path)?.rsplit_once('-'))
     {
         // A browser appends ` (1)` to the name of a second download.
@@ -149,7 +127,7 @@ fn missing_parts(archives: &[PathBuf]) -> Vec<String> {
 
 fn is_description(name: &Path) -> bool {
     name.extension().is_some_and(|ending| {
-        ["json", "xmp", "csv", "moi"]
+        ["json", "xmp", "csv", "moi", "ini", "xml"]
             .iter()
             .any(|known| ending.eq_ignore_ascii_case(known))
     })
@@ -184,6 +162,15 @@ fn go_on(stop: &Cancel) -> io::Result<()> {
     match stop.is_cancelled() {
         true => Err(io::ErrorKind::Interrupted.into()),
         false => Ok(()),
+    }
+}
+
+fn why_unread(error: io::Error) -> Message {
+    match error.downcast() {
+        Ok(Refusal(reason)) => reason,
+        Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => messages::ARCHIVE_CUT.into(),
+        Err(error) if error.raw_os_error().is_some() => walk::reason(&error),
+        Err(error) => messages::ARCHIVE_DAMAGED.with("error", error),
     }
 }
 
@@ -227,19 +214,14 @@ fn list<'a>(
     });
     match ended {
         Err(_) if stop.is_cancelled() => return None,
-        Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
-            pass_on(rejected(archive, messages::ARCHIVE_CUT), None);
-        }
         Err(error) => {
-            let reason = match error.downcast() {
-                Ok(Excess(reason)) => reason,
-                Err(error) if error.raw_os_error().is_some() => walk::reason(&error),
-                Err(error) => messages::ARCHIVE_DAMAGED.with("error", error),
-            };
-            pass_on(rejected(archive, reason), None);
-            return None;
+            let is_cut = error.kind() == io::ErrorKind::UnexpectedEof;
+            pass_on(rejected(archive, why_unread(error)), None);
+            if !is_cut {
+                return None;
+            }
         }
-        Ok(()) if is_zip(archive) && hides_files(archive).unwrap_or(false) => {
+        Ok(()) if is_zip(archive) && survey::hides_files(archive).unwrap_or(false) => {
             pass_on(rejected(archive, messages::ARCHIVE_HIDES_FILES), None);
         }
         Ok(()) => {}
@@ -296,18 +278,26 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
         renamed,
     } in all
     {
-        let mut number = 0;
+        let (mut number, has_unclear_names) = (0, survey::has_unclear_names(archive));
         let ended = for_each_file(archive, &mut |name, time, content| {
             number += 1;
             let path = renamed
                 .get(&number)
                 .cloned()
                 .unwrap_or_else(|| tree.join(name));
-            let Some((content, found)) =
+            let Some((content, mut found)) =
                 content.and_then(|content| Some((content, wanted.remove(&on_disk(&path))?)))
             else {
                 return go_on(stop);
             };
+            if let Found::File { beside, .. } = &mut found {
+                if stem(name).is_some() {
+                    beside.get_or_insert_default().advice = Some(messages::ARCHIVE_INSIDE.into());
+                } else if has_unclear_names && !name.as_os_str().is_ascii() {
+                    beside.get_or_insert_default().advice =
+                        Some(messages::ARCHIVE_CODE_PAGE.into());
+                }
+            }
             if unpacked == UNPACKED_MAX && finished.recv().is_ok() {
                 unpacked -= 1;
             }

@@ -17,8 +17,8 @@ use crate::source::Source;
 use crate::{original_check, sniff};
 
 /// The endings of pictures and videos that an import keeps as plain files.
-const OTHER_PICTURES: [&str; 12] = [
-    "xcf", "psb", "kra", "ora", "exr", "hdr", "tga", "pcd", "mxf", "dv", "vob", "ogv",
+const OTHER_PICTURES: [&str; 10] = [
+    "xcf", "psb", "kra", "ora", "exr", "hdr", "tga", "pcd", "mxf", "ogv",
 ];
 
 /// What a file has turned out to be.

@@ -40,6 +40,13 @@ kinfolio_messages::messages! {
     ARCHIVE_HIDES_FILES = "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program";
     ARCHIVE_UNFINISHED = "the download of this archive is not finished: wait for it, or download it again";
     ARCHIVE_KEPT = "this archive is kept as one file. To see its photos, unpack it and import the folder";
+    ARCHIVE_HAS_PHOTOS = "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack";
+    ARCHIVE_INSIDE = "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder";
+    ARCHIVE_PASSWORD = "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder";
+    ARCHIVE_METHOD = "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder";
+    ARCHIVE_HAS_LIBRARY = "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not";
+    ARCHIVE_CODE_PAGE = "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete";
+    DATABASE_VERSION = "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars";
     PHOTO_ABSENT = "the photo that it describes has not arrived. If the Takeout has another part, import that too";
     ICLOUD_PLACEHOLDER = "it only stands for a file in iCloud: download that file, then try again";
     ONLINE_ONLY = "it is only in OneDrive or iCloud, and was not downloaded";

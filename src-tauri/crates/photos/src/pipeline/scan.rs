@@ -12,7 +12,7 @@ use super::messages;
 use super::walk::{Found, Walk, left_out, rejected};
 use crate::arriving::{has_temporary_ending, is_icloud_placeholder};
 use crate::cancel::Cancel;
-use crate::other_libraries::{self, Libraries};
+use crate::other_libraries::{self, Libraries, LibraryEntry};
 
 pub(super) struct Scan<'a> {
     /// The library's own folders.
@@ -61,8 +61,12 @@ impl Scan<'_> {
                 Found::File { path, .. } if is_unfinished_archive(path) => {
                     found = rejected(path, messages::ARCHIVE_UNFINISHED);
                 }
-                Found::File { path, .. } if other_libraries::is_database(path) => {
+                Found::File { path, .. } if other_libraries::is_of_digikam(path) => {
                     found = left_out(path, messages::DESCRIBES);
+                }
+                // It has more than comes along, such as Lightroom's develop settings.
+                Found::File { path, beside, .. } if other_libraries::is_database(path) => {
+                    beside.get_or_insert_default().entry = Some(Box::new(LibraryEntry::of_notes()));
                 }
                 Found::File { path, beside, .. } => match libraries.take_entry(path) {
                     Some(entry) if entry.is_deleted => {

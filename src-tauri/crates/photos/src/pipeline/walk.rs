@@ -110,22 +110,29 @@ impl<'a> Walk<'a> {
                 .given
                 .iter()
                 .flat_map(|path| self.entries(path).flatten());
-            Exports::read(
-                files
-                    .filter(|entry| entry.file_type().is_file())
-                    .map(DirEntry::into_path),
-            )
+            let files = files
+                .filter(|entry| entry.file_type().is_file())
+                .map(DirEntry::into_path);
+            // A watched folder gives only its photos, and the list beside them says which are hidden.
+            let beside = self
+                .names
+                .keys()
+                .flat_map(fs::read_dir)
+                .flatten()
+                .flatten()
+                .map(|entry| entry.path());
+            Exports::read(files.chain(beside))
         });
-        match (exports.outcome(path), exports.entry(path)) {
-            (Some(Ok(())), _) => return left_out(path, messages::DESCRIBES),
-            (Some(Err(error)), _) => {
-                return rejected(path, messages::EXPORT_UNREADABLE.with("error", error));
+        match exports.entry(path) {
+            Some(entry) if entry.is_deleted => return left_out(path, messages::DELETED_THERE),
+            Some(entry) => {
+                let beside = beside.get_or_insert_default();
+                beside.entry = Some(Box::new(entry));
+                beside.advice = exports
+                    .fault(path)
+                    .map(|error| messages::EXPORT_UNREADABLE.with("error", error));
             }
-            (None, Some(entry)) if entry.is_deleted => {
-                return left_out(path, messages::DELETED_THERE);
-            }
-            (None, Some(entry)) => beside.get_or_insert_default().entry = Some(Box::new(entry)),
-            (None, None) => {}
+            None => {}
         }
         found
     }

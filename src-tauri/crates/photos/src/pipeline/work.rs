@@ -176,7 +176,11 @@ impl Job<'_> {
             scratch,
             stop: &self.stop,
             downloads: self.pipeline.downloads,
-            opens: &archives::is_takeout,
+            opens: &|path| {
+                archives::is_takeout(path)
+                    || self.pipeline.unpacks
+                        && archives::survey::is_worth_unpacking(path, &self.stop)
+            },
             pass_on: &pass_on,
         };
         if let Err(source) = scan.run(paths) {

@@ -1,6 +1,6 @@
 //! Draws the adjustments of a photo. Previews, the viewer and exports all come through here, so they look the same.
 
-use kinfolio_metadata::{Adjustments, Crop, Tone};
+use kinfolio_metadata::{Adjustments, Colours, Crop, Tone};
 
 use super::pixels::Pixels;
 
@@ -10,6 +10,12 @@ const CLIPPED: f64 = 0.005;
 const BLACK_MAX: u8 = 48;
 const WHITE_MIN: u8 = 160;
 const GAMMAS: (f64, f64) = (0.9, 1.5);
+/// The same for restoring. A faded dye has lost much more, but a picture of one colour must not become noise.
+const FADED_BLACK_MAX: u8 = 120;
+const FADED_RANGE_MIN: u8 = 80;
+const FADED_GAMMAS: (f64, f64) = (0.7, 1.4);
+/// Restoring ignores one of this many parts at each edge, where a scan has the print's border.
+const BORDER_PARTS: usize = 12;
 /// The brightness of a well exposed photo.
 const MEDIAN: f64 = 0.46;
 
@@ -21,10 +27,11 @@ impl Pixels<'_> {
         if adjustments.tilt != 0 || adjustments.crop != Crop::default() {
             pixels = pixels.sampled(adjustments, size);
         }
-        if adjustments.tone != Tone::default() {
-            let curve = curve(adjustments.tone);
-            for value in &mut pixels.data {
-                *value = curve[usize::from(*value)];
+        if (adjustments.tone, adjustments.colours) != Default::default() {
+            let curves =
+                [0, 1, 2].map(|channel| curve(adjustments.tone, adjustments.colours, channel));
+            for pixel in pixels.data.as_chunks_mut::<3>().0 {
+                *pixel = [0, 1, 2].map(|channel| curves[channel][usize::from(pixel[channel])]);
             }
         }
         pixels
@@ -91,18 +98,7 @@ impl Pixels<'_> {
 
     /// The tone that uses the whole range of values, and moves the median towards that of a well exposed photo.
     pub(super) fn improvement(&self) -> Tone {
-        let mut counts = [0_usize; 256];
-        for value in &self.data {
-            counts[usize::from(*value)] += 1;
-        }
-        let percentile = |share: f64| {
-            let mut sum = 0;
-            let reached = (0..=255_u8).find(|value| {
-                sum += counts[usize::from(*value)];
-                sum as f64 > share * self.data.len() as f64
-            });
-            reached.unwrap_or(255)
-        };
+        let percentile = percentiles(self.data.iter().copied());
         let (black, white) = (
             percentile(CLIPPED).min(BLACK_MAX),
             percentile(1.0 - CLIPPED).max(WHITE_MIN),
@@ -118,18 +114,82 @@ impl Pixels<'_> {
             gamma: (gamma * 100.0).round() as u16,
         }
     }
+
+    /// The levels that restore a faded print. Its dyes fade unevenly, so each channel is stretched by itself, and their
+    /// medians are brought half of the way together.
+    pub(super) fn restoration(&self) -> [Tone; 3] {
+        let (width, height) = (self.width as usize, self.height as usize);
+        let (left, top) = (width / BORDER_PARTS, height / BORDER_PARTS);
+        let stretched = [0, 1, 2].map(|channel| {
+            let rows = self
+                .data
+                .as_chunks::<3>()
+                .0
+                .chunks(width)
+                .take(height - top)
+                .skip(top);
+            let percentile = percentiles(
+                rows.flat_map(|row| &row[left..width - left])
+                    .map(|pixel| pixel[channel]),
+            );
+            let black = percentile(CLIPPED).min(FADED_BLACK_MAX);
+            let white = percentile(1.0 - CLIPPED).max(black + FADED_RANGE_MIN);
+            let tone = Tone {
+                black,
+                white,
+                gamma: 100,
+            };
+            (
+                tone,
+                levelled(percentile(0.5).into(), tone).clamp(0.01, 0.99),
+            )
+        });
+        let grey = stretched.iter().map(|(_, median)| median).sum::<f64>() / 3.0;
+        stretched.map(|(tone, median)| {
+            let gamma = (median.ln() / grey.ln())
+                .sqrt()
+                .clamp(FADED_GAMMAS.0, FADED_GAMMAS.1);
+            Tone {
+                gamma: (gamma * 100.0).round() as u16,
+                ..tone
+            }
+        })
+    }
 }
 
-fn curve(
-    Tone {
-        black,
-        white,
-        gamma,
-    }: Tone,
-) -> [u8; 256] {
+/// A function that gives the value below which a share of these lies.
+fn percentiles(values: impl Iterator<Item = u8>) -> impl Fn(f64) -> u8 {
+    let mut counts = [0_usize; 256];
+    values.for_each(|value| counts[usize::from(value)] += 1);
+    move |share| {
+        let (mut sum, wanted) = (0, share * counts.iter().sum::<usize>() as f64);
+        let reached = (0..=255_u8).find(|value| {
+            sum += counts[usize::from(*value)];
+            sum as f64 > wanted
+        });
+        reached.unwrap_or(255)
+    }
+}
+
+/// Maps a value from 0 to 255 to a level from 0 to 1.
+fn levelled(value: f64, tone: Tone) -> f64 {
+    let level = (value - f64::from(tone.black)) / f64::from(tone.white - tone.black);
+    level.clamp(0.0, 1.0).powf(100.0 / f64::from(tone.gamma))
+}
+
+/// The new values of red, green or blue. Brightness, warmth and contrast keep black and white, so they clip nothing.
+fn curve(tone: Tone, colours: Colours, channel: usize) -> [u8; 256] {
+    let warmth = f64::from(colours.warmth) * [0.35, 0.0, -0.45][channel];
+    let lift = (-(f64::from(colours.brightness) * 1.3 + warmth) / 100.0).exp2();
+    let steepness = (f64::from(colours.contrast) / 100.0).exp2();
     std::array::from_fn(|value| {
-        let level = (value as f64 - f64::from(black)) / f64::from(white - black);
-        (level.clamp(0.0, 1.0).powf(100.0 / f64::from(gamma)) * 255.0).round() as u8
+        let value = value as f64;
+        let restored = colours
+            .channels
+            .map_or(value, |all| levelled(value, all[channel]) * 255.0);
+        let level = levelled(restored, tone).powf(lift);
+        let (light, dark) = (level.powf(steepness), (1.0 - level).powf(steepness));
+        (light / (light + dark) * 255.0).round() as u8
     })
 }
 
@@ -207,6 +267,55 @@ mod tests {
         }
         let left_half: Adjustments = "0_0_0_0_5000_10000_0_255_100".parse().unwrap();
         assert_eq!(left_half.area(area, (400, 300)), None);
+    }
+
+    #[test]
+    fn brightness_contrast_and_warmth_move_the_middle_tones_and_clip_nothing() {
+        use std::cmp::Ordering::{Equal, Greater, Less};
+        // What becomes of the red and blue of a dark grey, and of a light one.
+        for (amounts, expected) in [
+            ("0_0_0", [Equal; 4]),
+            ("50_0_0", [Greater; 4]),
+            ("-100_0_0", [Less; 4]),
+            ("0_100_0", [Less, Less, Greater, Greater]),
+            ("0_0_50", [Greater, Less, Greater, Less]),
+        ] {
+            let adjustments = format!("0_0_0_0_10000_10000_0_255_100_{amounts}")
+                .parse()
+                .unwrap();
+            let steps = || grey(4, 1, |x, _| x as u8 * 85);
+            let (before, after) = (steps().data, steps().adjusted(adjustments).data);
+            assert_eq!(
+                [3, 5, 6, 8].map(|at| after[at].cmp(&before[at])),
+                expected,
+                "{amounts}"
+            );
+            assert_eq!((after[0], after[11]), (0, 255));
+        }
+    }
+
+    #[test]
+    fn a_print_that_has_turned_red_is_grey_again_despite_its_white_border() {
+        let faded = (0..240).flat_map(|x: u8| match x {
+            20..220 => [100 + x / 3 * 2, 40 + x / 2, 20 + x / 2],
+            _ => [255; 3],
+        });
+        let print = Pixels::new((240, 1), 3, faded.collect());
+        let mut adjustments = Adjustments::default();
+        adjustments.colours.channels = Some(print.restoration());
+        let restored = print.adjusted(adjustments).data;
+        for (x, level) in [(20, 0), (120, 128), (219, 255)] {
+            assert!(
+                restored[x * 3..][..3]
+                    .iter()
+                    .all(|value| value.abs_diff(level) < 6),
+                "{x}"
+            );
+        }
+        for level in [0, 255] {
+            adjustments.colours.channels = Some(grey(1, 1, |_, _| level).restoration());
+            assert!(adjustments.checked().is_ok());
+        }
     }
 
     #[test]

@@ -29,16 +29,21 @@ const YCBCR: u16 = 6;
 /// Memory in bytes per pixel of a tile: its samples, and a copy as RGB.
 const TILE_BYTES: u64 = 8;
 
-/// Decodes the first page, or the largest one if the first is marked as a small copy.
-pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
-    let is_little_endian = bytes.starts_with(b"II");
+/// Whether the first page is marked as a small copy.
+pub(crate) fn begins_with_small_copy(bytes: &[u8]) -> bool {
     let kind = first_directory_value(bytes, Tag::NewSubfileType.to_u16()).unwrap_or_default();
-    let lowest = if is_little_endian {
+    let lowest = if bytes.starts_with(b"II") {
         kind.first()
     } else {
         kind.last()
     };
-    if lowest.is_some_and(|bits| bits & 1 == 1)
+    lowest.is_some_and(|bits| bits & 1 == 1)
+}
+
+/// Decodes the first page, or the largest one if the first is marked as a small copy.
+pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
+    let is_little_endian = bytes.starts_with(b"II");
+    if begins_with_small_copy(bytes)
         && let largest @ 1.. = survey(bytes).largest
     {
         let first = if is_little_endian {

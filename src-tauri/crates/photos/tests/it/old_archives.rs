@@ -3,6 +3,7 @@
 use std::fs;
 
 use ::exif::Tag;
+use kinfolio_metadata::Variant;
 use kinfolio_photos::{Prepared, PreviewSize, TakenSource};
 
 use crate::fixtures::{
@@ -61,9 +62,17 @@ fn imported(files: &[(&str, &str)]) -> (Vec<String>, Vec<(String, String)>) {
         }
     }
     let import = house.import(&[house.inbox()]);
-    let mut found: Vec<_> = import.ready.iter().map(summary).collect();
+    let shown = import
+        .ready
+        .iter()
+        .filter(|file| file.metadata.grouping.variant != Variant::Notes);
+    let mut found: Vec<_> = shown.map(summary).collect();
     found.sort();
-    (found, rejected(&import))
+    let advice = import
+        .ready
+        .iter()
+        .filter_map(|file| Some((file.name.clone(), file.advice.as_ref()?.to_string())));
+    (found, advice.chain(rejected(&import)).collect())
 }
 
 const LIGHTROOM: &str = "CREATE TABLE AgLibraryRootFolder (id_local, absolutePath, name, relativePathFromCatalog);
@@ -97,12 +106,12 @@ const SHOTWELL: &str = "CREATE TABLE PhotoTable (id, filename, title, comment, e
     INSERT INTO TagTable VALUES ('/Things/Boats', 'thumb000000000000001a,');";
 
 const ICLOUD: &str = "imgName,fileChecksum,favorite,hidden,deleted,originalCreationDate\n\
-    a.JPG,x,yes,no,no,\"Sunday June 4,2017 1:11 PM GMT\"\nb.JPG,x,no,yes,no,\nc.JPG,x,no,no,yes,\n";
+    a.JPG,x,yes,no,no,\"Sunday June 4,2017 1:11 PM GMT\"\nb.JPG,x,no,yes,no,\nc.JPG,x,no,no,yes,\nb.JPG,y,no,no,yes,\n";
 const ICLOUD_FROM_EXCEL: &str = "\u{feff}imgName;favorite;hidden;deleted;originalCreationDate\r\n\
     d, e.JPG;no;no;no;04.06.2017 13:12\r\n";
 const FACEBOOK: &str = r#"{"name": "S\u00c3\u00bcden",
     "photos": [{"uri": "your_facebook_activity/posts/media/S_1/9.jpg",
-    "creation_timestamp": 1344168000, "title": "S\u00c3\u00bcden", "description": "First swim"}]}"#;
+    "creation_timestamp": 1344168000, "title": "S\u00c3\u00bcden", "description": "First @[1:2048:swim]"}]}"#;
 const INSTAGRAM: &str = r#"[{"title": "Two days", "media": [{"uri": "media/posts/201208/9.jpg", "title": "",
     "creation_timestamp": 1344168000,
     "media_metadata": {"photo_metadata": {"exif_data": [{"latitude": "64.1", "longitude": -21.9}]}}}]}]"#;
@@ -247,7 +256,7 @@ const CASES: [Case; 13] = [
 ];
 
 #[test]
-fn exports_and_libraries_give_their_details_and_none_of_their_own_files() {
+fn exports_and_libraries_give_their_details_and_show_none_of_their_own_files() {
     for (files, expected) in CASES {
         let (found, rejected) = imported(files);
         assert_eq!(found, expected);
@@ -270,7 +279,7 @@ fn what_cannot_be_used_is_named_and_the_rest_counts() {
     let reasons = format!("{rejected:?}");
     for cause in [
         "dates such as 3/9/2019 9:00 are not clear",
-        "no such table: Adobe_images",
+        "a version of its program that Kinfolio does not know",
         "EOF while parsing",
     ] {
         assert!(reasons.contains(cause), "{reasons}");
@@ -281,12 +290,13 @@ fn what_cannot_be_used_is_named_and_the_rest_counts() {
 fn the_date_of_a_service_does_not_replace_that_of_the_camera() {
     let house = House::new();
     house.put("iCloud/Photos/Photo Details.csv", ICLOUD.as_bytes());
-    house.put(
+    // A watched folder gives only the photo, as this does.
+    let photo = house.put(
         "iCloud/Photos/a.JPG",
         &jpeg_with_fields(&[text(Tag::DateTimeOriginal, "2017:06:04 15:11:30")]),
     );
     assert_eq!(
-        summary(&house.import(&[house.inbox()]).ready[0]),
+        summary(&house.import(&[photo]).ready[0]),
         "a.JPG, 2017-06-04T15:11, favourite"
     );
 }

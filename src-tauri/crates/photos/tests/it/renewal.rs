@@ -31,7 +31,25 @@ fn photo() -> Vec<u8> {
 /// Imports a file, and reads it again in Berlin as if an earlier version had recorded something else about it. Returns
 /// what is better now.
 fn reread(name: &str, bytes: &[u8], earlier: impl FnOnce(&mut Metadata)) -> Option<Metadata> {
+    reread_with(name, bytes, None, earlier)
+}
+
+/// The same for a file that came with a sidecar of these attributes.
+fn reread_with(
+    name: &str,
+    bytes: &[u8],
+    sidecar: Option<&str>,
+    earlier: impl FnOnce(&mut Metadata),
+) -> Option<Metadata> {
     let house = House::new();
+    if let Some(attributes) = sidecar {
+        let xmp = format!(
+            r#"<rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#"><rdf:Description {attributes}
+            xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:k="http://ns.kinfolio.app/1.0/"
+            xmlns:ps="http://ns.adobe.com/photoshop/1.0/"/></rdf:RDF>"#
+        );
+        house.put(&format!("{name}.xmp"), xmp.as_bytes());
+    }
     let prepared = house.import_one(name, bytes);
     let mut metadata = Metadata {
         revision: 0,
@@ -44,6 +62,8 @@ fn reread(name: &str, bytes: &[u8], earlier: impl FnOnce(&mut Metadata)) -> Opti
         metadata: &metadata,
         // 2026-09-13
         added_ms: 1_789_300_000_000,
+        caption: prepared.described.caption.as_deref().unwrap_or_default(),
+        sidecar: prepared.described.sidecar.as_deref(),
     };
     let zone = TimeZone::get("Europe/Berlin").unwrap();
     read_again(&house.originals, &house.previews, &recorded, &zone).unwrap()
@@ -114,6 +134,65 @@ fn only_dates_that_came_from_the_file_are_updated() {
 }
 
 #[test]
+fn the_second_release_gains_titles_and_typed_places() {
+    let plain = jpeg(&quarters(64, 48), 64, 48);
+    let gains = |sidecar| {
+        reread_with("a.jpg", &plain, Some(sidecar), |known| known.revision = 1)
+            .map(|now| format!("{} in {}", now.title, now.typed_place))
+    };
+    assert_eq!(
+        gains("dc:title='Tram' dc:description='Line 28' ps:City='Lisbon'").as_deref(),
+        Some("Tram in Lisbon")
+    );
+    assert_eq!(gains("dc:title='This is the caption already'"), None);
+}
+
+#[test]
+fn the_second_release_keeps_what_sidecars_and_time_zones_gave() {
+    let plain = jpeg(&quarters(64, 48), 64, 48);
+    for (name, bytes, at, source) in [
+        (
+            "PXL_20190721_223000000.jpg",
+            &plain,
+            "2019-07-21T15:30:00-07:00",
+            TakenSource::FileName,
+        ),
+        (
+            "a.jpg",
+            &plain,
+            "2019-07-21T15:30:00-07:00",
+            TakenSource::FileTime,
+        ),
+        (
+            "a.jpg",
+            &plain,
+            "2019-07-21T15:30:00-07:00",
+            TakenSource::Takeout,
+        ),
+        (
+            "a.jpg",
+            &photo(),
+            "2019-07-21T19:30:00-05:00",
+            TakenSource::Xmp,
+        ),
+    ] {
+        let at = at.parse().unwrap();
+        assert_eq!(
+            reread(name, bytes, |known| (known.revision, known.taken) =
+                (1, Taken { at, source })),
+            None,
+            "{source:?}"
+        );
+    }
+    assert_eq!(
+        reread_with("a.jpg", &photo(), Some("k:Removed='position'"), |known| {
+            known.revision = 1;
+        }),
+        None
+    );
+}
+
+#[test]
 fn positions_stay_unless_an_earlier_version_got_them_wrong() {
     let check = |lat: f64, lon: f64, expect: Position| {
         let recorded = Some(Position { lat, lon });
@@ -167,6 +246,8 @@ fn damaged_originals_are_not_read() {
     kinfolio_common::files::remove_file(&path).unwrap();
     std::fs::write(&path, b"damaged").unwrap();
     let recorded = Recorded {
+        caption: "",
+        sidecar: None,
         id: prepared.id,
         name: "a.jpg",
         metadata: &prepared.metadata,

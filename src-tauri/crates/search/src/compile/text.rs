@@ -72,8 +72,8 @@ impl Compiler<'_> {
 
     /// The value of `place:`.
     pub(super) fn in_place(&self, words: &Words) -> Filter {
-        let former = self.in_text(self.fields.former_place, words, None);
-        unscored(self.as_place(words, true).into_iter().chain(former))
+        let named = self.in_text(self.fields.place_words, words, None);
+        unscored(self.as_place(words, true).into_iter().chain(named))
     }
 
     pub(super) fn unscored_words(&self, field: Field, words: &Words) -> Filter {

@@ -57,6 +57,9 @@ pub(super) fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
         archived: added.archived,
         likeness: metadata.likeness,
         duration_ms: metadata.duration_ms,
+        title: metadata.title.clone(),
+        typed_place: metadata.typed_place.clone(),
+        grouping: super::grouping::to_wire(&metadata.grouping),
         content_id: metadata.content_id.clone(),
         motion: metadata.motion.map(video::to_wire),
         fields: added.fields.iter().map(field_to_wire).collect(),
@@ -100,6 +103,12 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
         thumbhash: added.thumbhash,
         likeness: added.likeness,
         duration_ms: added.duration_ms,
+        title: added.title.chars().take(CAPTION_CHARS_MAX).collect(),
+        typed_place: added.typed_place,
+        grouping: added
+            .grouping
+            .map(super::grouping::from_wire)
+            .unwrap_or_default(),
         content_id: added.content_id,
         motion: video::from_wire(added.motion, added.size),
         warnings: added.warnings.into_iter().map(message_from_wire).collect(),

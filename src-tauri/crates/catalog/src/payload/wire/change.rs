@@ -6,7 +6,7 @@ use crate::guess::Answer;
 use crate::label::{LabelKind, LabelRename};
 use crate::payload::{Change, ChangeError, LibraryEdit, RATING_MAX};
 use kinfolio_metadata::{
-    Adjustments, AdjustmentsError, AreaError, Crop, FaceMark, Position, Tone, Verdict,
+    Adjustments, AdjustmentsError, AreaError, Colours, Crop, FaceMark, Position, Tone, Verdict,
 };
 
 pub(super) fn to_wire(change: &Change) -> proto::Change {
@@ -18,6 +18,7 @@ pub(super) fn to_wire(change: &Change) -> proto::Change {
         add_tags: change.add_tags.clone(),
         remove_tags: change.remove_tags.clone(),
         caption: change.caption.clone(),
+        title: change.title.clone(),
         rating: change.rating.map(u32::from),
         favorite: change.favorite,
         hidden: change.hidden,
@@ -87,8 +88,14 @@ fn adjustments_to_wire(
         tilt,
         crop,
         tone,
+        colours,
     }: Adjustments,
 ) -> proto::Adjustments {
+    let channels = colours.channels.iter().flatten().map(|tone| proto::Tone {
+        black: tone.black.into(),
+        white: tone.white.into(),
+        gamma: tone.gamma.into(),
+    });
     proto::Adjustments {
         turns: turns.into(),
         tilt: tilt.into(),
@@ -96,15 +103,27 @@ fn adjustments_to_wire(
         top: crop.top.into(),
         right: crop.right.into(),
         bottom: crop.bottom.into(),
+        brightness: colours.brightness.into(),
+        contrast: colours.contrast.into(),
+        warmth: colours.warmth.into(),
+        channels: channels.collect(),
         black: tone.black.into(),
         white: tone.white.into(),
         gamma: tone.gamma.into(),
     }
 }
 
-fn adjustments_from_wire(wire: proto::Adjustments) -> Result<Adjustments, ChangeError> {
+fn adjustments_from_wire(wire: &proto::Adjustments) -> Result<Adjustments, ChangeError> {
     let edge = |edge: u32| edge.try_into().map_err(|_| AdjustmentsError::Crop);
     let level = |level: u32| level.try_into().map_err(|_| AdjustmentsError::Tone);
+    let amount = |amount: i32| amount.try_into().map_err(|_| AdjustmentsError::Amount);
+    let tone = |tone: proto::Tone| {
+        Ok::<_, AdjustmentsError>(Tone {
+            black: level(tone.black)?,
+            white: level(tone.white)?,
+            gamma: tone.gamma.try_into().map_err(|_| AdjustmentsError::Tone)?,
+        })
+    };
     Ok(Adjustments {
         turns: wire.turns.try_into().map_err(|_| AdjustmentsError::Turns)?,
         tilt: wire.tilt.try_into().map_err(|_| AdjustmentsError::Tilt)?,
@@ -114,10 +133,20 @@ fn adjustments_from_wire(wire: proto::Adjustments) -> Result<Adjustments, Change
             right: edge(wire.right)?,
             bottom: edge(wire.bottom)?,
         },
-        tone: Tone {
-            black: level(wire.black)?,
-            white: level(wire.white)?,
-            gamma: wire.gamma.try_into().map_err(|_| AdjustmentsError::Tone)?,
+        tone: tone(proto::Tone {
+            black: wire.black,
+            white: wire.white,
+            gamma: wire.gamma,
+        })?,
+        colours: Colours {
+            brightness: amount(wire.brightness)?,
+            contrast: amount(wire.contrast)?,
+            warmth: amount(wire.warmth)?,
+            channels: match wire.channels[..] {
+                [] => None,
+                [red, green, blue] => Some([tone(red)?, tone(green)?, tone(blue)?]),
+                _ => return Err(AdjustmentsError::Tone.into()),
+            },
         },
     })
 }
@@ -144,6 +173,7 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
         add_tags: change.add_tags,
         remove_tags: change.remove_tags,
         caption: change.caption,
+        title: change.title,
         rating,
         favorite: change.favorite,
         hidden: change.hidden,
@@ -171,7 +201,11 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
             .answer
             .map(|proto::Answer { topic, accepted }| Answer { topic, accepted }),
         separate: change.separate,
-        adjustments: change.adjustments.map(adjustments_from_wire).transpose()?,
+        adjustments: change
+            .adjustments
+            .as_ref()
+            .map(adjustments_from_wire)
+            .transpose()?,
         faces: change
             .faces
             .into_iter()

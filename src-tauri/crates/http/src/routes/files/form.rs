@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
-use futures_util::{StreamExt, TryStreamExt, stream};
+use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use kinfolio_common::limits::FORM_FILES_MAX;
 use kinfolio_library::Library;
 use kinfolio_library::catalog::ImportId;
@@ -30,8 +30,71 @@ pub(crate) struct UploadForm {
 }
 
 /// The boundary between the parts, if the body is a form.
-pub(super) fn boundary(headers: &HeaderMap) -> Option<String> {
+pub(crate) fn boundary(headers: &HeaderMap) -> Option<String> {
     multer::parse_boundary(headers.get(header::CONTENT_TYPE)?.to_str().ok()?).ok()
+}
+
+/// The files of a form, one after the other.
+pub(crate) struct FormFiles {
+    form: Multipart<'static>,
+    unparsed: Arc<AtomicUsize>,
+    count: usize,
+}
+
+impl FormFiles {
+    pub(crate) fn new(body: Body, boundary: String) -> Self {
+        let unparsed = Arc::new(AtomicUsize::new(0));
+        let counted = Arc::clone(&unparsed);
+        let pieces = body
+            .into_data_stream()
+            .map_err(io::Error::other)
+            // The parser takes a form for incomplete if its first part and its end arrive together.
+            .chain(stream::iter([Ok(Bytes::new())]))
+            .then(move |piece| {
+                let ahead = piece
+                    .as_ref()
+                    .map_or(0, |piece| counted.fetch_add(piece.len(), Ordering::Relaxed));
+                async move {
+                    // Otherwise the parser reads on as long as the client is faster than the disk.
+                    tokio::task::yield_now().await;
+                    match ahead > UNPARSED_BYTES_MAX {
+                        true => Err(io::Error::other("no part begins")),
+                        false => piece,
+                    }
+                }
+            });
+        Self {
+            form: Multipart::new(pieces, boundary),
+            unparsed,
+            count: 0,
+        }
+    }
+
+    /// The name and the bytes of the next file. An error says that `stored` files were stored.
+    pub(crate) async fn next(
+        &mut self,
+        stored: usize,
+    ) -> Result<Option<(String, impl Stream<Item = io::Result<Bytes>> + use<>)>, Problem> {
+        let failed = |error: multer::Error| broken(&error.to_string(), stored);
+        while let Some(field) = self.form.next_field().await.map_err(failed)? {
+            let Some(name) = field.file_name().filter(|name| !name.is_empty()) else {
+                continue;
+            };
+            self.count += 1;
+            if self.count > FORM_FILES_MAX {
+                return Err(broken(
+                    &format!("it has more than {FORM_FILES_MAX} files"),
+                    stored,
+                ));
+            }
+            let (name, unparsed) = (name.to_owned(), Arc::clone(&self.unparsed));
+            let bytes = field
+                .map_err(io::Error::other)
+                .inspect_ok(move |_| unparsed.store(0, Ordering::Relaxed));
+            return Ok(Some((name, bytes)));
+        }
+        Ok(None)
+    }
 }
 
 /// Stores each file of a form. `about.name` replaces the name of the first, unless it is empty.
@@ -41,56 +104,16 @@ pub(super) async fn store(
     body: Body,
     boundary: String,
 ) -> Result<Vec<Uploaded>, Problem> {
-    let unparsed = Arc::new(AtomicUsize::new(0));
-    let counted = Arc::clone(&unparsed);
-    let pieces = body
-        .into_data_stream()
-        .map_err(io::Error::other)
-        // The parser takes a form for incomplete if its first part and its end arrive together.
-        .chain(stream::iter([Ok(Bytes::new())]))
-        .then(move |piece| {
-            let ahead = piece
-                .as_ref()
-                .map_or(0, |piece| counted.fetch_add(piece.len(), Ordering::Relaxed));
-            async move {
-                // Otherwise the parser reads on as long as the client is faster than the disk.
-                tokio::task::yield_now().await;
-                match ahead > UNPARSED_BYTES_MAX {
-                    true => Err(io::Error::other("no part begins")),
-                    false => piece,
-                }
-            }
-        });
-    let (mut form, mut stored) = (Multipart::new(pieces, boundary), Vec::new());
+    let (mut form, mut stored) = (FormFiles::new(body, boundary), Vec::new());
     about
         .import
         .get_or_insert_with(|| ImportId(kinfolio_common::random()));
-    while let Some(field) = form
-        .next_field()
-        .await
-        .map_err(|error| broken(&error.to_string(), stored.len()))?
-    {
-        let Some(name) = field
-            .file_name()
-            .filter(|name| !name.is_empty())
-            .map(str::to_owned)
-        else {
-            continue;
-        };
-        if stored.len() >= FORM_FILES_MAX {
-            return Err(broken(
-                &format!("it has more than {FORM_FILES_MAX} files"),
-                stored.len(),
-            ));
-        }
+    while let Some((name, bytes)) = form.next(stored.len()).await? {
         let given = Some(std::mem::take(&mut about.name)).filter(|name| !name.is_empty());
         let about = Upload {
             name: given.unwrap_or_else(|| name.clone()),
             ..about.clone()
         };
-        let bytes = field
-            .map_err(io::Error::other)
-            .inspect_ok(|_| unparsed.store(0, Ordering::Relaxed));
         let done = upload::store(library.ingest(), about, bytes).await.map_err(|error| {
             let mut problem = Problem::from(error);
             let (before, detail) = (stored.len(), &problem.detail);

@@ -24,7 +24,9 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, boo
         taken: facts.taken.map(|taken| taken.at),
         position: (!is_same_place(exif.metadata.position, facts.position))
             .then_some(facts.position),
-        caption: (said.caption != facts.caption).then_some(facts.caption.as_deref()),
+        title: (facts.title.is_some() || now.removed.title).then_some(facts.title.as_deref()),
+        caption: (said.caption_or_title() != facts.caption.as_ref())
+            .then_some(facts.caption.as_deref()),
     };
     let before = exif.metadata.position.or(said.position);
     let has_moved =

@@ -16,9 +16,9 @@ pub const PICTURES: [&str; 46] = [
     "rwl", "x3f", "insp", "raw", "jp2", "j2k", "ico", "svg",
 ];
 /// The same for videos.
-pub const MOVIES: [&str; 20] = [
+pub const MOVIES: [&str; 23] = [
     "mov", "mp4", "m4v", "mp", "3gp", "3g2", "avi", "mkv", "webm", "mts", "m2ts", "mpg", "mpeg",
-    "wmv", "flv", "asf", "mod", "tod", "lrv", "insv",
+    "wmv", "flv", "asf", "mod", "tod", "lrv", "insv", "dv", "dif", "vob",
 ];
 
 /// Folders in which exports of Ente keep the JSON files of the photos beside them.

@@ -177,6 +177,7 @@ proptest! {
         };
         let now = CurrentDetails {
             removed: Removed {
+title: false,
                 tags: gone(&before.tags, &after.tags),
                 albums: gone(&before.albums, &after.albums),
                 people: gone(&before.people, &after.people),
@@ -295,6 +296,8 @@ fn exiftool_reads_the_same_values() {
             .collect::<Vec<_>>()
     };
     let facts = Described {
+        title: None,
+        typed_place: None,
         adjustments: None,
         album_places: Vec::new(),
         hidden: false,

@@ -9,6 +9,8 @@ use std::collections::BTreeSet;
 
 use unicode_normalization::UnicodeNormalization;
 
+use crate::variants::EDITED;
+
 /// Maximum number of characters before `.json`.
 const CHARS_MAX: usize = 46;
 const SUPPLEMENT: &str = ".supplemental-metadata";
@@ -16,39 +18,8 @@ const SUPPLEMENT: &str = ".supplemental-metadata";
 /// one less for an extension of four letters.
 const CUT_STEM_MIN: usize = 46;
 
-/// Suffixes of edited photos, in the languages of Google Photos.
-const EDITED: [&str; 30] = [
-    "-edited",
-    "-effects",
-    "-smile",
-    "-mix",
-    "-bearbeitet",
-    "-modifié",
-    "-modifie",
-    "-modificato",
-    "-modificado",
-    "-editado",
-    "-ha editado",
-    "-editada",
-    "-editat",
-    "-ha editat",
-    "-bewerkt",
-    "-edytowane",
-    "-redigerad",
-    "-redigeret",
-    "-redigert",
-    "-muokattu",
-    "-upraveno",
-    "-upravené",
-    "-szerkesztett",
-    "-düzenlendi",
-    "-изменено",
-    "-отредактировано",
-    "-編集済み",
-    "-已修改",
-    "-已編輯",
-    "-수정됨",
-];
+/// Suffixes of the pictures that Google Photos makes of a photo by itself.
+const CREATED: [&str; 3] = ["-effects", "-smile", "-mix"];
 
 /// The words in the names of year folders: `Photos from 2019`, `Fotos von 2019`.
 const PICTURES: [&str; 22] = [
@@ -121,7 +92,11 @@ pub(crate) fn candidates(photo: &str) -> Vec<String> {
 /// The stems that an edited photo can have had before, the longest suffix removed first. Suffixes are cut together with
 /// long names.
 fn originals(stem: &str) -> Vec<&str> {
-    if let Some(original) = EDITED.iter().find_map(|edited| stem.strip_suffix(edited)) {
+    if let Some(original) = EDITED
+        .iter()
+        .chain(&CREATED)
+        .find_map(|edited| stem.strip_suffix(edited))
+    {
         return vec![original];
     }
     if stem.encode_utf16().count() < CUT_STEM_MIN {
@@ -131,7 +106,7 @@ fn originals(stem: &str) -> Vec<&str> {
         let ends = edited.char_indices().skip(1).map(|(end, _)| end);
         ends.filter_map(move |end| stem.strip_suffix(&edited[..end]))
     };
-    let all: BTreeSet<_> = EDITED.into_iter().flat_map(cut).collect();
+    let all: BTreeSet<_> = EDITED.into_iter().chain(CREATED).flat_map(cut).collect();
     // All of them begin the same, so this order is by length.
     all.into_iter().filter(|one| !one.is_empty()).collect()
 }

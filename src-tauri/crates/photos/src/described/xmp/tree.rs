@@ -26,6 +26,7 @@ pub(super) enum Namespace {
     Tiff,
     Photoshop,
     Iptc,
+    IptcCore,
     Regions,
     Area,
     MicrosoftPeople,
@@ -38,6 +39,7 @@ impl Namespace {
         match address {
             "http://www.w3.org/1999/02/22-rdf-syntax-ns#" => Self::Rdf,
             "http://purl.org/dc/elements/1.1/" => Self::Dc,
+            "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/" => Self::IptcCore,
             "http://ns.adobe.com/lightroom/1.0/" => Self::Lightroom,
             "http://www.digikam.org/ns/1.0/" => Self::DigiKam,
             "http://ns.microsoft.com/photo/1.0" | "http://ns.microsoft.com/photo/1.0/" => {

@@ -13,6 +13,7 @@ use kinfolio_common::limits::{
 use kinfolio_common::platform::System;
 use kinfolio_messages::Message;
 use zip::ZipArchive;
+use zip::result::ZipError;
 
 use crate::pipeline::messages;
 
@@ -23,32 +24,41 @@ const FOLDER_BYTES: u64 = 4096;
 pub(crate) type Visit<'a> =
     dyn FnMut(&Path, Option<SystemTime>, Option<&mut dyn Read>) -> io::Result<()> + 'a;
 
-/// An archive exceeds a limit.
+/// Why an intact archive is not read.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub(super) struct Excess(pub(super) Message);
+pub(super) struct Refusal(pub(super) Message);
 
 fn too_large() -> io::Error {
-    io::Error::other(Excess(
+    io::Error::other(Refusal(
         messages::ARCHIVE_TOO_LARGE.with("max", ARCHIVE_GROWTH_MAX),
     ))
 }
 
 fn long_name() -> io::Error {
-    io::Error::other(Excess(messages::ARCHIVE_LONG_NAME.into()))
+    io::Error::other(Refusal(messages::ARCHIVE_LONG_NAME.into()))
 }
 
 /// Visits everything but folders in a ZIP of `size` bytes.
 pub(crate) fn zip(file: impl Read + Seek, size: u64, visit: &mut Visit<'_>) -> io::Result<()> {
     let (mut zip, mut budget) = (ZipArchive::new(file)?, Budget::of(size));
     for index in 0..zip.len() {
-        let file = zip.by_index(index)?;
+        let file = zip.by_index(index).map_err(|error| match error {
+            ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED) => {
+                io::Error::other(Refusal(messages::ARCHIVE_PASSWORD.into()))
+            }
+            ZipError::UnsupportedArchive(_) => {
+                io::Error::other(Refusal(messages::ARCHIVE_METHOD.into()))
+            }
+            other => other.into(),
+        })?;
         if file.is_dir() {
             continue;
         }
-        // Google writes UTF-8 without always saying so.
-        let name = str::from_utf8(file.name_raw()).unwrap_or(file.name());
-        let path = budget.admit(Path::new(name), file.size())?;
+        // Google writes UTF-8 without always saying so. Some programs separate folders as Windows does.
+        let name = str::from_utf8(file.name_raw())
+            .map_or_else(|_| file.name().to_owned(), |name| name.replace('\\', "/"));
+        let path = budget.admit(Path::new(&name), file.size())?;
         let time = file
             .last_modified()
             .and_then(|time| format!("{time}Z").parse::<jiff::Timestamp>().ok());
@@ -125,7 +135,7 @@ impl Budget {
             return Err(long_name());
         }
         let too_many = || {
-            io::Error::other(Excess(
+            io::Error::other(Refusal(
                 messages::ARCHIVE_TOO_MANY.with("max", ARCHIVE_FILES_MAX),
             ))
         };

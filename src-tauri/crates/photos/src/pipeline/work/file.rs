@@ -15,7 +15,7 @@ use crate::described::{Described, late_json};
 use crate::metadata;
 use crate::names::{escaped, escaped_path, uploaded};
 use crate::original_store::{Hashed, Held, OriginalError};
-use crate::pipeline::{ImportError, Outcome, Prepared, advice, messages, walk};
+use crate::pipeline::{ImportError, Outcome, Prepared, advice, archives, messages, walk};
 use crate::source::Source;
 
 /// A file to import.
@@ -196,7 +196,14 @@ impl Job<'_> {
         let advice = advice(file.source, &file.name, &file.folder, &metadata);
         described.hidden |= advice.is_some() && late_json::is_hidden(file.source);
         described.hidden |= late_json::is_locked_folder(&file.folder);
-        Ok((metadata, described, advice))
+        let archive = file
+            .path
+            .ancestors()
+            .find(|path| archives::stem(path).is_some());
+        described.hidden |= archive
+            .and_then(|archive| archive.parent()?.file_name())
+            .is_some_and(|folder| late_json::is_locked_folder(&escaped(folder)));
+        Ok((metadata, described, file.beside.advice.clone().or(advice)))
     }
 
     fn duplicate_details(
@@ -211,7 +218,9 @@ impl Job<'_> {
         }
         let dates = self.pipeline.dates(&file.name, modified);
         let content = Source::new(file.source, size, bytes);
-        metadata::duplicate_details(content, &dates, file.beside.read())
+        let mut described = metadata::duplicate_details(content, &dates, file.beside.read());
+        described.warnings.extend(file.beside.advice.clone());
+        described
     }
 
     /// Whether the store has an intact copy. Each one is read only once.

@@ -2,35 +2,37 @@
   import { untrack } from 'svelte';
   import { getApp } from '../app.svelte';
   import { t } from '../i18n/i18n';
-  import type { PhotoRecord } from './record.svelte';
+  import type { PhotoRecord, TextField } from './record.svelte';
 
   interface Props {
     record: PhotoRecord;
+    name: TextField;
   }
 
-  const { record }: Props = $props();
+  const { record, name }: Props = $props();
   const app = getApp();
 
   let editing = $state(false);
   let draft = $state('');
   let field: HTMLTextAreaElement;
 
+  const status = $derived(record.textStatus[name]);
   /** Changes from other devices appear at once, unless the user is typing. */
-  const text = $derived(editing ? draft : (record.photo?.caption ?? ''));
+  const text = $derived(editing ? draft : (record.photo?.[name] ?? ''));
 
   function begin() {
     // After a failed save, the text is still there to continue with.
     if (editing) return;
-    draft = record.photo?.caption ?? '';
+    draft = record.photo?.[name] ?? '';
     editing = true;
   }
 
   async function end() {
     if (!editing) return;
     const wanted = draft;
-    await record.saveCaption(wanted);
-    // The saved caption is up to date by now. After a failure, keep the typed text.
-    if (draft === wanted && record.captionState !== 'failed') editing = false;
+    await record.saveText(name, wanted);
+    // The saved text is up to date by now. After a failure, keep the typed text.
+    if (draft === wanted && status.state !== 'failed') editing = false;
   }
 
   function onKey(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }) {
@@ -38,21 +40,22 @@
       event.preventDefault();
       event.currentTarget.blur();
     } else if (event.key === 'Escape') {
-      draft = record.photo?.caption ?? '';
+      draft = record.photo?.[name] ?? '';
     }
   }
 
-  // Saves a waiting caption after a reconnect. While the user is typing, leaving the field saves it.
+  // Saves a waiting text after a reconnect. While the user is typing, leaving the field saves it.
   $effect(() => {
-    if (app.online && record.captionWaits && document.activeElement !== field) untrack(() => void end());
+    if (app.online && status.waits && document.activeElement !== field) untrack(() => void end());
   });
 </script>
 
 <textarea
   bind:this={field}
-  data-testid="caption-input"
-  aria-label={t('info.caption')}
-  placeholder={t('info.caption.hint')}
+  class={name}
+  data-testid="{name}-input"
+  aria-label={t(`info.${name}`)}
+  placeholder={t(`info.${name}.hint`)}
   rows="1"
   maxlength="20000"
   value={text}
@@ -62,14 +65,14 @@
   onkeydown={onKey}></textarea>
 <p
   class="state"
-  class:fault={record.captionState === 'failed'}
+  class:fault={status.state === 'failed'}
   role="status"
-  data-testid="caption-state"
-  data-state={record.captionState}
+  data-testid="{name}-state"
+  data-state={status.state}
 >
-  {#if record.captionState === 'saving'}{t('info.saving')}
-  {:else if record.captionState === 'saved'}{t('info.saved')}
-  {:else if record.captionState === 'failed'}{record.captionFault}{/if}
+  {#if status.state === 'saving'}{t('info.saving')}
+  {:else if status.state === 'saved'}{t('info.saved')}
+  {:else if status.state === 'failed'}{status.fault}{/if}
 </p>
 
 <style>
@@ -86,6 +89,20 @@
     line-height: 1.45;
     resize: none;
     field-sizing: content;
+  }
+
+  .title {
+    font-weight: 600;
+  }
+
+  .title::placeholder {
+    font-weight: 400;
+  }
+
+  .title + .state:not(.fault) {
+    margin-bottom: -22px;
+    text-align: end;
+    pointer-events: none;
   }
 
   textarea:hover {
