@@ -59,9 +59,9 @@
     void playback?.checkSound(currentTarget);
     const { at, playing } = resume;
     resume = { at: 0, playing: false };
-    // After a silent original the video begins anew, so that nothing stays unheard.
-    const isAnew = playback?.wasSilent && playback.version === 0;
-    if (at > 0 && !isAnew) currentTarget.currentTime = at;
+    // If the original played in silence, start again, so that no sound is missed.
+    const restarts = playback?.wasSilent && playback.version === 0;
+    if (at > 0 && !restarts) currentTarget.currentTime = at;
     if (playing) currentTarget.play().catch(() => undefined);
   }
 

@@ -61,7 +61,7 @@ describe('a video whose picture plays', () => {
     expect(isConverted()).toBe(expected);
   });
 
-  it('begins anew with its sound, and is checked only once', async () => {
+  it('starts again with its sound, and is checked only once', async () => {
     await open({ kind: 'video' });
     backend.videoSound.mockResolvedValue('rare');
     await load({ currentTime: 2 });
