@@ -20,7 +20,10 @@
   /** The delay before a video is loaded for a pointer that may only pass. */
   const HOVER_MS = 250;
 
-  const playback = $derived(new Playback(backend, motion, motion === row.id));
+  // These keep their values when the row is loaded again, so the video plays on.
+  const id = $derived(motion);
+  const isInside = $derived(motion === row.id);
+  const playback = $derived(new Playback(backend, id, isInside));
   let playing = $state(false);
 
   $effect(() => {

@@ -25,6 +25,8 @@
   /** Where the player was before the finished version replaced it. */
   let resume = { at: 0, playing: false };
 
+  /** The row is replaced whenever the record is loaded again, which must not start the video again. */
+  const id = $derived(row.id);
   const reachable = $derived(withinReach(photo, app.ledger));
   const fault = $derived(away ? 'away' : (playback?.fault?.code ?? null));
 
@@ -40,7 +42,7 @@
   });
 
   function start() {
-    const started = new Playback(backend, row.id);
+    const started = new Playback(backend, id);
     void started.start();
     playback = started;
   }

@@ -70,6 +70,16 @@ describe('a video whose picture plays', () => {
     expect(backend.videoSound).toHaveBeenCalledOnce();
   });
 
+  it('keeps its sound when its record is loaded again', async () => {
+    await open({ kind: 'video' });
+    backend.videoSound.mockResolvedValue('rare');
+    await load();
+    backend.setPhotos([photoId(0)], { favorite: true });
+    await app.viewer.record?.load();
+    await vi.advanceTimersByTimeAsync(100);
+    expect(isConverted()).toBe(true);
+  });
+
   it('plays on if its sound cannot be checked', async () => {
     await open({ kind: 'video' });
     backend.videoSound.mockRejectedValue(UNREACHABLE);
