@@ -108,6 +108,8 @@ pub(crate) struct Account {
     pub(crate) altitude_m: Option<f64>,
     /// Whether a person changed the position after the camera recorded another.
     pub(crate) is_position_corrected: bool,
+    /// Whether it has coordinates that are not numbers.
+    pub(crate) is_position_unreadable: bool,
     /// The capture time.
     pub(crate) original: Option<Evidence>,
     /// When the file, or its scan, was created.

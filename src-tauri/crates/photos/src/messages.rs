@@ -9,6 +9,7 @@ kinfolio_messages::messages! {
     XMP_LOST = "the XMP data could not be read: its reader gave up";
     SIDECAR_UNUSED = "the sidecar {name} was not used: {error}";
     SIDECAR_NOT_KEPT = "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data";
+    POSITION_UNREADABLE = "the position in {name} was not used, because its coordinates are not numbers: set the position on the map";
     TAKEOUT_UNUSED = "the Takeout file {name} was not used: {error}";
     JPEG_CUT = "the JPEG data is damaged ({error}); the preview shows what could be read";
     JPEG_DAMAGED = "no preview: the JPEG data is damaged ({error})";

@@ -48,6 +48,11 @@ pub(crate) fn degrees(text: &str) -> Option<f64> {
     })
 }
 
+/// Whether a text says something, but no degrees.
+pub(crate) fn is_unreadable(text: &str) -> bool {
+    !text.trim().is_empty() && degrees(text).is_none()
+}
+
 /// A number in JSON, also if it is written as such a text.
 pub(crate) fn json_number(value: &serde_json::Value) -> Option<f64> {
     value.as_f64().or_else(|| degrees(value.as_str()?))

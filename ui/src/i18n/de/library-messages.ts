@@ -189,6 +189,8 @@ export const libraryMessages: Record<MessageText, string> = {
   'the sidecar {name} was not used: {error}': 'die Begleitdatei {name} wurde nicht verwendet: {error}',
   'the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data':
     'die Begleitdatei {name} wurde gelesen, ist aber zu groß, um ganz aufbewahrt zu werden (gepackt {size} KB, erlaubt sind {limit} KB): behalten Sie sie, wenn Sie ihre übrigen Daten brauchen',
+  'the position in {name} was not used, because its coordinates are not numbers: set the position on the map':
+    'die Position in {name} wurde nicht verwendet, weil ihre Koordinaten keine Zahlen sind: Legen Sie die Position auf der Karte fest',
   'the Takeout file {name} was not used: {error}': 'die Takeout-Datei {name} wurde nicht verwendet: {error}',
   'the JPEG data is damaged ({error}); the preview shows what could be read':
     'die JPEG-Daten sind beschädigt ({error}); die Vorschau zeigt den lesbaren Teil',

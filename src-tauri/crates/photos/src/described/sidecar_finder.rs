@@ -141,16 +141,24 @@ impl SidecarDetails {
             Err(_) => {}
         }
         match bytes.and_then(|bytes| xmp::read(&bytes)) {
-            Ok(account) => self.details.sidecar = account,
+            Ok(account) => self.details.sidecar = self.checked(name, account),
             Err(error) => self.miss(messages::SIDECAR_UNUSED, name, error),
         }
     }
 
     fn json(&mut self, name: &str, bytes: Result<Vec<u8>, String>) {
         match bytes.and_then(|bytes| takeout::photo(&bytes)) {
-            Ok(account) => self.details.takeout = account.unwrap_or_default(),
+            Ok(account) => self.details.takeout = self.checked(name, account.unwrap_or_default()),
             Err(error) => self.miss(messages::TAKEOUT_UNUSED, name, error),
         }
+    }
+
+    fn checked(&mut self, name: &str, account: Account) -> Account {
+        if account.is_position_unreadable && account.position.is_none() {
+            self.warnings
+                .push(messages::POSITION_UNREADABLE.with("name", name));
+        }
+        account
     }
 
     fn miss(&mut self, sentence: MessageText, name: &str, error: String) {

@@ -9,7 +9,7 @@ pub(super) mod names;
 use serde_json::{Map, Value};
 
 use super::{Account, words};
-use crate::position::measured;
+use crate::position::{is_unreadable, measured};
 use crate::taken::Evidence;
 use kinfolio_common::limits::FILE_LABELS_MAX;
 use kinfolio_metadata::Position;
@@ -71,6 +71,10 @@ pub(super) fn photo(bytes: &[u8]) -> Result<Option<Account>, String> {
         favorite: is("favorited"),
         position: placed.map(|(position, _)| position),
         altitude_m: placed.and_then(|(_, altitude_m)| altitude_m),
+        is_position_unreadable: ["latitude", "longitude"]
+            .into_iter()
+            .filter_map(|axis| json.get("geoData")?[axis].as_str())
+            .any(is_unreadable),
         is_position_corrected: shown
             .zip(recorded)
             .is_some_and(|(shown, recorded)| is_moved((shown.0, recorded.0))),

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 use std::collections::HashSet;
 
 use super::{Account, Removed, words};
-use crate::position::measured;
+use crate::position::{is_unreadable, measured};
 use crate::taken::{self, Evidence};
 use kinfolio_common::limits::{FILE_LABELS_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_metadata::Position;
@@ -316,6 +316,10 @@ fn account(xmp: &Properties) -> Account {
         hidden: xmp.text(Namespace::Kinfolio, "Hidden") == Some("True"),
         archived: xmp.text(Namespace::Kinfolio, "Archived") == Some("True"),
         position: xmp.position(),
+        is_position_unreadable: ["GPSLatitude", "GPSLongitude"]
+            .into_iter()
+            .filter_map(|local| xmp.text(Namespace::Exif, local))
+            .any(is_unreadable),
         altitude_m: xmp.altitude_m(),
         is_position_corrected: corrected.contains(&CORRECTED_POSITION),
         original: xmp

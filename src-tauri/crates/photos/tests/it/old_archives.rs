@@ -272,6 +272,10 @@ fn what_cannot_be_used_is_named_and_the_rest_counts() {
             "imgName,hidden,originalCreationDate\na.jpg,yes,3/9/2019 9:00\n",
         ),
         ("iCloud Photos/Photos/a.jpg", ""),
+        (
+            "iCloud Photos/Photos/Photo Details-1.csv",
+            "imgName,hidden\nb.jpg,kyllä\n",
+        ),
         ("Later.lrcat", "CREATE TABLE other (id);"),
         ("photo_5550001111.json", "{\"id\": "),
     ]);
@@ -280,6 +284,7 @@ fn what_cannot_be_used_is_named_and_the_rest_counts() {
     for cause in [
         "dates such as 3/9/2019 9:00 are not clear",
         "a version of its program that Kinfolio does not know",
+        "kyllä is neither yes nor no",
         "EOF while parsing",
     ] {
         assert!(reasons.contains(cause), "{reasons}");
