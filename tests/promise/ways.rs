@@ -45,6 +45,7 @@ impl World {
                 | Way::Download
                 | Way::Zip
                 | Way::UploadedZip
+                | Way::Scanner
         ) {
             photos.extend([1, 2].map(|nth| self.new_picture(step, nth)));
         }
@@ -82,6 +83,16 @@ impl World {
             }
             Way::UploadedZip => expect_sum(&upload_zip(device, &zip(&folder, &bytes))?, 3, &OTHERS),
             Way::Export | Way::Catalogue => expect_sum(&import(device, &folder)?, 2, &[]),
+            Way::Scanner => {
+                // The print, its enhanced copy and its back are shown as one photo.
+                for (side, bytes) in ["", "_a", "_b"].iter().zip(&bytes) {
+                    put(
+                        &folder.join(format!("box_{:04}{side}.png", step.number)),
+                        bytes,
+                    );
+                }
+                expect_sum(&import(device, &folder)?, 3, &[]);
+            }
             Way::Download => expect_sum(&download(device, &source(&folder, &bytes))?, 3, &OTHERS),
             Way::Watched => watch(device, &source(&folder, &bytes))?,
             Way::ImmichServer => expect_sum(
