@@ -8,6 +8,7 @@
 
 use std::fmt::Write;
 use std::io;
+use std::panic::resume_unwind;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -23,6 +24,7 @@ use kinfolio_core::services::{BackupPlace, PhotoFiles};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_node::{Height, TaskName};
 use sha2::{Digest, Sha256};
+use tokio_util::task::AbortOnDropHandle;
 
 use crate::claim::{self, RENEW_EVERY, Turn, may_claim};
 use crate::disks::{Marked, marked};
@@ -96,7 +98,7 @@ impl Worker<Backup> for Storing {
         }
         // At first it is unknown whether the bucket is there.
         let after_trouble = is_new || link.has_trouble(Work::Originals);
-        let is_more = round(backup, &*self.files, &mut self.waiting, after_trouble).await?;
+        let is_more = round(backup, &self.files, &mut self.waiting, after_trouble).await?;
         Ok(match is_more {
             true => Next::Now,
             // Postponed originals are tried again.
@@ -116,7 +118,7 @@ impl Worker<Backup> for Storing {
 /// is nothing to do.
 async fn round(
     backup: &Backup,
-    files: &dyn PhotoFiles,
+    files: &Arc<dyn PhotoFiles>,
     waiting: &mut UploadQueue,
     after_trouble: bool,
 ) -> Result<bool> {
@@ -241,7 +243,7 @@ async fn claim(
 /// Uploads the claimed originals, several at a time, and records each as soon as it is stored.
 async fn store(
     backup: &Backup,
-    files: &dyn PhotoFiles,
+    files: &Arc<dyn PhotoFiles>,
     waiting: &mut UploadQueue,
     bucket: &Bucket,
     claimed: Vec<Claimed>,
@@ -251,7 +253,12 @@ async fn store(
     let mut recorded = Instant::now();
     let mut renewal = tokio::time::interval_at((recorded + RENEW_EVERY).into(), RENEW_EVERY);
     let mut uploads = stream::iter(claimed)
-        .map(|one| upload(backup, files, bucket, one))
+        .map(|one| {
+            // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.
+            let (here, files, bucket) = (backup.clone(), files.clone(), bucket.clone());
+            let upload = async move { upload(&here, &*files, &bucket, one).await };
+            AbortOnDropHandle::new(backup.tasks().spawn(upload))
+        })
         .buffer_unordered(UPLOADS_AT_ONCE);
     let ended = loop {
         let (one, put) = tokio::select! {
@@ -261,7 +268,9 @@ async fn store(
             }
             () = backup.node().traffic().paused(), if !bucket.is_folder() => break Ok(()),
             uploaded = uploads.next() => match uploaded {
-                Some(uploaded) => uploaded,
+                Some(Ok(uploaded)) => uploaded,
+                Some(Err(ended)) if ended.is_panic() => resume_unwind(ended.into_panic()),
+                Some(Err(_)) => break Err(LibraryError::Closing),
                 None => break Ok(()),
             },
         };
@@ -284,6 +293,7 @@ async fn store(
             recorded = Instant::now();
         }
     };
+    drop(uploads);
     record(backup, waiting, bucket, &mut held, &mut stored).await?;
     ended
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use object_store::path::Path;
 use object_store::{ObjectStoreExt, WriteMultipart};
-use sha2::{Digest, Sha256};
+use ring::digest::{Context, SHA256};
 
 use crate::bucket::Bucket;
 use crate::encrypted_upload::Sealing;
@@ -84,7 +84,7 @@ impl Bucket {
             bucket: self.clone(),
             left: size,
             object,
-            hasher: Sha256::new(),
+            hasher: Context::new(&SHA256),
             held: None,
             is_checked: false,
             bytes,
@@ -135,7 +135,7 @@ impl Bucket {
             source,
         };
         let changed = || io::Error::new(io::ErrorKind::InvalidData, "its content has changed");
-        let mut hasher = Sha256::new();
+        let mut hasher = Context::new(&SHA256);
         let mut left = size;
         let end = futures_util::stream::once(async { None });
         bytes.map(Some).chain(end).map(move |piece| {
@@ -144,7 +144,7 @@ impl Bucket {
             hasher.update(&piece);
             let length = piece.len() as u64;
             left = left.checked_sub(length).ok_or_else(|| source(changed()))?;
-            let is_whole = left == 0 && hasher.clone().finalize().as_slice() == sha256;
+            let is_whole = left == 0 && hasher.clone().finish().as_ref() == sha256;
             if (is_end || left == 0) && !is_whole {
                 return Err(source(changed()));
             }
@@ -206,7 +206,7 @@ struct Arriving {
     bucket: Bucket,
     object: ContentObject,
     left: u64,
-    hasher: Sha256,
+    hasher: Context,
     /// The last received piece. Returned when another one follows or the hash is right.
     held: Option<Bytes>,
     /// Whether the whole object was correct.
@@ -234,7 +234,7 @@ impl Arriving {
                     if self.left > 0 {
                         return Err(self.damaged("it is cut short"));
                     }
-                    if self.hasher.clone().finalize().as_slice() != self.object.sha256 {
+                    if self.hasher.clone().finish().as_ref() != self.object.sha256 {
                         return Err(self.damaged("its hash is wrong"));
                     }
                     self.is_checked = true;

@@ -54,8 +54,7 @@ impl Bucket {
     }
 
     fn of_system(&self, path: &Path, error: io::Error) -> BucketError {
-        let (store, source) = ("folder", error.into());
-        self.error_writing(path, &object_store::Error::Generic { store, source })
+        self.error_writing(path, &store::store_error(error))
     }
 }
 

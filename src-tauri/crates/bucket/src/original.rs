@@ -109,13 +109,15 @@ impl Bucket {
     /// # Errors
     /// [`BucketError::Missing`], [`BucketError::Damaged`], or another problem with the bucket.
     pub async fn verify_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
-        let mut sums = Sums::new();
+        // Encrypted chunks authenticate themselves.
+        let mut sums = (size > range::WHOLE_BYTES_MAX && self.seal.is_none()).then(Sums::new);
         let mut bytes = self.original(id, size).await?;
         while let Some(piece) = bytes.try_next().await? {
-            sums.update(&piece);
+            if let Some(sums) = &mut sums {
+                sums.update(&piece);
+            }
         }
-        // Encrypted chunks authenticate themselves.
-        if size > range::WHOLE_BYTES_MAX && self.seal.is_none() {
+        if let Some(sums) = sums {
             self.keep_sums(id, sums.finish(id)).await?;
         }
         // Otherwise it was read from another disk.

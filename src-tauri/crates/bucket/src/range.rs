@@ -9,7 +9,7 @@ use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use object_store::path::Path;
 use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt};
-use sha2::{Digest, Sha256};
+use ring::digest::{SHA256, digest};
 
 use crate::bucket::Bucket;
 use crate::encryption::{self, Cipher, Seal};
@@ -158,7 +158,7 @@ impl Chunks {
         let chunk = match &self.check {
             Check::Sums(sums) => {
                 let expected = sums::sum(sums, self.chunk);
-                if expected != Some(Sha256::digest(&chunk).as_slice()) {
+                if expected != Some(digest(&SHA256, &chunk).as_ref()) {
                     let reason = format!("its bytes {begin} to {end} have the wrong hash");
                     return Err(self.bucket.damaged(&self.path, reason));
                 }

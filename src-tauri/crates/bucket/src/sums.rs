@@ -6,6 +6,7 @@
 //! always checked against their own id, which cannot be forged.
 
 use bytes::Bytes;
+use ring::digest::{Context, SHA256};
 use sha2::{Digest, Sha256};
 
 use crate::bucket::Bucket;
@@ -19,7 +20,7 @@ const SUM_BYTES: usize = 32;
 
 /// The sums of an original while they are computed.
 pub(crate) struct Sums {
-    chunk: Sha256,
+    chunk: Context,
     left: u64,
     sums: Vec<u8>,
 }
@@ -27,7 +28,7 @@ pub(crate) struct Sums {
 impl Sums {
     pub(crate) fn new() -> Self {
         Self {
-            chunk: Sha256::new(),
+            chunk: Context::new(&SHA256),
             left: CHUNK_BYTES,
             sums: Vec::new(),
         }
@@ -56,7 +57,8 @@ impl Sums {
     }
 
     fn close(&mut self) {
-        self.sums.extend(self.chunk.finalize_reset());
+        let chunk = std::mem::replace(&mut self.chunk, Context::new(&SHA256));
+        self.sums.extend(chunk.finish().as_ref());
         self.left = CHUNK_BYTES;
     }
 }

@@ -4,20 +4,26 @@
 //!
 //! Rights that cannot be set do not stop a backup: exFAT has none, and only its owner can change those of a file.
 
-use std::fs;
+use std::ops::Range;
 use std::path::{Path as Folder, PathBuf};
 use std::sync::{Arc, Once};
+use std::{fs, io};
 
 use async_trait::async_trait;
-use futures_util::stream::BoxStream;
-use kinfolio_common::platform::{inherit_access, sync_folder};
+use bytes::Bytes;
+use futures_util::StreamExt;
+use futures_util::stream::{self, BoxStream};
+use kinfolio_common::platform::{inherit_access, read_exact_at, sync_folder};
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
 use object_store::{
-    CopyOptions, GetOptions, GetResult, ListResult, MultipartUpload, ObjectMeta, ObjectStore,
-    PutMultipartOptions, PutOptions, PutPayload, PutResult, Result, UploadPart,
+    CopyOptions, GetOptions, GetResult, GetResultPayload, ListResult, MultipartUpload, ObjectMeta,
+    ObjectStore, PutMultipartOptions, PutOptions, PutPayload, PutResult, Result, UploadPart,
 };
 use tokio::task::spawn_blocking;
+
+/// Bytes that are read at once.
+const PIECE_BYTES: u64 = 512 << 10;
 
 /// The folders that released versions left open. The first write closes them.
 const RELEASED: [&str; 7] = [
@@ -124,11 +130,32 @@ impl Destination {
                 .take(if self.is_synced { 0 } else { 2 });
             unsynced.try_for_each(|path| kinfolio_common::files::sync(&fs::File::open(path)?))
         });
-        set.await?.map_err(|error| object_store::Error::Generic {
-            store: "folder",
-            source: error.into(),
-        })
+        set.await?.map_err(store_error)
     }
+}
+
+pub(super) fn store_error(error: io::Error) -> object_store::Error {
+    object_store::Error::Generic {
+        store: "folder",
+        source: error.into(),
+    }
+}
+
+/// Streams a range of a file. `object_store` would change threads twice for every 8 KiB.
+fn pieces(file: fs::File, range: Range<u64>) -> BoxStream<'static, Result<Bytes>> {
+    let next = async |(file, rest): (fs::File, Range<u64>)| {
+        if rest.is_empty() {
+            return Ok(None);
+        }
+        let read = move || {
+            let end = rest.end.min(rest.start + PIECE_BYTES);
+            let mut piece = vec![0; (end - rest.start) as usize];
+            read_exact_at(&file, &mut piece, rest.start).map_err(store_error)?;
+            Ok(Some((piece.into(), (file, end..rest.end))))
+        };
+        spawn_blocking(read).await?
+    };
+    stream::try_unfold((file, range), next).boxed()
 }
 
 #[async_trait]
@@ -162,7 +189,11 @@ impl ObjectStore for FolderStore {
     }
 
     async fn get_opts(&self, location: &Path, options: GetOptions) -> Result<GetResult> {
-        self.files.get_opts(location, options).await
+        let mut found = self.files.get_opts(location, options).await?;
+        if let GetResultPayload::File(file, _) = found.payload {
+            found.payload = GetResultPayload::Stream(pieces(file, found.range.clone()));
+        }
+        Ok(found)
     }
 
     fn delete_stream(
