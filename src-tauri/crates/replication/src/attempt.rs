@@ -1,5 +1,7 @@
 //! One attempt to download the original or the previews of a photo in the background.
 
+use futures_util::stream::{self, FuturesUnordered};
+use futures_util::{Stream, StreamExt};
 use kinfolio_catalog::{DeviceId, PhotoId};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::peers::within_reach;
@@ -10,8 +12,25 @@ use kinfolio_photos::PreviewSize;
 use crate::original::fetch;
 use crate::{Replication, preview};
 
-/// Files downloaded at the same time.
-pub(crate) const AT_ONCE: usize = 4;
+/// Files downloaded at the same time. On a slow network, each of them must get a piece every few seconds.
+const AT_ONCE: usize = 4;
+
+/// On a fast network, small files mostly wait for round trips and disk syncs.
+const FAST_AT_ONCE: usize = 16;
+
+/// Runs as many downloads at the same time as suit the network.
+pub(crate) fn several_at_once<F: Future>(
+    replication: &Replication,
+    mut waiting: impl Iterator<Item = F>,
+) -> impl Stream<Item = F::Output> + Unpin {
+    let mut running = FuturesUnordered::new();
+    stream::poll_fn(move |context| {
+        let is_fast = replication.node().traffic().is_download_fast();
+        let limit = if is_fast { FAST_AT_ONCE } else { AT_ONCE };
+        running.extend(waiting.by_ref().take(limit.saturating_sub(running.len())));
+        running.poll_next_unpin(context)
+    })
+}
 
 /// The result of the download of one photo.
 pub(crate) enum Came {

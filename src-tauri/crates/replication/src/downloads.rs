@@ -10,7 +10,7 @@ mod pending;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use futures_util::{StreamExt, stream};
+use futures_util::StreamExt;
 use kinfolio_catalog::{
     Cursor, DeviceId, Height, Metadata, PhotoId, Placement, View, photos_added,
 };
@@ -24,7 +24,7 @@ use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, BlockHash};
 use kinfolio_photos::PreviewSize;
 
-use crate::attempt::{AT_ONCE, Came, is_paused, note_missing, original, previews};
+use crate::attempt::{Came, is_paused, note_missing, original, previews, several_at_once};
 use crate::placement::KeptOriginals;
 use crate::recheck::is_whole;
 use crate::{Replication, records, scrub};
@@ -323,7 +323,7 @@ impl Downloads {
             };
             (id, done)
         });
-        let mut fetched = stream::iter(fetched).buffer_unordered(AT_ONCE);
+        let mut fetched = several_at_once(replication, fetched);
         while let Some((id, came)) = fetched.next().await {
             match came? {
                 Came::Here => {

@@ -29,6 +29,9 @@ const HEAD_START: Duration = Duration::from_secs(2);
 /// than this.
 const ANSWER_TIME_MAX: Duration = Duration::from_secs(5);
 
+/// If the network turns out to be fast, a rest of this size is asked for again, to get a larger window.
+const ASK_AGAIN_BYTES_MIN: u64 = 1 << 20;
+
 /// A source that may hold an original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
@@ -70,6 +73,8 @@ pub(crate) struct Incoming {
     open: Option<(Pieces, Source, u64)>,
     /// The priority with which it was asked.
     priority: Priority,
+    /// Whether the network was not known to be fast when it was asked. The connection then has a small window.
+    has_begun_slowly: bool,
     /// Cancelled once the download is urgent.
     background: CancellationToken,
     /// The last error.
@@ -87,7 +92,9 @@ impl Givers {
 
     fn add(&self, source: Source) {
         let mut givers = self.0.lock();
-        givers.push(source);
+        if !givers.contains(&source) {
+            givers.push(source);
+        }
     }
 }
 
@@ -106,6 +113,7 @@ impl Incoming {
             added_by: photo.added_by,
             offset,
             priority: Priority::Background,
+            has_begun_slowly: false,
             background,
             sources: sources.into(),
             givers: Givers::default(),
@@ -124,6 +132,7 @@ impl Incoming {
         if self.background.is_cancelled() {
             self.priority = Priority::Urgent;
         }
+        self.has_begun_slowly = !self.replication.node().traffic().is_download_fast();
         let mut asked = FuturesUnordered::new();
         let mut under_way = Vec::new();
         let mut trouble = None;
@@ -248,6 +257,17 @@ impl Incoming {
                 self.replication.node().traffic(),
                 self.priority == Priority::Background,
             );
+            if is_background
+                && self.has_begun_slowly
+                && matches!(source, Source::Device(_))
+                && self.size - self.offset >= ASK_AGAIN_BYTES_MIN
+                && self.offset > *began_at
+                && traffic.is_download_fast()
+            {
+                self.sources.push_front(*source);
+                self.open = None;
+                continue;
+            }
             let next = tokio::select! {
                 biased;
                 () = self.background.cancelled(), if is_background && self.offset < self.size => {

@@ -19,7 +19,7 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use futures_util::{StreamExt, stream};
+use futures_util::StreamExt;
 use kinfolio_catalog::{CopyLocations, Cursor, PhotoId, Placement};
 use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
@@ -28,7 +28,7 @@ use kinfolio_core::settings::placement;
 use kinfolio_core::submit::CommitState;
 
 use crate::Replication;
-use crate::attempt::{AT_ONCE, Came, note_missing, original};
+use crate::attempt::{Came, note_missing, original, several_at_once};
 use crate::confirm::Confirmed;
 use crate::recheck::is_whole;
 use crate::records::{changed_since, record};
@@ -151,7 +151,7 @@ impl KeptOriginals {
         let fetched = wanted
             .into_iter()
             .map(|id| async move { (id, original(replication, id).await) });
-        let mut fetched = stream::iter(fetched).buffer_unordered(AT_ONCE);
+        let mut fetched = several_at_once(replication, fetched);
         while let Some((id, done)) = fetched.next().await {
             if let Came::Here = done? {
                 self.missing.remove(&id);

@@ -17,6 +17,13 @@ use crate::files::Priority;
 /// Files are sent in pieces of at most this size, so that each of them moves steadily on a slow network.
 const PIECE_BYTES: usize = 16 << 10;
 
+/// Small pieces cost more processor time than a fast network can spare. A slow device that is served at the same time
+/// gets these too, so they must not be much larger.
+const FAST_PIECE_BYTES: usize = 128 << 10;
+
+/// From this many bytes a second on, the network counts as fast: 16 Mbit/s.
+const FAST: u64 = 2_000_000;
+
 /// How far an upload may get ahead of the limit. Timers are too coarse to wait for each piece.
 const BURST: Duration = Duration::from_millis(50);
 
@@ -98,15 +105,26 @@ impl Traffic {
         self.0.received.lock().speed(Instant::now())
     }
 
+    /// Whether downloads have recently been fast, so that more may be on its way without delaying edits.
+    pub fn is_download_fast(&self) -> bool {
+        self.download_speed() >= FAST
+    }
+
     /// Counts an upload, and slows it down to the limit.
     pub fn upload(&self, pieces: Pieces) -> Pieces {
-        let split =
-            |piece: Bytes| {
-                let starts = (0..piece.len()).step_by(PIECE_BYTES);
-                stream::iter(starts.map(move |at| {
-                    io::Result::Ok(piece.slice(at..piece.len().min(at + PIECE_BYTES)))
-                }))
+        let traffic = self.clone();
+        let split = move |piece: Bytes| {
+            let is_fast = traffic.state().upload_limit.is_none() && traffic.upload_speed() >= FAST;
+            let length = if is_fast {
+                FAST_PIECE_BYTES
+            } else {
+                PIECE_BYTES
             };
+            let starts = (0..piece.len()).step_by(length);
+            stream::iter(
+                starts.map(move |at| io::Result::Ok(piece.slice(at..piece.len().min(at + length)))),
+            )
+        };
         let traffic = self.clone();
         let pace = move |piece: Bytes| {
             let wait = traffic.reserve(Instant::now(), piece.len() as u64);

@@ -124,7 +124,7 @@ impl OriginalStore {
         }
         let mut file = File::options().read(true).write(true).open(&path)?;
         file.set_len(offset)?;
-        let (mut hash, mut chunk) = (Hash::default(), vec![0; CHUNK]);
+        let (mut hash, mut chunk) = (Hash::default(), vec![0; offset.min(CHUNK as u64) as usize]);
         while let length @ 1.. = file.read(&mut chunk)? {
             hash.update(&chunk[..length]);
         }

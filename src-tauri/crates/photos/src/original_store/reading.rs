@@ -14,7 +14,8 @@ use kinfolio_metadata::PhotoId;
 use super::{FileState, OriginalError, OriginalStore, blocking};
 use crate::names::escaped_path;
 
-const PIECE_BYTES: u64 = 64 << 10;
+/// Each piece changes threads twice.
+const PIECE_BYTES: u64 = 256 << 10;
 
 /// A range of an original, opened for reading.
 #[derive(derive_more::Debug)]
