@@ -15,6 +15,8 @@ const SAMPLE_BYTES: u64 = size_of::<u16>() as u64;
 /// A reduced picture: each pixel is the mean of a square with `scale` pixels on each side.
 pub(super) struct Canvas<'a> {
     full: (u32, u32),
+    /// The size of the picture that the tiles are parts of.
+    source: (u32, u32),
     scale: u32,
     width: u32,
     height: u32,
@@ -42,6 +44,7 @@ impl<'a> Canvas<'a> {
         check_size(full.0, full.1, needed)?;
         Ok(Self {
             full,
+            source: full,
             scale,
             width,
             height,
@@ -52,6 +55,19 @@ impl<'a> Canvas<'a> {
         })
     }
 
+    /// Returns whether tiles of this size lose nothing if the decoder halves them. It must then do so, and halve their
+    /// positions too.
+    pub(super) fn expect_halves(&mut self, tile: (u32, u32)) -> bool {
+        let can_halve = [self.scale, tile.0, tile.1]
+            .iter()
+            .all(|n| n.is_multiple_of(2));
+        if can_halve {
+            self.scale /= 2;
+            self.source = (self.source.0.div_ceil(2), self.source.1.div_ceil(2));
+        }
+        can_halve
+    }
+
     /// Adds a tile or strip whose first pixel is at `at` in the full picture. `samples` has rows of `width` pixels with
     /// `step` values each, of which the first ones count. What is outside the picture is ignored.
     pub(super) fn put<S>(&mut self, at: (u32, u32), samples: &[S], width: u32, step: usize)
@@ -59,8 +75,8 @@ impl<'a> Canvas<'a> {
         S: Copy + Into<u32>,
     {
         let (scale, channels) = (self.scale as usize, self.channels);
-        let visible = width.min(self.full.0.saturating_sub(at.0)) as usize;
-        let visible_rows = self.full.1.saturating_sub(at.1) as usize;
+        let visible = width.min(self.source.0.saturating_sub(at.0)) as usize;
+        let visible_rows = self.source.1.saturating_sub(at.1) as usize;
         if visible == 0 {
             return;
         }
@@ -73,6 +89,13 @@ impl<'a> Canvas<'a> {
             .skip((at.1 / self.scale) as usize)
             .zip(rows.chunks(scale))
         {
+            if (scale, channels) == (1, 3) {
+                let pixels = band[0][..visible * step].chunks_exact(step);
+                for (target, pixel) in target[left..].as_chunks_mut().0.iter_mut().zip(pixels) {
+                    *target = [pixel[0], pixel[1], pixel[2]].map(|sample| sample.into() as u16);
+                }
+                continue;
+            }
             sums.fill(0);
             for row in band {
                 let squares = row[..visible * step].chunks(scale * step);
@@ -107,10 +130,14 @@ impl<'a> Canvas<'a> {
         let eight_bits: Vec<u8> = (0..=max)
             .map(|n| ((n * 255 + max / 2) / max) as u8)
             .collect();
-        let samples = self.data.into_iter();
-        let data = samples
-            .map(|sample| eight_bits[usize::from(sample.min(self.max))])
-            .collect();
+        let samples = self.data.iter();
+        let data = match self.max {
+            // The compiler uses vector instructions for this.
+            255 => samples.map(|&sample| sample.min(255) as u8).collect(),
+            max => samples
+                .map(|&sample| eight_bits[usize::from(sample.min(max))])
+                .collect(),
+        };
         Pixels {
             full: self.full,
             colours,

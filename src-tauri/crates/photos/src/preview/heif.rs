@@ -2,6 +2,8 @@
 //! decodes AV1, and HEVC where `heifer` fails. The container says how the picture is cropped and turned and what its
 //! colours mean. EXIF does not count for that (ISO/IEC 23000-22).
 
+mod frames;
+
 use std::borrow::Cow;
 use std::fmt::Display;
 use std::path::Path;
@@ -11,7 +13,6 @@ use heifer::color::{ColorParams, frame_to_rgba_sized};
 use heifer::heifer_hevc_dec::decoder::{DecodeOptions, decode_picture};
 use heifer::heifer_hevc_dec::nal::NalUnit;
 use heifer::heifer_hevc_dec::params::ParameterSets;
-use heifer::heifer_hevc_dec::recon::Frame;
 use heifer::heifer_isobmff::boxes::{ColorInfo, Property};
 use heifer::heifer_isobmff::{HeifFile, ItemId};
 
@@ -19,7 +20,7 @@ use super::canvas::{Canvas, SCALE_MAX};
 use super::colours::{Coded, Colours};
 use super::ffmpeg::{CHANNELS, Ffmpeg, Input, Part};
 use super::pixels::Pixels;
-use super::{DECODED_MAX, Reason, caught, check_pixels, check_size, jpeg};
+use super::{DECODED_MAX, LARGE_PX, Reason, caught, check_pixels, check_size, jpeg};
 use crate::budget::Budget;
 use crate::containers::isobmff;
 use crate::messages;
@@ -201,7 +202,14 @@ impl<'a> Picture<'a> {
         let decoder_bytes = pixels.saturating_mul(HEVC_BYTES);
         let channels = (CHANNELS, max);
         let mut canvas = Canvas::new(self.full, self.tile, channels, decoder_bytes, budget)?;
+        // At half the size, each pixel has a colour sample of its own, and what the loop filters smooth is hard to see.
+        let is_halved = budget.kept_px() <= LARGE_PX
+            && config.is_some_and(|config| config.chroma_format == frames::YUV_420)
+            && canvas.expect_halves(self.tile);
+        let shift = u32::from(is_halved);
+        let (width, height) = (self.tile.0 >> shift, self.tile.1 >> shift);
         let options = DecodeOptions {
+            skip_loop_filters: is_halved,
             max_pixels: DECODED_MAX / HEVC_BYTES,
             ..DecodeOptions::default()
         };
@@ -216,11 +224,20 @@ impl<'a> Picture<'a> {
             let colours = self
                 .yuv_colours(id)
                 .unwrap_or_else(|| ColorParams::from_frame(&frame));
-            for top in (0..self.tile.1).step_by(SCALE_MAX as usize) {
-                let rows = SCALE_MAX.min(self.tile.1 - top);
-                let strip = strip(&frame, top, rows);
-                let image: Image = frame_to_rgba_sized(&strip, colours, self.tile.0, rows);
-                canvas.put((at.0, at.1 + top), &image.data, image.width, 4);
+            let frame = match is_halved {
+                true => frames::halved(frame).ok_or_else(|| damaged("its tiles differ"))?,
+                false => frame,
+            };
+            for top in (0..height).step_by(SCALE_MAX as usize) {
+                let rows = SCALE_MAX.min(height - top);
+                let strip = frames::strip(&frame, top, rows);
+                let image: Image = frame_to_rgba_sized(&strip, colours, width, rows);
+                canvas.put(
+                    (at.0 >> shift, (at.1 >> shift) + top),
+                    &image.data,
+                    image.width,
+                    4,
+                );
             }
         }
         Ok(canvas.into_pixels(self.colours().unwrap_or_default()))
@@ -372,28 +389,6 @@ fn aperture(full: u32, size: (u32, u32), offset: (i32, u32)) -> Option<(u32, u32
     let first = (middle - size / 2.0).round().max(0.0) as u32;
     let size = (size.round() as u32).min(full.checked_sub(first)?);
     (size > 0).then_some((first, size))
-}
-
-/// Some rows of a frame.
-fn strip(frame: &Frame, top: u32, rows: u32) -> Frame {
-    let end = top + rows;
-    let mut heights = [rows; 3];
-    let planes = [0, 1, 2].map(|n| {
-        let (width, height) = (frame.widths[n] as usize, frame.heights[n]);
-        let step = if height > 0 {
-            frame.heights[0].div_ceil(height)
-        } else {
-            1
-        };
-        let (first, last) = ((top / step).min(height), end.div_ceil(step).min(height));
-        heights[n] = last - first;
-        frame.planes[n][first as usize * width..last as usize * width].to_vec()
-    });
-    Frame {
-        heights,
-        planes,
-        ..*frame
-    }
 }
 
 /// AV1 pictures as a stream in an IVF container, which every version of ffmpeg reads.
