@@ -6,16 +6,17 @@
 //! after a clean exit.
 
 mod checkpoint;
+mod compaction;
 mod copies;
 mod hash;
 mod history;
 mod household;
-mod import_order;
 mod items;
 mod labels;
 mod layers;
 mod listing;
 mod pending;
+mod photo_rows;
 mod removal;
 mod replay;
 mod rights;
@@ -171,8 +172,13 @@ impl Catalog {
             source,
         })?;
         let path = dir.join(FILE);
-        let database = open_sound(&path)?;
+        let mut database = open_sound(&path)?;
         let next = Self::prepare(&database, &path, supports)?;
+        if compaction::run_if_requested(&mut database, &path).is_err() {
+            // After an error, redb refuses to write until the file is opened again.
+            drop(database);
+            database = open_sound(&path)?;
+        }
         Ok(Catalog {
             inner: Arc::new(Inner {
                 database,

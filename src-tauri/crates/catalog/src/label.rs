@@ -119,7 +119,7 @@ impl LabelKind {
             return Err(LabelFault::ControlCharacter(text.to_owned()));
         }
         if self != LabelKind::Tags {
-            return Ok(text.nfc().collect());
+            return Ok(composed(text.to_owned()));
         }
         let parts: Vec<&str> = text.split('/').map(str::trim).collect();
         if parts.iter().any(|part| part.is_empty()) {
@@ -131,7 +131,16 @@ impl LabelKind {
                 parts: parts.len(),
             });
         }
-        Ok(parts.join("/").nfc().collect())
+        Ok(composed(parts.join("/")))
+    }
+}
+
+/// The text in NFC. Each record's labels pass here whenever it is read, and most are ASCII.
+fn composed(text: String) -> String {
+    if text.is_ascii() {
+        text
+    } else {
+        text.nfc().collect()
     }
 }
 

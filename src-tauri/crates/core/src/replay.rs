@@ -6,7 +6,7 @@ use kinfolio_node::{Batch, Block, Node};
 use crate::error::{LibraryError, Result};
 use crate::event::PHOTOS_NAMED_MAX;
 
-/// Most blocks applied in one transaction.
+/// Most blocks applied in one transaction. Four times as many are faster, but take about 100 MB more memory.
 const BLOCKS_PER_STEP: usize = 64;
 
 /// No further blocks or batches are read into memory once a step has this many bytes.

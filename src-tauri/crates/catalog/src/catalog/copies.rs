@@ -267,7 +267,7 @@ impl Snapshot {
         for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
             let (id, photo) = row?;
             let (id, photo) = (
-                PhotoId(*id.value()),
+                PhotoId(*id.value().1),
                 row::decode::<PhotoRow>(photo.value(), "photos")?,
             );
             if photo.purged.is_none() {

@@ -42,10 +42,10 @@ impl Snapshot {
         first: EditPosition,
         last: EditPosition,
     ) -> Result<Vec<(EditPosition, HistoryRow)>, CatalogError> {
-        let Some(photo) = self.row(id)? else {
+        let Some(first_height) = self.rows()?.first_height(id)? else {
             return Ok(Vec::new());
         };
-        let key = |(height, index)| (photo.first_height, &id.0, height, index);
+        let key = |(height, index)| (first_height, &id.0, height, index);
         let history = self.transaction.open_table(tables::HISTORY)?;
         let mut rows = Vec::new();
         for row in history.range(key(first)..=key(last))? {

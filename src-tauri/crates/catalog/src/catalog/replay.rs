@@ -12,7 +12,6 @@ mod undo;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::CatalogError;
-use super::import_order::in_import_order;
 use super::rights::Rights;
 use super::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use super::state::{EditPosition, Verified};
@@ -219,7 +218,7 @@ impl<'t> Replay<'t> {
     }
 
     fn in_import_order(&self, photos: BTreeSet<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
-        in_import_order(photos, |id| self.state.photo(id))
+        self.state.photos.in_import_order(photos)
     }
 
     /// Moves the working set to the state.
@@ -259,7 +258,7 @@ impl<'t> Replay<'t> {
         if let Some(purged) = purged {
             self.state.take_purged(purged, &photo.id)?;
         }
-        let what = match self.working(&photo.id)? {
+        let what = match self.working.get_mut(&photo.id) {
             // The household has a purged original again.
             Some(working) if purged.is_some() => {
                 working.now.added = stamp;
@@ -367,7 +366,7 @@ impl<'t> Replay<'t> {
         let mut orphaned = false;
         let mut change = change.clone();
         let names = self.with_current_names(place, &mut change)?;
-        for id in photos.iter().collect::<BTreeSet<_>>() {
+        for id in &self.in_import_order(photos.iter().copied().collect())? {
             let Some(working) = self.working(id)? else {
                 orphaned = true;
                 continue;

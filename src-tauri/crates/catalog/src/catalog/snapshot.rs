@@ -63,17 +63,16 @@ impl Snapshot {
 
     /// The photos with these ids, in the same order, without unknown ids.
     pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
-        let rows = self.transaction.open_table(tables::PHOTOS)?;
+        let rows = self.rows()?;
         let edits = self.transaction.open_table(tables::EDITS)?;
         let (mut photos, places) = (Vec::with_capacity(ids.len()), self.own_places()?);
         let unlisted = self.transaction.open_table(tables::UNLISTED)?;
         for id in ids {
             let visibility = visibility(&unlisted, id)?;
             let is_shown = self.shows_hidden || !visibility.hidden;
-            let Some(row) = rows.get(&id.0)?.filter(|_| is_shown) else {
+            let Some(row) = rows.get(id)?.filter(|_| is_shown) else {
                 continue;
             };
-            let row: PhotoRow = row::decode(row.value(), "photos")?;
             let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
             let reread = row.reread.map(words).transpose()?;
             let reread = reread.as_ref().map(redb::AccessGuard::value);
@@ -86,14 +85,6 @@ impl Snapshot {
             )?);
         }
         Ok(photos)
-    }
-
-    /// A photo's row.
-    pub(super) fn row(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
-        let rows = self.transaction.open_table(tables::PHOTOS)?;
-        let row = rows.get(&id.0)?;
-        row.map(|row| row::decode(row.value(), "photos"))
-            .transpose()
     }
 
     /// The payload of the edit at this position.
@@ -144,7 +135,7 @@ impl Snapshot {
 
     /// Whether the photo is known, also if it is in the trash.
     pub fn contains(&self, id: &PhotoId) -> Result<bool, CatalogError> {
-        let rows = self.transaction.open_table(tables::PHOTOS)?;
+        let rows = self.transaction.open_table(tables::FIRST_HEIGHTS)?;
         Ok(rows.get(&id.0)?.is_some() && !self.withholds(id)?)
     }
 

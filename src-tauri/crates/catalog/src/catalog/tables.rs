@@ -1,7 +1,7 @@
 //! The tables with their keys and values. This module only creates and clears them.
 //!
 //! A new row changes a whole page. So the rows of photos that arrive together should be neighbours, which they are not
-//! if a key starts with a hash. Only [`PHOTOS`] needs such a key.
+//! if a key starts with a hash. Only [`FIRST_HEIGHTS`] needs such a key for every photo, and its rows never change.
 
 use kinfolio_chain::{BlockHash, EditId, Height};
 use redb::{ReadTransaction, TableDefinition, TableError, WriteTransaction};
@@ -13,14 +13,17 @@ use crate::level::FeatureLevel;
 use crate::photo_id::PhotoId;
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt.
-pub(super) const FORMAT: u64 = 31;
+pub(super) const FORMAT: u64 = 32;
 
 type Id = &'static [u8; 32];
 type Device = &'static [u8; 16];
 type Action = &'static [u8; 8];
 
-/// Photo → [`super::row::PhotoRow`].
-pub(super) const PHOTOS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("photos");
+/// Photo → the height at which it was added first.
+pub(super) const FIRST_HEIGHTS: TableDefinition<'_, Id, u64> =
+    TableDefinition::new("first_heights");
+/// (Photo's first height, photo) → [`super::row::PhotoRow`].
+pub(super) const PHOTOS: TableDefinition<'_, (u64, Id), &[u8]> = TableDefinition::new("photos");
 /// (Local time in ms, photo) → [`super::row::TimelineValue`], without the trash.
 pub(super) const BY_TIME: TableDefinition<'_, (i64, Id), &[u8]> = TableDefinition::new("by_time");
 /// Day → number of photos, without the trash; never 0.
@@ -183,7 +186,8 @@ macro_rules! for_each_table {
         $visit!(34, HIDDEN);
         $visit!(35, UNLISTED_DAYS);
         $visit!(36, HIDDEN_LABELS);
-        $visit!(37, META);
+        $visit!(37, FIRST_HEIGHTS);
+        $visit!(38, META);
     };
 }
 pub(super) use for_each_table;

@@ -498,3 +498,33 @@ fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
     assert_eq!(missing("az://b"), [id(1), id(3)]);
     assert_eq!(snapshot.unknown_edits().unwrap(), 0);
 }
+
+#[test]
+fn the_file_shrinks_at_the_start_after_a_change_of_all_photos() {
+    let (dir, mut chain) = (tempfile::tempdir().unwrap(), Chain::founded_by(&[1]));
+    chain.block(
+        1,
+        0,
+        &Vec::from_iter((0..=255).map(|n| photo(n, "2019-07-14"))),
+    );
+    chain.block(
+        1,
+        1,
+        &[change(&Vec::from_iter((0..=255).map(id)), trash(true))],
+    );
+    let catalog = open(&dir);
+    for block in chain.blocks().chunks(1) {
+        catalog.apply(block).unwrap();
+        catalog.sync().unwrap();
+    }
+    let (path, state) = (catalog.path().to_owned(), catalog.state_hash().unwrap());
+    drop(catalog);
+    let before = std::fs::metadata(&path).unwrap().len();
+    let catalog = open(&dir);
+    let after = std::fs::metadata(&path).unwrap().len();
+    assert!(
+        after < before * 9 / 10,
+        "{after} of {before} bytes are left"
+    );
+    assert_eq!(catalog.state_hash().unwrap(), state);
+}

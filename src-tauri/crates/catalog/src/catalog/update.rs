@@ -3,15 +3,16 @@
 use std::sync::atomic::Ordering;
 
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Summary};
-use redb::{Durability, WriteTransaction};
+use redb::{Durability, ReadableTableMetadata, WriteTransaction};
 
 use super::layers::Layers;
 use super::rights::Rights;
 use super::writing::Writing;
-use super::{Applied, Catalog, CatalogError, Inner, pending};
+use super::{Applied, Catalog, CatalogError, Inner, compaction, pending, tables};
 use crate::photo_id::PhotoId;
 
 /// Maximum number of edits or transactions that a crash can undo, and that must be replayed afterwards.
+/// Ten times as many edits are no faster, and double the size of the file.
 const EDITS_UNSYNCED_MAX: u64 = 10_000;
 const CALLS_UNSYNCED_MAX: u64 = 64;
 
@@ -126,7 +127,9 @@ impl Update<'_> {
         } else {
             self.transaction.set_durability(Durability::None)?;
         }
+        let photos = self.transaction.open_table(tables::PHOTOS)?.len()?;
         self.transaction.commit()?;
+        compaction::consider(&catalog.path, self.changed.len(), photos);
         catalog.next.store(self.next, Ordering::Release);
         let (edits, calls) = if sync { (0, 0) } else { (edits, calls) };
         catalog.edits_unsynced.store(edits, Ordering::Relaxed);

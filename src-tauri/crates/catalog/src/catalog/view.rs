@@ -118,7 +118,7 @@ impl View {
 
     /// The photos in the order in which they are changed or read fastest.
     pub fn in_import_order(&self, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
-        super::import_order::in_import_order(photos, |id| self.row(id))
+        self.rows()?.in_import_order(photos)
     }
 
     /// The named tokens, each with whether it is pending. One whose revocation is pending is left out.

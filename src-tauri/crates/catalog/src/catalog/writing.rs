@@ -16,6 +16,7 @@ use super::household::read_levels;
 use super::labels::Labels;
 use super::layers::{ReadableTable, Table, Writer};
 use super::listing::Day;
+use super::photo_rows::WritableRows;
 use super::replay::{EditOrigin, Replay};
 use super::rights::Rights;
 use super::row::{self, HistoryRow, PhotoRow};
@@ -42,7 +43,7 @@ type CopyTables<'t> = Copies<
 >;
 
 pub(super) struct Tables<'t> {
-    photos: Table<'t, Id, &'static [u8]>,
+    pub(super) photos: WritableRows<'t>,
     by_time: Table<'t, (i64, Id), &'static [u8]>,
     days: Table<'t, Day, u64>,
     pub(super) labels: Labels<'t>,
@@ -94,7 +95,7 @@ impl<'t> Writing<'t> {
             heard: super::household::read_or_default(&settings, tables::HEARD_KEY)?,
             supports,
             photos_changed,
-            photos: transaction.open_table(tables::PHOTOS)?,
+            photos: WritableRows::open(transaction)?,
             by_time: transaction.open_table(tables::BY_TIME)?,
             days: transaction.open_table(tables::DAYS)?,
             labels: Labels::open(transaction)?,
@@ -292,9 +293,7 @@ impl Tables<'_> {
 
     /// A photo's row.
     pub(super) fn photo(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
-        let row = self.photos.get(&id.0)?;
-        row.map(|row| row::decode(row.value(), "photos"))
-            .transpose()
+        self.photos.get(id)
     }
 
     /// The payload of the edit at this position.
@@ -317,10 +316,10 @@ impl Tables<'_> {
         if let Some(row) = self.new_history.get(&(*id, at)) {
             return row::decode(row, "history").map(Some);
         }
-        let Some(photo) = self.photo(id)? else {
+        let Some(first_height) = self.photos.first_height(id)? else {
             return Ok(None);
         };
-        let row = self.history.get((photo.first_height, &id.0, at.0, at.1))?;
+        let row = self.history.get((first_height, &id.0, at.0, at.1))?;
         row.map(|row| row::decode(row.value(), "history"))
             .transpose()
     }

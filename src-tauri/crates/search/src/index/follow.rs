@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use kinfolio_catalog::{Cursor, Height, Naming, OwnPlace, PhotoId, View};
+use kinfolio_catalog::{Cursor, Height, Naming, OwnPlace, Photo, PhotoId, View};
 use parking_lot::MutexGuard;
 use tantivy::query::TermSetQuery;
 use tantivy::{IndexWriter, TantivyError};
@@ -20,6 +20,7 @@ use crate::{page, place_terms};
 /// Number of photos read from the catalogue at a time.
 const FOLLOW_PHOTOS: usize = 2_000;
 /// Number of photos in a commit, so that a long rebuild can resume after a crash.
+/// Smaller commits are slower, and save hardly any memory.
 const COMMIT_PHOTOS: usize = 100_000;
 
 impl Index {
@@ -137,13 +138,10 @@ impl Index {
         let places = view.own_places()?;
         let known = self.inner.own_places.lock().take();
         if !was_empty && known.as_ref() != Some(&places) {
-            for ids in view
-                .in_import_order(self.misplaced(&places)?)?
-                .chunks(FOLLOW_PHOTOS)
-            {
-                self.put(writer, view, ids, true)?;
-                uncommitted += ids.len();
-            }
+            let ids = view.in_import_order(self.misplaced(&places)?)?;
+            self.delete(writer, &ids)?;
+            self.add(writer, view, &ids)?;
+            uncommitted += ids.len();
         }
         let (mut done, all) = (0, view.count_changes(cursor)?);
         while cursor != view.cursor() {
@@ -151,15 +149,14 @@ impl Index {
             // The blocks bring every photo once, so an empty index has nothing to replace for them.
             let replace = !was_empty || upto.pending.is_some();
             let ids = view.in_import_order(ids)?;
-            let changed: BTreeSet<_> = ids.iter().collect();
+            if replace {
+                let alike = view.in_import_order(Vec::from_iter(view.alike_files(&ids)?))?;
+                self.delete(writer, &[&ids[..], &alike].concat())?;
+                self.add(writer, view, &alike)?;
+            }
             // One block can change any number of photos.
             for some in ids.chunks(FOLLOW_PHOTOS) {
-                self.put(writer, view, some, replace)?;
-                if replace {
-                    let alike = view.alike_files(some)?.into_iter();
-                    let alike: Vec<_> = alike.filter(|id| !changed.contains(id)).collect();
-                    self.put(writer, view, &alike, true)?;
-                }
+                self.add(writer, view, some)?;
                 done += some.len() as u64;
                 *self.inner.progress.lock() = Some((done, all));
             }
@@ -192,27 +189,33 @@ impl Index {
             }
         }
         dropped.extend(view.alike_files(&dropped)?);
-        for ids in dropped.chunks(FOLLOW_PHOTOS) {
-            self.put(writer, view, ids, true)?;
-        }
+        self.delete(writer, &dropped)?;
+        self.add(writer, view, &dropped)?;
         Ok(dropped.len())
     }
 
-    /// Writes the documents of photos. With `replace`, deletes earlier ones first.
-    fn put(
+    /// Deletes the documents of photos. Each query searches every segment, so there are few and large ones.
+    fn delete(&self, index: &IndexWriter, ids: &[PhotoId]) -> Result<(), IndexError> {
+        for some in ids.chunks(COMMIT_PHOTOS) {
+            let terms = some.iter().map(|id| self.inner.fields.id_term(id));
+            index.delete_query(Box::new(TermSetQuery::new(terms)))?;
+        }
+        Ok(())
+    }
+
+    /// Writes the documents of photos that have none.
+    fn add(&self, index: &IndexWriter, view: &View, ids: &[PhotoId]) -> Result<(), IndexError> {
+        ids.chunks(FOLLOW_PHOTOS)
+            .try_for_each(|some| self.add_records(index, view, view.photos(some)?))
+    }
+
+    fn add_records(
         &self,
         index: &IndexWriter,
         view: &View,
-        ids: &[PhotoId],
-        replace: bool,
+        photos: Vec<Photo>,
     ) -> Result<(), IndexError> {
         let fields = &self.inner.fields;
-        if replace && !ids.is_empty() {
-            // Each deletion takes 1.5 KB until the next commit, so they are combined.
-            let terms = ids.iter().map(|id| fields.id_term(id));
-            index.delete_query(Box::new(TermSetQuery::new(terms)))?;
-        }
-        let photos = view.photos(ids)?;
         let mut cache = WordCache::default();
         for photo in photos.into_iter().filter(|photo| !photo.purged) {
             let parts: Vec<_> = view.parts(&photo.id)?.iter().map(|part| part.id).collect();

@@ -9,6 +9,7 @@ use crate::catalog::row::PhotoRow;
 use crate::catalog::snapshot::Snapshot;
 use crate::catalog::writing::{found, parts};
 use crate::catalog::{CatalogError, tables};
+use crate::item::{ALIKE_MAX, Keys};
 use crate::label::LabelKind;
 use crate::photo::{LabelCount, Part};
 use crate::photo_id::PhotoId;
@@ -47,10 +48,20 @@ impl View {
 
     /// The files that may have come to belong elsewhere when these changed.
     pub fn alike_files(&self, ids: &[PhotoId]) -> Result<BTreeSet<PhotoId>, CatalogError> {
-        let mut alike = BTreeSet::new();
+        let (rows, mut keys) = (self.rows()?, Vec::new());
         for id in ids {
-            if let Some(row) = self.file(id)? {
-                alike.extend(self.alike(row.clues())?);
+            for Keys { own, near } in rows.get(id)?.iter().flat_map(|row| row.clues().keys()) {
+                keys.extend(near.into_iter().flatten().chain([own]));
+            }
+        }
+        // In the order of the keys, each page of the table is read once.
+        keys.sort_unstable();
+        keys.dedup();
+        let (clues, mut alike) = (self.transaction.open_table(tables::CLUES)?, BTreeSet::new());
+        for key in keys {
+            let files = found(&clues, key, ALIKE_MAX + 1)?;
+            if files.len() <= ALIKE_MAX {
+                alike.extend(files);
             }
         }
         for id in ids {

@@ -135,7 +135,7 @@ impl View {
         let lowest = PhotoId([0; 32]);
         let by_time = self.transaction.open_table(tables::BY_TIME)?;
         let stored = by_time.range((span.start, &lowest.0)..(span.end, &lowest.0))?;
-        let pending = self.transaction.open_table(tables::PHOTOS)?.into_pending();
+        let pending = self.rows()?.into_pending();
         let unlisted = self.transaction.open_table(tables::UNLISTED)?;
         let mut rows = Vec::new();
         for row in stored.rev() {
@@ -153,7 +153,7 @@ impl View {
             }
             let mut row = row::decode::<TimelineValue>(value.value(), "by_time")?.row(wall_ms, id);
             if let Some(pending) = &pending {
-                row.pending = pending.get(&id.0)?.is_some();
+                row.pending = pending.get(&id)?.is_some();
             }
             if of_items {
                 row.parts = self.parts(&id)?;

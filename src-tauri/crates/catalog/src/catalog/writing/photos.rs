@@ -18,7 +18,12 @@ impl Tables<'_> {
         changed: &BTreeMap<PhotoId, Working>,
     ) -> Result<(), CatalogError> {
         let mut counts = Counts::default();
-        for (id, photo) in changed {
+        for (id, photo) in changed.iter().filter(|(_, photo)| photo.before.is_none()) {
+            self.photos.add(id, &photo.now)?;
+        }
+        let mut in_import_order = Vec::from_iter(changed);
+        in_import_order.sort_by_cached_key(|(_, photo)| photo.now.first_height);
+        for (id, photo) in in_import_order {
             self.put_photo(id, photo, &mut counts)?;
             self.photos_changed.fetch_add(1, Ordering::Relaxed);
         }
@@ -39,11 +44,10 @@ impl Tables<'_> {
         for ((id, at), row) in std::mem::take(&mut self.new_history) {
             let first_height = match changed.get(&id) {
                 Some(photo) => photo.now.first_height,
-                None => {
-                    self.photo(&id)?
-                        .ok_or(CatalogError::Row("photos"))?
-                        .first_height
-                }
+                None => self
+                    .photos
+                    .first_height(&id)?
+                    .ok_or(CatalogError::Row("photos"))?,
             };
             rows.push((first_height, id, at, row));
         }
@@ -74,8 +78,7 @@ impl Tables<'_> {
             (true, false) => _ = self.outdated.remove(&id.0)?,
             _ => {}
         }
-        let row = row::encode(now, "photos")?;
-        self.photos.insert(&id.0, row.as_slice())?;
+        self.photos.put(id, now)?;
         self.labels.put_photo(id, before.as_ref(), now)?;
         let before = before.as_ref().and_then(Listing::of);
         let now = Listing::of(now);
