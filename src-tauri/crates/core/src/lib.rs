@@ -53,6 +53,7 @@ pub mod suspect_copies;
 pub mod token;
 pub mod wrong_clock;
 
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::Path;
@@ -364,6 +365,20 @@ impl Core {
         &self,
         work: impl FnOnce() -> Result<T> + Send + 'static,
     ) -> Result<T> {
+        // With one type of task for all callers, tokio's code is compiled once instead of hundreds of times.
+        let result = self
+            .spawn_blocking(Box::new(|| Ok(Box::new(work()?))))
+            .await?;
+        result
+            .downcast()
+            .map(|value| *value)
+            .map_err(|_| unreachable!("it is what the work returned"))
+    }
+
+    async fn spawn_blocking(
+        &self,
+        work: Box<dyn FnOnce() -> Result<Box<dyn Any + Send>> + Send>,
+    ) -> Result<Box<dyn Any + Send>> {
         match self.inner.works.spawn_blocking(work).await {
             Ok(result) => result,
             Err(error) if error.is_panic() => std::panic::resume_unwind(error.into_panic()),

@@ -185,10 +185,10 @@ impl CheckpointReceiver {
     /// [`CheckpointError`]; in this case no catalogue is created.
     pub fn finish(
         self,
-        pieces: impl Iterator<Item = io::Result<Bytes>>,
+        mut pieces: impl Iterator<Item = io::Result<Bytes>>,
     ) -> Result<Height, CheckpointError> {
         let reader = Reader {
-            pieces,
+            pieces: &mut pieces,
             rest: Bytes::new(),
             hash: Sha256::new(),
         };
@@ -214,10 +214,7 @@ impl CheckpointReceiver {
 }
 
 /// Writes all rows in one transaction; returns the next height.
-fn write(
-    database: &Database,
-    mut reader: Reader<impl Iterator<Item = io::Result<Bytes>>>,
-) -> Result<Height, CheckpointError> {
+fn write(database: &Database, mut reader: Reader<'_>) -> Result<Height, CheckpointError> {
     if reader.take(MARK.len())? != MARK[..] {
         return Err(CheckpointError::Damaged(
             "it does not start with the expected mark",
@@ -276,13 +273,13 @@ fn insert<K: Key + 'static, V: Value + 'static>(
 type Row = (u8, Bytes, Bytes);
 
 /// Parses the received bytes of a checkpoint.
-struct Reader<I> {
-    pieces: I,
+struct Reader<'a> {
+    pieces: &'a mut dyn Iterator<Item = io::Result<Bytes>>,
     rest: Bytes,
     hash: Sha256,
 }
 
-impl<I: Iterator<Item = io::Result<Bytes>>> Reader<I> {
+impl Reader<'_> {
     /// The next row; `None` at the end.
     fn row(&mut self) -> Result<Option<Row>, CheckpointError> {
         let number = self.take(1)?.get_u8();
