@@ -218,3 +218,14 @@ pub fn database(path: &std::path::Path, sql: &str) {
     )
     .succeeded();
 }
+
+/// A red HEIC photo of 128 × 96 pixels, whose bytes differ for each number. Its inner picture is `missing`, `wrong`
+/// (blue), or `turned` (blue and upright). `heif-enc -t 64` made the files, and two references were then exchanged.
+pub fn heic(inner: &str, number: u64) -> Vec<u8> {
+    let photo: &[u8] = match inner {
+        "wrong" => include_bytes!("heic/wrong.heic"),
+        "turned" => include_bytes!("heic/turned.heic"),
+        _ => include_bytes!("heic/missing.heic"),
+    };
+    [photo, b"\0\0\0\x10free", &number.to_be_bytes()].concat()
+}

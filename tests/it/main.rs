@@ -42,6 +42,7 @@ mod in_place;
 mod items;
 mod keeping;
 mod kill;
+mod later_previews;
 mod ledger;
 mod library_folder;
 mod licences;

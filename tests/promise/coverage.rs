@@ -52,6 +52,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Work(Work::Cover), "album cover folder search"),
     (Kind::Work(Work::Reorder), "order sequence moved"),
     (Kind::Arrive(Way::Watched), "WatchedFolder src/watched.rs"),
+    (Kind::Arrive(Way::Heic), "photo_drawn"),
     (Kind::Arrive(Way::Form), "files/form.rs"),
     (Kind::Arrive(Way::UploadedZip), "routes/archives.rs"),
     (

@@ -7,7 +7,7 @@ use std::process::Command;
 use harness::disk::mark_online_only;
 use harness::http::{Answer, Client};
 use harness::library::ran;
-use harness::pictures::{put, sidecar, small};
+use harness::pictures::{heic, put, sidecar, small};
 use harness::prng::Prng;
 use harness::tools::{Server, free_address, project};
 use serde_json::{Value, json};
@@ -55,6 +55,13 @@ impl World {
             (self.photos[notes].id, self.photos[notes].bytes) = (sha256(&bytes), bytes);
             photos.push(notes);
         }
+        if way == Way::Heic {
+            let (undrawn, bytes) = (self.new_picture(step, 1), heic("wrong", step.number as u64));
+            put(&folder.join("first.png"), &self.photos[photo].bytes);
+            put(&folder.join("second.heic"), &bytes);
+            (self.photos[undrawn].id, self.photos[undrawn].bytes) = (sha256(&bytes), bytes);
+            photos.push(undrawn);
+        }
         self.devices[at].owes = true;
         let (device, bytes) = (
             &self.devices[at],
@@ -82,7 +89,9 @@ impl World {
                 );
             }
             Way::UploadedZip => expect_sum(&upload_zip(device, &zip(&folder, &bytes))?, 3, &OTHERS),
-            Way::Export | Way::Catalogue => expect_sum(&import(device, &folder)?, 2, &[]),
+            Way::Export | Way::Catalogue | Way::Heic => {
+                expect_sum(&import(device, &folder)?, 2, &[]);
+            }
             Way::Scanner => {
                 // The print, its enhanced copy and its back are shown as one photo.
                 for (side, bytes) in ["", "_a", "_b"].iter().zip(&bytes) {

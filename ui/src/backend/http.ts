@@ -74,11 +74,14 @@ export class HttpClient {
 
   photo = (id: string) => data(api.GET('/api/v1/photos/{id}', at({ id })));
 
-  /** `adjusted` is that of the photo's row or record. It is in the address, so that an edit shows at once. */
-  thumbnailUrl = (id: string, size: ThumbnailSize, adjusted?: string) =>
-    withKey(
-      `/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}${adjusted ? `&adjust=${adjusted}` : ''}`,
-    );
+  /**
+   * `adjusted` is that of the photo's row or record. It is in the address, so that an edit shows at once. A
+   * `placeholder` may be sent instead of a preview that is not drawn yet.
+   */
+  thumbnailUrl = (id: string, size: ThumbnailSize, adjusted?: string, placeholder = false) => {
+    const more = (adjusted ? `&adjust=${adjusted}` : '') + (placeholder ? '&placeholder=true' : '');
+    return withKey(`/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}${more}`);
+  };
 
   originalUrl = (id: string) => withKey(`/api/v1/photos/${id}/original`);
 

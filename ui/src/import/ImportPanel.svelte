@@ -6,7 +6,7 @@
   import { addressOf } from '../navigation/pages';
   import CheckDialog from './CheckDialog.svelte';
   import Outcome from './Outcome.svelte';
-  import { isOver, isWaiting, roughly, share } from './progress';
+  import { counted, isDrawing, isOver, isWaiting, roughly, share } from './progress';
   import { receiptLine } from './receipt';
   import ReceiptSafety from './ReceiptSafety.svelte';
   import RoomDialog from './RoomDialog.svelte';
@@ -23,7 +23,7 @@
   const waiting = $derived(job !== null && isWaiting(job));
   /** After a restart, a waiting import has not scanned its files yet. */
   const begun = $derived(job !== null && job.found > 0);
-  const part = $derived(job ? share(job) : 0);
+  const part = $derived(job ? share(counted(job)) : 0);
   const photos = $derived((job?.added ?? 0) - (job?.parts ?? 0) - (job?.other_files ?? 0));
   const rejected = $derived(job?.rejected_count ?? 0);
 
@@ -31,6 +31,7 @@
     if (!job) return '';
     if (waiting) return t('import.waiting');
     if (job.state === 'scanning') return t('import.scanning');
+    if (isDrawing(job)) return t('import.drawing');
     if (job.state === 'running') return t('import.running', { count: job.found });
     if (job.state === 'done' && rejected > 0) return t('import.incomplete');
     return t(`import.${job.state}`);
@@ -168,10 +169,12 @@
         <div style:width="{part * 100}%"></div>
       </div>
       <p class="pace">
-        <span>{t('import.processed', { processed: job.processed, found: job.found })}</span>
+        <span>{t('import.processed', counted(job))}</span>
         <span>{timeLeft}</span>
       </p>
-      {#if imports.room}
+      {#if isDrawing(job)}
+        <p class="soft small">{t('import.drawing.hint')}</p>
+      {:else if imports.room}
         <p class="soft small" data-testid="import-room">
           {t('room.running', {
             needed: texts.bytes(imports.room.needed),

@@ -3,7 +3,17 @@ import { messageOf, type Backend, type Desktop } from '../backend/backend';
 import type { BackendEvent, ImportJob, ImportRoom } from '../backend/types';
 import { save } from '../export/download';
 import { t } from '../i18n/i18n';
-import { addSample, combine, isLarge, isOver, isWaiting, secondsLeft, shown, type Sample } from './progress';
+import {
+  addSample,
+  combine,
+  counted,
+  isLarge,
+  isOver,
+  isWaiting,
+  secondsLeft,
+  shown,
+  type Sample,
+} from './progress';
 import { listLines } from './receipt';
 import { uploadAll, type Found } from './uploads';
 
@@ -195,8 +205,9 @@ export class ImportState {
     this.job = job;
     if (!job) return;
     this.added = job.ids.slice(0, SHOWN_MAX);
-    this.samples = addSample(this.samples, { at: performance.now(), processed: job.processed });
-    this.secondsLeft = secondsLeft(this.samples, job.found - job.processed);
+    const { found, processed } = counted(job);
+    this.samples = addSample(this.samples, { at: performance.now(), processed });
+    this.secondsLeft = secondsLeft(this.samples, found - processed);
   }
 
   /** Events carry no ids and at most a hundred rejected files. The finished job has more. */

@@ -47,6 +47,17 @@ describe('an import', () => {
     expect(imports.job).toBeNull();
   });
 
+  it('counts the missing previews once all files are stored', async () => {
+    const backend = scriptedBackend();
+    const app = new App(backend);
+    render(Root, { app });
+    await app.check();
+    await app.imports.startPaths(['/photos']);
+    backend.setImport({ ...FINISHED_IMPORT, state: 'running', previews: 20, previews_done: 5 });
+    await screen.findByText('Making previews');
+    expect(screen.getByTestId('import-panel').textContent).toContain('5 of 20');
+  });
+
   it.each([
     { what: 'is large', room: { needed: 50e9 }, inPlace: false },
     { what: 'does not fit', room: { needed: 90e9 }, inPlace: true },

@@ -36,6 +36,17 @@ export function secondsLeft(samples: readonly Sample[], remaining: number): numb
   return remaining / perSecond;
 }
 
+/** Whether all files are stored, and only previews are missing. */
+export function isDrawing(job: ImportJob): boolean {
+  return job.state === 'running' && job.processed === job.found && Boolean(job.previews);
+}
+
+/** What the progress bar counts: first the files, then the missing previews. */
+export function counted(job: ImportJob): Pick<ImportJob, 'found' | 'processed'> {
+  const { found, processed, previews = 0, previews_done = 0 } = job;
+  return isDrawing(job) ? { found: previews, processed: previews_done } : { found, processed };
+}
+
 /** The finished share from 0 to 1. */
 export function share(job: Pick<ImportJob, 'found' | 'processed'>): number {
   return job.found === 0 ? 0 : Math.min(1, job.processed / job.found);
@@ -88,6 +99,8 @@ export function combine(jobs: readonly ImportJob[]): ImportJob | null {
       added: sum.added + job.added,
       parts: (sum.parts ?? 0) + (job.parts ?? 0),
       other_files: (sum.other_files ?? 0) + (job.other_files ?? 0),
+      previews: (sum.previews ?? 0) + (job.previews ?? 0),
+      previews_done: (sum.previews_done ?? 0) + (job.previews_done ?? 0),
       duplicate: sum.duplicate + job.duplicate,
       trashed: sum.trashed + job.trashed,
       returned: sum.returned + job.returned,

@@ -49,6 +49,8 @@
 
   const plain = $derived(row.kind === 'file' || failed);
   const blurred = $derived(placeholder(row.thumbhash));
+  /** The thumbhash comes with the real preview. That changes the addresses, so the pictures load again. */
+  const undrawn = $derived(row.thumbhash === '');
   const wantsSharp = $derived(Math.max(box.width, box.height) * devicePixelRatio > SMALL);
   const date = $derived(
     row.undated ? t('date.none') : texts.taken(row, { dateStyle: 'long', timeStyle: 'short' }),
@@ -101,8 +103,9 @@
     return () => clearTimeout(wait);
   });
 
-  // Load failed pictures again after a reconnect.
+  // Load failed pictures again after a reconnect, and when the real preview has arrived.
   $effect(() => {
+    void undrawn;
     if (app.online) failed = false;
   });
 
@@ -160,7 +163,7 @@
       </span>
     {:else if begun}
       <img
-        src={backend.thumbnailUrl(row.id, 256, row.adjusted)}
+        src={backend.thumbnailUrl(row.id, 256, row.adjusted, undrawn)}
         alt=""
         decoding="async"
         draggable="false"
@@ -174,7 +177,7 @@
       />
       {#if sharpBegun && loaded}
         <img
-          src={backend.thumbnailUrl(row.id, 1080, row.adjusted)}
+          src={backend.thumbnailUrl(row.id, 1080, row.adjusted, undrawn)}
           alt=""
           decoding="async"
           draggable="false"

@@ -22,6 +22,12 @@ pub(crate) async fn store(
         if !view.is_pending_photo(&id)? {
             return Ok(None);
         }
+        if let Some(photo) = view.photo(&id)?.filter(|photo| photo.metadata.is_undrawn) {
+            // The import reports what goes wrong here.
+            let _ = here
+                .previews()
+                .drawing(&id, here.originals(), photo.metadata.orientation);
+        }
         let get = |size| here.previews().get(&id, size).ok().flatten();
         Ok(get(PreviewSize::Small).zip(get(PreviewSize::Large)))
     });

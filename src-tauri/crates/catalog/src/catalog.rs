@@ -17,6 +17,7 @@ mod layers;
 mod listing;
 mod pending;
 mod photo_rows;
+mod previews;
 mod removal;
 mod replay;
 mod rights;

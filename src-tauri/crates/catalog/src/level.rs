@@ -72,6 +72,8 @@ impl FeatureLevel {
     pub const TITLES: Self = Self(3);
     /// [`Adjustments::colours`](crate::Adjustments::colours) is supported.
     pub const COLOURS: Self = Self(3);
+    /// A photo can be added before its picture is decoded, see [`LibraryEdit::Drawn`](crate::LibraryEdit::Drawn).
+    pub const LATER_PREVIEWS: Self = Self(3);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(3);

@@ -23,7 +23,7 @@ mod upload_note;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
-    Adjustments, AdjustmentsError, Area, Colours, Crop, EmbeddedVideo, Exposure, FaceMark,
+    Adjustments, AdjustmentsError, Area, Colours, Crop, Drawing, EmbeddedVideo, Exposure, FaceMark,
     Grouping, Kind, Metadata, PeopleInPhoto, Position, Precision, READING_REVISION, Taken,
     TakenSource, Tone, Variant, Verdict, WallTime, YearMonth,
 };
@@ -41,7 +41,7 @@ pub use level::{FeatureLevel, Levels};
 pub use own_place::{OwnPlace, PlaceChange};
 pub use payload::{
     ActionName, BackupFolder, Change, ChangeError, DecodedEdit, EditContext, LibraryEdit,
-    PhotoAdded, labels, library_edits, photos_added,
+    PhotoAdded, edits_by_device, labels, library_edits, photos_added,
 };
 pub use photo::{
     Action, ActionKind, Conflict, Field, FieldValue, HistoryEntry, HistoryEvent, LabelCount,

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
-use kinfolio_metadata::Metadata;
+use kinfolio_metadata::{Drawing, Metadata};
 
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
@@ -57,6 +57,9 @@ pub enum LibraryEdit {
         /// What was read; `None` if nothing is better than before. Without EXIF fields, the existing ones stay.
         metadata: Option<Box<Metadata>>,
     },
+    /// The picture of a photo that [is undrawn](Metadata::is_undrawn) was decoded. Any other stays as it is. It is no
+    /// work on the photo, and cannot be undone.
+    Drawn(PhotoId, Drawing),
     /// A label was created, with or without photos.
     LabelMade {
         /// Its list.
@@ -244,12 +247,17 @@ pub struct DecodedEdit {
 /// The originals that a block adds, each with the device that added it. Skips edits that only a newer version can
 /// read.
 pub fn photos_added(block: &Block) -> impl Iterator<Item = (DeviceId, Box<PhotoAdded>)> + '_ {
+    edits_by_device(block).filter_map(|(device, edit)| match edit {
+        LibraryEdit::PhotoAdded(photo) => Some((device, photo)),
+        _ => None,
+    })
+}
+
+/// The edits of a block that this version can read, with their authors.
+pub fn edits_by_device(block: &Block) -> impl Iterator<Item = (DeviceId, LibraryEdit)> + '_ {
     block.batches().iter().flat_map(|batch| {
         let device = Summary::of(batch).range.author.device;
-        library_edits(batch).filter_map(move |edit| match edit {
-            LibraryEdit::PhotoAdded(photo) => Some((device, photo)),
-            _ => None,
-        })
+        library_edits(batch).map(move |edit| (device, edit))
     })
 }
 

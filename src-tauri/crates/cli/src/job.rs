@@ -57,11 +57,15 @@ impl Job for ImportJob {
     }
 
     fn progress(&self) -> (u64, u64) {
-        (self.processed, self.found)
+        self.previews_done
+            .zip(self.previews)
+            .unwrap_or((self.processed, self.found))
     }
 
     fn current(&self) -> Option<&str> {
-        self.current.as_deref()
+        self.previews
+            .map(|_| "All files are added. Making previews.")
+            .or(self.current.as_deref())
     }
 }
 
@@ -127,6 +131,9 @@ pub(crate) async fn watched<J: Job>(
             () = tokio::time::sleep(pause) => job = api.get(&path).await?,
         }
         let (done, all) = job.progress();
+        if done < bar.position() {
+            bar.reset();
+        }
         bar.set_length(all);
         bar.set_position(done);
         bar.set_message(safe(job.current().unwrap_or_default()));

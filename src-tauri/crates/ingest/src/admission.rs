@@ -68,6 +68,8 @@ pub(crate) struct Duplicate {
     pub(crate) returned: bool,
     /// Whether its record waits for a majority.
     pub(crate) is_pending: bool,
+    /// Whether its previews still have to be drawn.
+    pub(crate) is_undrawn: bool,
     /// Whether it has come from another source before.
     is_further_source: bool,
     /// Whether what the file says may change it.
@@ -161,13 +163,12 @@ impl Admission {
         let (ingest, here) = (&self.ingest, self.ingest.clone());
         // If the catalogue fails here, the error is reported when the record is written.
         let known = move |id: &PhotoId| here.shown().view().contains_unpurged(id).unwrap_or(false);
-        let mut options = PipelineOptions::default();
-        let threads = ingest.settings().limits.import_threads;
-        if threads > 0 {
-            options.workers = threads;
-        }
-        options.zone = settings::zone(ingest, zone);
-        options.scratch = ingest.layout().scratch();
+        let options = PipelineOptions {
+            workers: ingest.threads(),
+            zone: settings::zone(ingest, zone),
+            scratch: ingest.layout().scratch(),
+            ..PipelineOptions::default()
+        };
         Pipeline::new(
             ingest.originals().clone(),
             ingest.previews().clone(),
@@ -307,6 +308,7 @@ impl Admission {
                     .iter()
                     .any(|(_, known)| !known.held && !known.held_elsewhere && !known.in_place),
                 is_pending: view.is_pending_photo(&id)?,
+                is_undrawn: view.is_undrawn(&id)?,
             })
         });
         let duplicate = look.await?;

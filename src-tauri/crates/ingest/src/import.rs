@@ -19,6 +19,7 @@ use kinfolio_catalog::{ImportId, LabelKind, PhotoId, labels};
 use kinfolio_common::random;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::jobs::{self, Jobs};
+use kinfolio_core::rebuilding::Progress;
 use kinfolio_messages::Message;
 use kinfolio_photos::Cancel;
 use kinfolio_photos::pipeline::room;
@@ -72,6 +73,8 @@ pub struct Job {
     pub parts: u64,
     /// How many of the rest are no photos or videos.
     pub other_files: u64,
+    /// Once all files are stored: for how many photos it has begun the previews, and how many lacked them.
+    pub previews: Option<Progress>,
     /// Files whose bytes already existed, in the trash or not.
     pub duplicate: u64,
     /// Duplicates whose photos are in the trash. They stay there.
@@ -175,6 +178,7 @@ impl Job {
             added: 0,
             parts: 0,
             other_files: 0,
+            previews: None,
             duplicate: 0,
             trashed: 0,
             returned: 0,

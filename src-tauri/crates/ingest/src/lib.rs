@@ -7,6 +7,7 @@ mod arrangements;
 mod batch;
 pub mod check;
 pub mod delivered;
+pub mod drawing;
 mod error;
 pub mod file_list;
 mod folders;
@@ -46,6 +47,7 @@ pub struct Ingest {
 struct State {
     imports: import::Imports,
     checks: check::Checks,
+    looked_at: drawing::LookedAt,
     uploads: upload::resumable::Active,
     reservations: upload::space::Reservations,
     watched: watched::State,
@@ -63,6 +65,7 @@ impl Ingest {
             background::start(&ingest, upload::resumable::Expiring);
             background::start(&ingest, in_place::FollowingFiles::default());
             background::start(&ingest, hashing::Hashing::default());
+            background::start(&ingest, drawing::DrawingLeftovers::default());
         }
         background::start(&ingest, reread::Rereading::default());
         ingest
@@ -75,6 +78,14 @@ impl Ingest {
             .list()
             .iter()
             .any(|job| !job.state.is_over() && !job.is_waiting())
+    }
+
+    /// How many files are hashed or decoded at the same time.
+    fn threads(&self) -> usize {
+        match self.settings().limits.import_threads {
+            0 => std::thread::available_parallelism().map_or(2, std::num::NonZero::get),
+            threads => threads,
+        }
     }
 
     fn tell(&self, job: import::Job) {

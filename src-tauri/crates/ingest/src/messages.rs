@@ -2,6 +2,7 @@
 
 kinfolio_messages::messages! {
     PURGED = "its original was being purged: import it again";
+    UNDRAWN = "it has no preview yet, because its file could not be read again: connect its disk, or import it again";
     CAPTION_DIFFERS = "its caption stays as it is here; the file says: {told}";
     TITLE_DIFFERS = "its title was not changed; the file says: {told}";
     RATING_DIFFERS = "its rating stays as it is here; the file says {told}";

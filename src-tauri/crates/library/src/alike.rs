@@ -70,7 +70,7 @@ pub async fn groups(
                         photo.id,
                         (
                             places.is_lost(&view, &photo.id)?,
-                            is_damaged(photo),
+                            may_be_damaged(photo),
                             Reverse(worth),
                         ),
                     );
@@ -182,7 +182,7 @@ pub(crate) fn merge(
         };
         if !theirs.contains(&file.id)
             && (originals.can_read(&file.id) || !places.lacks_copy(view, &file.id)?)
-            && !is_damaged(&file)
+            && !may_be_damaged(&file)
             && !is_spoilt_here()
         {
             remaining.push(file);
@@ -204,9 +204,9 @@ pub(crate) fn merge(
     })
 }
 
-/// Whether the file was already damaged when it was imported.
-fn is_damaged(photo: &Photo) -> bool {
-    photo.metadata.warnings.iter().any(messages::is_damage)
+/// Whether the file was already damaged when it was imported, or is not decoded yet.
+fn may_be_damaged(photo: &Photo) -> bool {
+    photo.metadata.is_undrawn || photo.metadata.warnings.iter().any(messages::is_damage)
 }
 
 /// Whether the `kept` files have all that a file offers: its RAW data, its motion, its frames or pages, an edited

@@ -126,6 +126,17 @@ pub async fn preview(
     Ok(library.blocking(draw).await?.into())
 }
 
+/// A picture that stands in for a photo's preview until that is drawn, if there is one.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn placeholder(library: &Library, id: PhotoId) -> Result<Option<Bytes>> {
+    match library.view().withholds(&id)? {
+        true => Ok(None),
+        false => kinfolio_ingest::drawing::placeholder(library.ingest(), id).await,
+    }
+}
+
 /// The tone that improves a photo. This changes nothing.
 ///
 /// # Errors

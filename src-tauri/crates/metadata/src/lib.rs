@@ -79,6 +79,8 @@ pub struct Metadata {
     /// A 64-bit perceptual hash: similar images differ in few bits. `None` without a preview and for images of a
     /// single colour.
     pub likeness: Option<u64>,
+    /// Whether its picture is decoded later. Until that [`Drawing`] is recorded, it has neither of these hashes.
+    pub is_undrawn: bool,
     /// Apple's identifier that a Live Photo and its video share, or empty.
     pub content_id: String,
     /// The video inside the file of a motion photo.
@@ -97,6 +99,21 @@ pub struct Metadata {
     pub revision: u32,
 }
 
+/// What is known only once a file's picture is decoded. The fields are those of [`Metadata`].
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Drawing {
+    /// Width as displayed; 0 if unknown.
+    pub width: u32,
+    /// Height as displayed; 0 if unknown.
+    pub height: u32,
+    /// Empty if there is no preview.
+    pub thumbhash: Vec<u8>,
+    /// The perceptual hash.
+    pub likeness: Option<u64>,
+    /// Why there is no preview, or why it is incomplete.
+    pub warning: Option<Message>,
+}
+
 /// Where a video lies in the file of a motion photo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct EmbeddedVideo {
@@ -107,6 +124,19 @@ pub struct EmbeddedVideo {
 }
 
 impl Metadata {
+    /// Whether it has previews, or is expected to get them.
+    pub fn has_picture(&self) -> bool {
+        self.is_undrawn || !self.thumbhash.is_empty()
+    }
+
+    /// Adds what its picture has shown.
+    pub fn complete(&mut self, drawing: Drawing) {
+        (self.width, self.height) = (drawing.width, drawing.height);
+        (self.thumbhash, self.likeness) = (drawing.thumbhash, drawing.likeness);
+        self.warnings.extend(drawing.warning);
+        self.is_undrawn = false;
+    }
+
     /// The camera's name for people, without repeating the brand: "NIKON CORPORATION" and "NIKON D750" is "NIKON
     /// D750". Empty if unknown.
     pub fn camera_name(&self) -> String {

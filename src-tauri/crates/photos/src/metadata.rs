@@ -11,7 +11,7 @@ use std::io::BufReader;
 
 use bytes::Bytes;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Kind, Metadata, Position, READING_REVISION, TakenSource};
+use kinfolio_metadata::{Drawing, Kind, Metadata, Position, READING_REVISION, TakenSource};
 use memchr::memmem;
 
 pub use reread::{Recorded, read_again};
@@ -22,7 +22,7 @@ use crate::described::sidecar_finder::SidecarDetails;
 use crate::described::{Account, Described, DetailSources, embedded, kept};
 use crate::exif;
 use crate::messages;
-use crate::preview::{self, Previews};
+use crate::preview::{self, Previews, Rendered};
 use crate::sniff::{self, Format, Sniffed};
 use crate::source::Source;
 use crate::taken::{self, Evidence, FileDates};
@@ -35,12 +35,13 @@ pub(crate) struct Inspected {
 }
 
 /// Reads a file's metadata, combines it with the details from sidecars, and makes previews. Never fails: parts that
-/// cannot be read cause a warning.
+/// cannot be read cause a warning. If it `may_defer`, a HEIC photo without any warning stays undrawn.
 pub(crate) fn inspect(
     mut source: Source,
     file: &FileDates<'_>,
     beside: SidecarDetails,
     renderer: &preview::Renderer,
+    may_defer: bool,
 ) -> Inspected {
     let listed = beside.grouping.clone();
     let Read {
@@ -55,25 +56,34 @@ pub(crate) fn inspect(
     if let Some(turned) = details.sidecar.orientation {
         facts.metadata.orientation = turned;
     }
-    let rendered = renderer.render(
-        &mut source,
-        sniffed,
-        facts.metadata.orientation,
-        movie.duration_ms,
-    );
-    warnings.extend(rendered.warning);
-    let is_cut = |mut file| length::is_cut(&mut file, source.size());
     let says_length = !matches!(sniffed.format, Format::Jpeg | Format::Other);
+    let is_cut = says_length
+        && File::open(source.path()).is_ok_and(|mut file| length::is_cut(&mut file, source.size()));
+    let is_slow = may_defer && sniffed.format == Format::Heic && !is_cut && warnings.is_empty();
+    let undrawn_size = is_slow
+        .then(|| preview::hevc_size(&source.load().ok()??))
+        .flatten();
+    let Rendered { previews, drawing } = match undrawn_size {
+        Some((width, height)) => Rendered {
+            previews: None,
+            drawing: Drawing {
+                width,
+                height,
+                ..Drawing::default()
+            },
+        },
+        None => renderer.render(
+            &mut source,
+            sniffed,
+            facts.metadata.orientation,
+            movie.duration_ms,
+        ),
+    };
+    warnings.extend(drawing.warning);
     // The messages about videos and RAW files say it already.
-    let is_told = !warnings.is_empty() && sniffed.kind != Kind::Photo;
-    if !is_told && says_length && File::open(source.path()).is_ok_and(is_cut) {
+    if is_cut && (warnings.is_empty() || sniffed.kind == Kind::Photo) {
         warnings.push(messages::FILE_CUT.into());
     }
-    let thumbhash = rendered
-        .previews
-        .as_ref()
-        .map(|previews| previews.thumbhash.clone())
-        .unwrap_or_default();
     let place = place(&facts, &movie, &details);
     let position = place.map(|place| place.0);
     let described = Described {
@@ -83,16 +93,17 @@ pub(crate) fn inspect(
     let mut metadata = Metadata {
         kind: sniffed.kind,
         mime: sniffed.mime.to_owned(),
-        width: rendered.width,
-        height: rendered.height,
+        width: drawing.width,
+        height: drawing.height,
         taken: facts.date_sources.best(file, position),
         camera_make: or(facts.metadata.camera_make, movie.make),
         camera_model: or(facts.metadata.camera_model, movie.model),
         position,
         altitude_m: place.map_or(facts.metadata.altitude_m, |place| place.1),
         content_id: or(facts.metadata.content_id, movie.content_id),
-        thumbhash,
-        likeness: rendered.phash,
+        thumbhash: drawing.thumbhash,
+        likeness: drawing.likeness,
+        is_undrawn: undrawn_size.is_some(),
         duration_ms: movie.duration_ms.filter(|_| sniffed.kind == Kind::Video),
         warnings,
         revision: READING_REVISION,
@@ -102,7 +113,7 @@ pub(crate) fn inspect(
     Inspected {
         metadata,
         described,
-        previews: rendered.previews,
+        previews,
     }
 }
 
@@ -275,7 +286,7 @@ pub(crate) fn previews_again(
     mut source: Source,
     orientation: u8,
     renderer: &preview::Renderer,
-) -> preview::Rendered {
+) -> Rendered {
     let sniffed = classify(&mut source, &mut Vec::new());
     let duration_ms = movie(&source, sniffed.format).and_then(|movie| movie.duration_ms);
     renderer.render(&mut source, sniffed, orientation, duration_ms)

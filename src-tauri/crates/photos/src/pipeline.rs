@@ -97,10 +97,11 @@ pub struct Pipeline {
     downloads: bool,
     unpacks: bool,
     in_place: bool,
+    defers: bool,
     options: PipelineOptions,
 }
 
-/// A file whose original is durably stored or left in place, and that has its previews.
+/// A file whose original is durably stored or left in place.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Prepared {
     /// The path of the source file.
@@ -171,7 +172,7 @@ pub struct Progress {
 /// cancelled or fails.
 #[derive(Debug, Clone)]
 pub enum Outcome {
-    /// Stored durably, with metadata and previews.
+    /// Stored durably, with its metadata.
     Ready(Box<Prepared>),
     /// The same file is already in the ledger, or occurred earlier in this import.
     Duplicate {
@@ -303,6 +304,7 @@ impl Pipeline {
             downloads: false,
             unpacks: false,
             in_place: false,
+            defers: false,
             skipped: None,
             options,
         }
@@ -337,6 +339,11 @@ impl Pipeline {
     /// The same pipeline, which does or does not leave files in place. Those in archives are always stored.
     pub fn leaving_in_place(self, in_place: bool) -> Self {
         Self { in_place, ..self }
+    }
+
+    /// The same pipeline, which does or does not leave HEIC photos [undrawn](Metadata::is_undrawn).
+    pub fn deferring(self, defers: bool) -> Self {
+        Self { defers, ..self }
     }
 
     /// The same pipeline for an upload that comes from another program's library.
@@ -482,7 +489,8 @@ impl Pipeline {
         beside: SidecarDetails,
     ) -> Result<(Metadata, Described), PreviewError> {
         let file = self.dates(name, modified);
-        let inspected = metadata::inspect(source, &file, beside, self.previews.renderer());
+        let inspected =
+            metadata::inspect(source, &file, beside, self.previews.renderer(), self.defers);
         if let Some(previews) = inspected.previews {
             self.previews.put(id, &previews)?;
         }

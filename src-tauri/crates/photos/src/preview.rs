@@ -22,7 +22,7 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-pub(crate) use heif::exif as heif_exif;
+pub(crate) use heif::{exif as heif_exif, hevc_size};
 pub use jpeg::scalable_size as jpeg_size;
 pub(crate) use jpeg::{encode_rgb, is_adobe_rgb};
 pub(crate) use jxl::exif as jxl_exif;
@@ -32,7 +32,7 @@ pub(crate) use video::tone_table;
 pub(crate) use self::tiff::begins_with_small_copy;
 use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Adjustments, Tone};
+use kinfolio_metadata::{Adjustments, Drawing, Tone};
 
 use crate::alike;
 use crate::budget::Budget;
@@ -103,21 +103,13 @@ pub struct Previews {
     pub small: Vec<u8>,
     /// JPEG, longest edge at most [`LARGE_PX`].
     pub large: Vec<u8>,
-    /// A thumbhash for a blurred placeholder.
-    pub thumbhash: Vec<u8>,
 }
 
 /// Result for one file.
 #[derive(Debug, Default)]
 pub(crate) struct Rendered {
     pub(crate) previews: Option<Previews>,
-    /// Width as displayed, in pixels; 0 if unknown.
-    pub(crate) width: u32,
-    pub(crate) height: u32,
-    /// The perceptual hash for [`crate::alike`].
-    pub(crate) phash: Option<u64>,
-    /// Why there is no preview, or why it is incomplete.
-    pub(crate) warning: Option<Message>,
+    pub(crate) drawing: Drawing,
 }
 
 /// Why a file has no preview.
@@ -152,6 +144,12 @@ impl Renderer {
                 None => Ok(Rendered::default()),
             },
         )
+    }
+
+    /// The small picture inside a HEIC file, as JPEG.
+    pub(crate) fn placeholder(&self, heic: &[u8]) -> Option<Vec<u8>> {
+        let rendered = guarded(|| finish(heif::thumbnail(heic, &self.budget)?, 1));
+        Some(rendered.previews?.large)
     }
 
     /// The frame of a video at a time, as a large preview.
@@ -261,8 +259,11 @@ pub fn restoration(preview: &[u8]) -> Result<[Tone; 3], Message> {
 /// Runs a decoder, and turns errors and panics into a warning.
 fn guarded(work: impl FnOnce() -> Result<Rendered, Reason>) -> Rendered {
     caught(work).unwrap_or_else(|reason| Rendered {
-        warning: Some(reason),
-        ..Rendered::default()
+        previews: None,
+        drawing: Drawing {
+            warning: Some(reason),
+            ..Drawing::default()
+        },
     })
 }
 
@@ -286,18 +287,20 @@ fn finish(pixels: Pixels<'_>, orientation: u8) -> Result<Rendered, Reason> {
         .into_srgb()
         .turned(orientation);
     let small = large.fit_ref(SMALL_PX)?;
-    let phash = alike::hash(&small.data, small.width as usize, small.height as usize);
+    let likeness = alike::hash(&small.data, small.width as usize, small.height as usize);
     let previews = Previews {
         large: jpeg::encode(&large)?,
         small: jpeg::encode(&small)?,
-        thumbhash: small.thumbhash()?,
     };
     Ok(Rendered {
         previews: Some(previews),
-        width,
-        height,
-        phash,
-        warning,
+        drawing: Drawing {
+            width,
+            height,
+            thumbhash: small.thumbhash()?,
+            likeness,
+            warning,
+        },
     })
 }
 
@@ -335,7 +338,7 @@ mod tests {
         fn check(work: impl FnOnce() -> Result<Rendered, Reason>, expect: &str) {
             let rendered = guarded(work);
             assert!(rendered.previews.is_none());
-            assert_eq!(rendered.warning.unwrap().to_string(), expect);
+            assert_eq!(rendered.drawing.warning.unwrap().to_string(), expect);
         }
         check(
             || panic!("index out of bounds"),

@@ -4,6 +4,7 @@
 //! Nothing is synced, because every preview can be rebuilt from its original. [`PreviewStore::ensure`] does this if one
 //! is missing or damaged, and [`PreviewStore::renew`] if an earlier version drew it differently.
 
+mod drawing;
 mod whole;
 
 use std::fs;
@@ -18,7 +19,6 @@ use thiserror::Error;
 
 use crate::metadata;
 use crate::names::escaped_path;
-use crate::original_check;
 use crate::original_store::{OriginalError, OriginalStore};
 use crate::preview::{LARGE_PX, Previews, Renderer, SMALL_PX};
 use crate::source::Source;
@@ -33,10 +33,6 @@ pub const PREVIEW_REVISION: u8 = 3;
 
 /// The file in [`PREVIEWS`] with the revision of all previews, and up to which block of the ledger.
 const RENEWED: &str = "renewed";
-
-/// Originals up to this size are hashed before a preview is made of them. Larger ones are videos, whose preview shows
-/// only the beginning.
-const HASHED_BYTES_MAX: u64 = 64 << 20;
 
 /// The size of a preview.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -110,6 +106,7 @@ impl PreviewError {
 pub struct PreviewStore {
     dir: PathBuf,
     renderer: Arc<Renderer>,
+    recent: Arc<drawing::Recent>,
     /// Whether all previews have the current revision.
     is_current: Arc<AtomicBool>,
 }
@@ -145,6 +142,7 @@ impl PreviewStore {
         let store = Self {
             dir,
             renderer: Arc::new(Renderer::new()),
+            recent: Arc::default(),
             is_current: Arc::default(),
         };
         let is_current = is_new || store.renewed_to().is_some();
@@ -244,12 +242,14 @@ impl PreviewStore {
         if let Some(jpeg) = self.get(id, size)? {
             return Ok(jpeg);
         }
-        let previews = self.draw(id, originals, orientation())?;
-        let jpeg = match size {
-            PreviewSize::Small => previews.small,
-            PreviewSize::Large => previews.large,
-        };
-        Ok(sealed(&jpeg).into())
+        let drawing = self.drawing(id, originals, orientation())?;
+        self.get(id, size)?.ok_or_else(|| PreviewError::NoPreview {
+            id: *id,
+            reason: match drawing.warning {
+                Some(said) => said.to_string().replacen("no preview: ", "", 1),
+                None => "it is not a picture".to_owned(),
+            },
+        })
     }
 
     /// Up to `count` frames from all over a video, as large previews. They are not stored. Blocks like
@@ -283,42 +283,17 @@ impl PreviewStore {
         } else if length.is_none() {
             return Ok(Renewed::Missing);
         }
-        match self.draw(id, originals, recorded.orientation) {
-            Ok(_) => Ok(Renewed::Drawn),
-            // The old preview is better than none.
-            Err(PreviewError::NoPreview { .. }) => Ok(Renewed::Current),
-            Err(error) => Err(error),
-        }
-    }
-
-    /// Draws and stores the previews of an original.
-    fn draw(
-        &self,
-        id: &PhotoId,
-        originals: &OriginalStore,
-        orientation: u8,
-    ) -> Result<Previews, PreviewError> {
-        let length = originals
-            .len(id)?
-            .ok_or(OriginalError::NotFound { id: *id })?;
-        // Do not make a preview of a damaged original: it would remain after the original is repaired.
-        if length <= HASHED_BYTES_MAX && original_check::inspect(originals, *id, length).is_some() {
-            return Err(OriginalError::Damaged { id: *id }.into());
-        }
-        let rendered = metadata::previews_again(
-            Source::new(&originals.path(id), length, None),
-            orientation,
-            &self.renderer,
-        );
-        let Some(previews) = rendered.previews else {
-            let reason = match rendered.warning {
-                Some(said) => said.to_string().replacen("no preview: ", "", 1),
-                None => "it is not a picture".to_owned(),
-            };
-            return Err(PreviewError::NoPreview { id: *id, reason });
-        };
-        self.put(id, &previews)?;
-        Ok(previews)
+        Ok(
+            match self
+                .draw(id, originals, recorded.orientation)?
+                .thumbhash
+                .is_empty()
+            {
+                // The old preview is better than none.
+                true => Renewed::Current,
+                false => Renewed::Drawn,
+            },
+        )
     }
 
     pub(crate) fn renderer(&self) -> &Renderer {
@@ -425,7 +400,6 @@ mod tests {
         let previews = Previews {
             small: jpeg.clone(),
             large: jpeg.clone(),
-            thumbhash: Vec::new(),
         };
         store.put(&id, &previews).unwrap();
         let kept = store.get(&id, PreviewSize::Small).unwrap().unwrap();

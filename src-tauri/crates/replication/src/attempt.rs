@@ -49,7 +49,7 @@ pub(crate) async fn previews(
         return Ok(Came::Not(None));
     }
     for size in [PreviewSize::Small, PreviewSize::Large] {
-        match preview::fetch(replication, id, size, Some(added_by), Priority::Background).await {
+        match preview::download(replication, id, size, added_by).await {
             Ok(_) | Err(LibraryError::NoPreview { .. }) => {}
             Err(error) if error.code() == Code::DiskFull => return Err(error),
             Err(error) => {

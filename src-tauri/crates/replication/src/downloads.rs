@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use futures_util::StreamExt;
 use kinfolio_catalog::{
-    Cursor, DeviceId, Height, Metadata, PhotoId, Placement, View, photos_added,
+    Cursor, DeviceId, Height, LibraryEdit, PhotoId, Placement, View, edits_by_device,
 };
 use kinfolio_core::background::{self, Change, Errors, Next, Worker};
 use kinfolio_core::download_progress::DownloadProgress;
@@ -52,12 +52,12 @@ pub(crate) enum DownloadKind {
 }
 
 impl DownloadKind {
-    fn is_here(self, replication: &Replication, id: &PhotoId, metadata: &Metadata) -> bool {
+    fn is_here(self, replication: &Replication, id: &PhotoId, thumbhash: &[u8]) -> bool {
         match self {
             // A photo without a thumbhash has no preview.
             Self::Previews => {
                 let has = |size| replication.previews().path(id, size).is_file();
-                metadata.thumbhash.is_empty()
+                thumbhash.is_empty()
                     || [PreviewSize::Small, PreviewSize::Large]
                         .into_iter()
                         .all(has)
@@ -435,11 +435,18 @@ impl Seen {
         block: &Block,
     ) -> Result<()> {
         let (here, view) = (replication.device(), replication.shown().view());
-        for (added_by, photo) in photos_added(block) {
+        for (added_by, edit) in edits_by_device(block) {
+            let (id, thumbhash) = match edit {
+                LibraryEdit::PhotoAdded(photo) => (photo.id, photo.metadata.thumbhash),
+                LibraryEdit::Drawn(id, drawing)
+                    if what == DownloadKind::Previews && view.contains(&id)? =>
+                {
+                    (id, drawing.thumbhash)
+                }
+                _ => continue,
+            };
             self.others |= added_by != here;
-            if what.is_here(replication, &photo.id, &photo.metadata)
-                || what.is_in_place(&view, here, &photo.id)?
-            {
+            if what.is_here(replication, &id, &thumbhash) || what.is_in_place(&view, here, &id)? {
                 self.here += 1;
                 continue;
             }
@@ -448,7 +455,7 @@ impl Seen {
                 added_by,
                 why: None,
             };
-            self.missing.push((photo.id, one));
+            self.missing.push((id, one));
         }
         Ok(())
     }

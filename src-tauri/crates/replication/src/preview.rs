@@ -53,6 +53,26 @@ pub(crate) async fn fetch(
     }
 }
 
+/// As [`fetch`] in the background, but a download comes first. The original often arrives before its previews, and
+/// drawing them again would take much longer.
+pub(crate) async fn download(
+    replication: &Replication,
+    id: PhotoId,
+    size: PreviewSize,
+    added_by: DeviceId,
+) -> Result<Bytes> {
+    let (from, priority) = (Some(added_by), Priority::Background);
+    if added_by != replication.device()
+        && replication.originals().can_read(&id)
+        && !replication.previews().path(&id, size).is_file()
+        && let Fetched::Here(jpeg) =
+            fetch_from_devices(replication, id, size, from, priority).await?
+    {
+        return Ok(jpeg);
+    }
+    fetch(replication, id, size, from, priority).await
+}
+
 /// The local preview, or one generated from the local original.
 async fn make(replication: &Replication, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
     let here = replication.clone();

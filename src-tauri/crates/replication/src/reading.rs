@@ -84,7 +84,7 @@ pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) 
         return Err(missing);
     }
     let photo = replication.find_photo(id).await?;
-    let shows = |photo: &Photo| !photo.purged && !photo.metadata.thumbhash.is_empty();
+    let shows = |photo: &Photo| !photo.purged && photo.metadata.has_picture();
     let Some(photo) = photo.filter(shows) else {
         return Err(missing);
     };

@@ -1,4 +1,4 @@
-//! Renews previews: after an update, those that this version draws differently, and at any time those that are missing.
+//! Renews previews: after an update, those that this version draws differently, and those that new photos lack.
 //! Follows the changes of photos, so that it costs little once all previews are as they should be.
 
 use std::time::{Duration, Instant};
@@ -29,9 +29,11 @@ impl Worker<Replication> for RenewingPreviews {
     const DELAY: Duration = Duration::from_secs(15);
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
-        let after = self.done.or_else(|| replication.previews().renewed_to());
+        let renewed_to = replication.previews().renewed_to();
+        let after = self.done.or(renewed_to);
         let page = replication.read(move |view| {
             let (ids, done) = view.snapshot().changed_since(after, PAGE)?;
+            let ids = view.snapshot().read_since(ids, renewed_to)?;
             Ok((ids, done, done == view.height()))
         });
         let (ids, done, is_all) = page.await?;

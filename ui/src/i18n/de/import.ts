@@ -17,6 +17,8 @@ export const importing: In<typeof english> = {
   'import.panel': 'Import',
   'import.scanning': 'Fotos werden gesucht …',
   'import.running': { one: '{count} Foto wird importiert', other: '{count} Fotos werden importiert' },
+  'import.drawing': 'Vorschaubilder werden erstellt',
+  'import.drawing.hint': 'Sie können die neuen Fotos schon ansehen und ordnen.',
   'import.done': 'Import abgeschlossen',
   'import.cancelled': 'Import abgebrochen',
   'import.cancelled.left': {

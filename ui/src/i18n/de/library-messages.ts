@@ -176,6 +176,8 @@ export const libraryMessages: Record<MessageText, string> = {
   'files were added to this folder or taken out while it was being read: try again':
     'in diesem Ordner kamen Dateien hinzu oder fielen weg, während er gelesen wurde: versuchen Sie es erneut',
   'the link leads nowhere': 'das Ziel des Links gibt es nicht',
+  'it has no preview yet, because its file could not be read again: connect its disk, or import it again':
+    'es gibt noch keine Vorschau, weil die Datei nicht mehr zu lesen war; schließen Sie das Laufwerk an oder importieren Sie sie noch einmal',
   'its original was being purged: import it again':
     'das Original wurde gerade endgültig gelöscht; importieren Sie die Datei noch einmal',
   'neither picture nor film, whatever its name says: it may be damaged, and is kept as a file':

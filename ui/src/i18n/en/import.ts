@@ -11,6 +11,8 @@ export const importing = {
   'import.panel': 'Import',
   'import.scanning': 'Looking for photos…',
   'import.running': { one: 'Importing {count} photo', other: 'Importing {count} photos' },
+  'import.drawing': 'Making previews',
+  'import.drawing.hint': 'You can already look at the new photos and sort them.',
   'import.done': 'Import finished',
   'import.cancelled': 'Import cancelled',
   'import.cancelled.left': {

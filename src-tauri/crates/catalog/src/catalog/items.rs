@@ -109,11 +109,12 @@ pub(super) trait WriteItems: ReadItems {
     /// are not shown on their own.
     fn follow_items(
         &mut self,
-        changed: &BTreeMap<PhotoId, Working>,
+        changed: &BTreeMap<PhotoId, Box<Working>>,
     ) -> Result<Counts, CatalogError> {
         let mut touched = BTreeSet::new();
         let mut new_keys = Vec::new();
-        for (id, Working { before, now }) in changed {
+        for (id, photo) in changed {
+            let Working { before, now } = &**photo;
             let before = before.as_ref().and_then(PhotoRow::standing);
             let now = now.standing();
             if before == now {

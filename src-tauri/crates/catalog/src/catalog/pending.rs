@@ -94,6 +94,7 @@ pub(super) fn push(
 pub(super) fn reach(edit: &LibraryEdit) -> Option<&[PhotoId]> {
     match edit {
         LibraryEdit::PhotoAdded(photo) => Some(std::slice::from_ref(&photo.id)),
+        LibraryEdit::Drawn(id, _) => Some(std::slice::from_ref(id)),
         // It depends on the work on the other files of its photos.
         LibraryEdit::Change { change, .. }
             if change.trash == Some(true) || change.separate == Some(true) =>

@@ -29,7 +29,7 @@ pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 20_000 };
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<'t> {
     pub(super) state: Tables<'t>,
-    working: BTreeMap<PhotoId, Working>,
+    working: BTreeMap<PhotoId, Box<Working>>,
     /// Number of history rows since the working set was last stored.
     remembered: usize,
     /// The changed photos that have left the working set, possibly more than once.
@@ -44,7 +44,7 @@ pub(super) struct Replay<'t> {
     pub(super) was_wide: bool,
 }
 
-/// A photo in the working set.
+/// A photo in the working set. It is boxed there, because a map moves its values.
 pub(super) struct Working {
     pub(super) before: Option<PhotoRow>,
     pub(super) now: PhotoRow,
@@ -132,6 +132,7 @@ impl<'t> Replay<'t> {
                 photos,
                 metadata,
             } => self.reread(place, revision, &photos, metadata.as_deref(), payload),
+            LibraryEdit::Drawn(id, drawing) => self.drawn(place, &id, drawing, payload),
             LibraryEdit::LabelMade { list, label } => self.make(place, list, &label, payload),
             LibraryEdit::LabelMoved(moved) => self.relabel(place, moved, payload),
             LibraryEdit::Undo(name) => self.undo(place, name),
@@ -294,7 +295,7 @@ impl<'t> Replay<'t> {
                 let mut now = PhotoRow::new(photo, place.at(), stamp, place.block_time_ms);
                 now.annotations.apply(&place.author, &brought, &names);
                 let working = Working { before: None, now };
-                self.working.insert(photo.id, working);
+                self.working.insert(photo.id, Box::new(working));
                 self.state.put_payload(place.at(), raw)?;
                 HistoryKind::Added
             }
@@ -427,8 +428,8 @@ impl<'t> Replay<'t> {
             && let Some(now) = self.state.photo(id)?
         {
             let before = Some(now.clone());
-            self.working.insert(*id, Working { before, now });
+            self.working.insert(*id, Box::new(Working { before, now }));
         }
-        Ok(self.working.get_mut(id))
+        Ok(self.working.get_mut(id).map(Box::as_mut))
     }
 }

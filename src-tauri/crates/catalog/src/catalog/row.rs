@@ -16,7 +16,7 @@ use crate::payload::PhotoAdded;
 use crate::photo::{Field, FieldValue, Photo, TimelineRow, Written};
 use crate::photo_id::{ImportId, PhotoId};
 use kinfolio_metadata::{
-    Adjustments, Kind, Metadata, Precision, READING_REVISION, TakenSource, WallTime,
+    Adjustments, Drawing, Kind, Metadata, Precision, READING_REVISION, TakenSource, WallTime,
 };
 
 /// A photo without the facts from its file. It is small, because every change rewrites it.
@@ -29,6 +29,8 @@ pub(super) struct PhotoRow {
     pub(super) facts: EditPosition,
     /// Position of the edit with what a later version read from the file.
     pub(super) reread: Option<EditPosition>,
+    /// Position of the edit with what its picture has shown, if its facts lack that.
+    pub(super) drawn: Option<EditPosition>,
     /// The revision of the rules by which the file was read last.
     pub(super) revision: u32,
     /// `None` while the photo is pending.
@@ -75,6 +77,7 @@ pub(super) struct Purge {
 struct TimelineFacts {
     taken_at: WallTime,
     is_file_time: bool,
+    is_undrawn: bool,
     duration_ms: Option<u64>,
     kind: Kind,
     ratio: f32,
@@ -93,19 +96,22 @@ pub(super) struct Standing<'a> {
     pub(super) is_separate: bool,
 }
 
+fn ratio(width: u32, height: u32) -> f32 {
+    match width == 0 || height == 0 {
+        true => 1.0,
+        false => (f64::from(width) / f64::from(height)) as f32,
+    }
+}
+
 impl TimelineFacts {
     fn of(metadata: &Metadata) -> TimelineFacts {
-        let ratio = if metadata.width == 0 || metadata.height == 0 {
-            1.0
-        } else {
-            (f64::from(metadata.width) / f64::from(metadata.height)) as f32
-        };
         TimelineFacts {
             taken_at: metadata.taken.at,
             is_file_time: metadata.taken.source == TakenSource::FileTime,
             duration_ms: metadata.duration_ms,
             kind: metadata.kind,
-            ratio,
+            ratio: ratio(metadata.width, metadata.height),
+            is_undrawn: metadata.is_undrawn,
             thumbhash: metadata.thumbhash.clone(),
             camera: burst::camera(metadata),
             is_in_burst: !metadata.grouping.burst.is_empty(),
@@ -127,6 +133,7 @@ impl PhotoRow {
             added,
             facts,
             reread: None,
+            drawn: None,
             revision: photo.metadata.revision,
             added_ms,
             changed: added.height,
@@ -146,6 +153,20 @@ impl PhotoRow {
         self.sketch = TimelineFacts::of(metadata);
         self.clues.take(metadata);
         self.reread = reread;
+        self.drawn = None;
+    }
+
+    /// Takes what its picture has shown from the edit at this position.
+    pub(super) fn take_drawing(&mut self, drawing: Drawing, at: EditPosition) {
+        self.sketch.ratio = ratio(drawing.width, drawing.height);
+        (self.sketch.thumbhash, self.sketch.likeness) = (drawing.thumbhash, drawing.likeness);
+        self.sketch.is_undrawn = false;
+        self.drawn = Some(at);
+    }
+
+    /// Whether its picture still has to be decoded.
+    pub(super) fn is_undrawn(&self) -> bool {
+        self.purged.is_none() && self.sketch.is_undrawn
     }
 
     /// Whether this version would read more from the file than what is known.

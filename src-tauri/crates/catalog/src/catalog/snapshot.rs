@@ -76,13 +76,15 @@ impl Snapshot {
             let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
             let reread = row.reread.map(words).transpose()?;
             let reread = reread.as_ref().map(redb::AccessGuard::value);
-            photos.push(record(
-                words(row.facts)?.value(),
-                reread,
-                &row,
-                visibility,
-                &places,
-            )?);
+            let mut photo = record(words(row.facts)?.value(), reread, &row, visibility, &places)?;
+            if let Some(at) = row.drawn {
+                let Ok(LibraryEdit::Drawn(_, drawing)) = LibraryEdit::decode(words(at)?.value())
+                else {
+                    return Err(CatalogError::Row("edits"));
+                };
+                photo.metadata.complete(drawing);
+            }
+            photos.push(photo);
         }
         Ok(photos)
     }

@@ -61,6 +61,8 @@ pub(super) const UNDONE: TableDefinition<'_, (Device, u64, u64, u64), &[u8]> =
 pub(super) const CHANGED: TableDefinition<'_, (u64, Id), ()> = TableDefinition::new("changed");
 /// Photos whose files this version has to read again, without purged ones.
 pub(super) const OUTDATED: TableDefinition<'_, Id, ()> = TableDefinition::new("outdated");
+/// (Device that added it, photo): photos whose pictures are not decoded yet, without purged ones.
+pub(super) const UNDRAWN: TableDefinition<'_, (Device, Id), ()> = TableDefinition::new("undrawn");
 /// (Photo, bucket's address) → when the bucket's copy of its original was last verified, in Unix milliseconds.
 pub(super) const STORED: TableDefinition<'_, (Id, &str), i64> = TableDefinition::new("stored");
 /// (Bucket's address, photo, its generation) → the height since which the bucket may still hold a purged original.
@@ -187,7 +189,8 @@ macro_rules! for_each_table {
         $visit!(35, UNLISTED_DAYS);
         $visit!(36, HIDDEN_LABELS);
         $visit!(37, FIRST_HEIGHTS);
-        $visit!(38, META);
+        $visit!(38, UNDRAWN);
+        $visit!(39, META);
     };
 }
 pub(super) use for_each_table;

@@ -163,7 +163,7 @@ impl Tables<'_> {
     /// Updates the tables after these photos and their items were stored.
     pub(super) fn follow_visibility(
         &mut self,
-        changed: &BTreeMap<PhotoId, Working>,
+        changed: &BTreeMap<PhotoId, Box<Working>>,
     ) -> Result<(), CatalogError> {
         let mut open = std::mem::take(&mut self.unlisted.regrouped);
         for (id, photo) in changed {

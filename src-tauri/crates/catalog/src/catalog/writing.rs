@@ -56,6 +56,7 @@ pub(super) struct Tables<'t> {
     undone: Table<'t, (Device, u64, u64, u64), &'static [u8]>,
     changed: Table<'t, (u64, Id), ()>,
     outdated: Table<'t, Id, ()>,
+    undrawn: Table<'t, (Device, Id), ()>,
     copies: CopyTables<'t>,
     leftovers: Table<'t, (&'static str, Id, u64), u64>,
     purged: Table<'t, (u64, Id), ()>,
@@ -107,6 +108,7 @@ impl<'t> Writing<'t> {
             undone: transaction.open_table(tables::UNDONE)?,
             changed: transaction.open_table(tables::CHANGED)?,
             outdated: transaction.open_table(tables::OUTDATED)?,
+            undrawn: transaction.open_table(tables::UNDRAWN)?,
             copies: Copies {
                 verified: transaction.open_table(tables::VERIFIED)?,
                 absent: transaction.open_table(tables::ABSENT)?,

@@ -171,6 +171,9 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
                 folder: folder.clone(),
             })
         }
+        LibraryEdit::Drawn(id, drawing) => {
+            proto::library_edit::Edit::PhotoDrawn(added::drawn_to_wire(id, drawing))
+        }
         LibraryEdit::Place(change) => place::to_wire(change),
         LibraryEdit::Settings(change) => {
             proto::library_edit::Edit::SettingsChanged(settings::to_wire(change))
@@ -274,6 +277,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         proto::library_edit::Edit::PhotosDelivered(delivered) => LibraryEdit::Delivered {
             photos: ids_from_wire(&delivered.photos)?,
         },
+        proto::library_edit::Edit::PhotoDrawn(drawn) => added::drawn_from_wire(drawn)?,
         proto::library_edit::Edit::FoundInFolder(found) => LibraryEdit::FoundIn {
             photos: ids_from_wire(&found.photos)?,
             folder: found.folder,

@@ -90,6 +90,14 @@ pub struct ImportJob {
     /// How many of the rest are no photos or videos.
     #[serde(default)]
     pub other_files: u64,
+    /// While all files are stored but some previews are missing: how many photos lacked them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub previews: Option<u64>,
+    /// How many of those are done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub previews_done: Option<u64>,
     /// Files that are already in the library.
     pub duplicate: u64,
     /// How many of the duplicates have photos in the trash, which stay there.
@@ -234,6 +242,8 @@ impl ImportJob {
             added: job.added,
             parts: job.parts,
             other_files: job.other_files,
+            previews: job.previews.map(|progress| progress.of),
+            previews_done: job.previews.map(|progress| progress.done),
             duplicate: job.duplicate,
             trashed: job.trashed,
             returned: job.returned,

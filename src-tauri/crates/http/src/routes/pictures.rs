@@ -33,6 +33,10 @@ pub(crate) struct ThumbnailParams {
     /// that draw previews better.
     #[serde(default)]
     revision: Option<u8>,
+    /// Whether the small picture inside a HEIC file may be sent if the preview is not drawn yet. That is faster, but
+    /// it can show something else. Ask again once the photo has a `thumbhash`.
+    #[serde(default)]
+    placeholder: bool,
     /// The value of `adjusted` in the photo's record, or `none`. By default, its current adjustments apply.
     #[serde(default)]
     adjust: Option<String>,
@@ -93,6 +97,16 @@ pub(crate) async fn thumbnail(
         Some(given) => given,
         None => pictures::adjustments(&library, id).await?,
     };
+    if params.placeholder
+        && adjustments.is_none()
+        && let Some(jpeg) = pictures::placeholder(&library, id).await?
+    {
+        return Ok(jpeg_response(
+            jpeg,
+            format!("\"{id}-placeholder\""),
+            "no-store",
+        ));
+    }
     let end = tag_of(adjustments);
     // Browsers have to ask again while previews are renewed, and for adjustments that are not in the address.
     let is_final = params.revision.is_none() || browse::previews_are_current(&library);

@@ -1,8 +1,9 @@
 //! A running import: takes the files that the pipeline has prepared and writes them to the ledger.
 
+mod previews;
 mod waiting;
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::mem::take;
 use std::time::{Duration, Instant};
 
@@ -20,7 +21,7 @@ use super::{Job, JobState, WARNED_MAX};
 use crate::admission::{Admission, File, Verdict, Written};
 use crate::error::IngestError;
 use crate::origin::Origin;
-use crate::{Ingest, messages};
+use crate::{Ingest, drawing, messages};
 use waiting::{Waited, needs_backup};
 
 /// Prepared files that may wait to be written to the ledger.
@@ -59,6 +60,7 @@ pub(super) async fn run(
         resumed,
         admission,
         met: HashSet::new(),
+        undrawn: HashMap::new(),
         unread: HashSet::new(),
         has_skipped: false,
         begun,
@@ -93,7 +95,17 @@ pub(super) async fn run(
             }
         }
     };
-    import.end(ended).await;
+    // The source is not needed any more. After a crash, the missing previews are drawn in the background.
+    journal::remove(&ingest.layout().imports(), plan.id);
+    let ended = match ended {
+        Ok(summary) if !summary.cancelled && !plan.is_automatic => {
+            import.draw_previews(summary).await
+        }
+        ended => ended,
+    };
+    if !matches!(ended, Err(LibraryError::Closing)) {
+        import.end(ended).await;
+    }
 }
 
 /// The progress of an import, without its long lists.
@@ -137,6 +149,8 @@ struct Import<'a> {
     admission: Admission,
     /// Photos that this run has already handled, if the import was resumed.
     met: HashSet<PhotoId>,
+    /// The photos whose previews come at the end, with their escaped paths.
+    undrawn: HashMap<PhotoId, String>,
     /// The escaped paths from which this run has had no file yet, although they had some before.
     unread: HashSet<String>,
     /// Whether a path was gone when this run began. It may be back by the end, and has to be read then.
@@ -153,6 +167,7 @@ impl Import<'_> {
             .admission
             .pipeline(None)
             .downloading(self.plan.download)
+            .deferring(drawing::may_defer(self.ingest)?)
             .unpacking(self.plan.unpack)
             .leaving_in_place(self.plan.in_place);
         let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
@@ -289,7 +304,12 @@ impl Import<'_> {
     async fn admit(&mut self, id: PhotoId, path: String, file: File) -> Result<()> {
         self.note_read(&path);
         let is_first = self.resumed && self.met.insert(id);
-        match self.admission.admit(file).await? {
+        let is_undrawn = matches!(&file, File::Read(new) if new.metadata.is_undrawn);
+        let verdict = self.admission.admit(file).await?;
+        if is_undrawn || matches!(&verdict, Verdict::Duplicate(photo) if photo.is_undrawn) {
+            self.undrawn.entry(id).or_insert_with(|| path.clone());
+        }
+        match verdict {
             Verdict::New(warnings) => self.warn(&path, &warnings),
             // The killed process had added it. In the import's result it counts as added.
             Verdict::Duplicate(_) if is_first && self.is_mine(id).await? => {
@@ -369,11 +389,13 @@ impl Import<'_> {
         }
         self.told = Instant::now();
         let event = event(&self.publisher.borrow());
+        if event.state.is_over() || event.is_waiting() {
+            drawing::wake(self.ingest);
+        }
         self.ingest.tell(event);
     }
 
     async fn end(&mut self, ended: Result<Summary>) {
-        journal::remove(&self.ingest.layout().imports(), self.plan.id);
         let found = tokio::time::timeout(INDEX_PATIENCE, self.ingest.wait_until_indexed()).await;
         if found.is_err() {
             tracing::warn!("the search index is behind; searches will find the new photos soon");
@@ -396,7 +418,7 @@ impl Import<'_> {
             .unwrap_or_default();
         self.change(|job| {
             (job.parts, job.other_files) = counts;
-            job.current = None;
+            (job.current, job.previews) = (None, None);
             job.ids = ids;
             job.notes = undefined.into_iter().chain(clock).collect();
             match ended {

@@ -78,9 +78,7 @@ pub fn read_again(
         let rendered = renderer.render(&mut source, sniffed, now.orientation, duration_ms);
         if let Some(made) = rendered.previews {
             previews.put(&id, &made)?;
-            (now.width, now.height) = (rendered.width, rendered.height);
-            (now.thumbhash, now.likeness) = (made.thumbhash, rendered.phash);
-            now.warnings.extend(rendered.warning);
+            now.complete(rendered.drawing);
         } else {
             // Perhaps this device cannot read what another one could.
             now.warnings.clone_from(&known.warnings);

@@ -3,9 +3,11 @@
 //! colours mean. EXIF does not count for that (ISO/IEC 23000-22).
 
 mod frames;
+mod transforms;
 
 use std::borrow::Cow;
 use std::fmt::Display;
+use std::ops::Range;
 use std::path::Path;
 
 use heifer::Image;
@@ -43,7 +45,7 @@ pub(super) fn decode<'a>(
 ) -> Result<Pixels<'a>, Reason> {
     let bytes = isobmff::whole_boxes(bytes);
     let file = HeifFile::parse(&bytes).map_err(damaged)?;
-    let picture = Picture::of(&file)?;
+    let picture = Picture::of(&file, file.primary_id)?;
     check_pixels(picture.full.0, picture.full.1)?;
     let pixels = match &picture.codec {
         b"hvc1" | b"hev1" => {
@@ -62,6 +64,41 @@ pub(super) fn decode<'a>(
     picture.transformed(pixels)
 }
 
+/// The displayed size of the primary image, if that is HEVC. Nothing is decoded.
+pub(crate) fn hevc_size(bytes: &[u8]) -> Option<(u32, u32)> {
+    let read = || {
+        let bytes = isobmff::whole_boxes(bytes);
+        let file = HeifFile::parse(&bytes).map_err(damaged)?;
+        let picture = Picture::of(&file, file.primary_id)?;
+        check_pixels(picture.full.0, picture.full.1)?;
+        Ok((picture.codec == *b"hvc1").then_some(picture.shown_size()?))
+    };
+    caught(read).ok()?.filter(|_| !isobmff::is_video(bytes))
+}
+
+/// Decodes the thumbnail of the primary image. One of another shape was cropped or turned differently, and is refused.
+pub(super) fn thumbnail<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
+    const SAME_SHAPE: Range<f64> = 0.97..1.03;
+    let bytes = isobmff::whole_boxes(bytes);
+    let file = HeifFile::parse(&bytes).map_err(damaged)?;
+    let ratio = |picture: &Picture<'_>| {
+        picture
+            .shown_size()
+            .map(|(width, height)| f64::from(width) / f64::from(height))
+    };
+    let primary = Picture::of(&file, file.primary_id)?;
+    let id = file.referencing_items(primary.id, b"thmb").pop();
+    let small = Picture::of(&file, id.ok_or(messages::NO_PIXELS)?)?;
+    let is_small = small.tiles.len() == 1 && small.tile.0.max(small.tile.1) <= LARGE_PX;
+    if !is_small
+        || primary.has_alpha()
+        || !SAME_SHAPE.contains(&(ratio(&small)? / ratio(&primary)?))
+    {
+        return Err(messages::NO_PIXELS.into());
+    }
+    small.transformed(small.hevc_tiles(budget)?)
+}
+
 /// The EXIF block of the primary image.
 pub(crate) fn exif(bytes: &[u8]) -> Option<Vec<u8>> {
     let bytes = isobmff::whole_boxes(bytes);
@@ -73,9 +110,10 @@ fn damaged(error: impl Display) -> Reason {
     messages::PICTURE_DAMAGED.with("error", error)
 }
 
-/// The primary image as its container describes it.
+/// An image as its container describes it.
 struct Picture<'a> {
     file: &'a HeifFile<'a>,
+    id: ItemId,
     /// Dimensions before it is cropped and turned.
     full: (u32, u32),
     /// The type of the tiles; of the image itself if it is neither coded nor a grid.
@@ -87,14 +125,14 @@ struct Picture<'a> {
 }
 
 impl<'a> Picture<'a> {
-    fn of(file: &'a HeifFile<'a>) -> Result<Self, Reason> {
-        let id = file.primary_id;
+    fn of(file: &'a HeifFile<'a>, id: ItemId) -> Result<Self, Reason> {
         let size = |id| file.image_size(id).map_err(damaged);
         let codec = |id| file.item(id).map(|item| item.item_type.0).map_err(damaged);
         if codec(id)? != *b"grid" {
             let full = size(id)?.ok_or(messages::HEIC_WITHOUT_SIZE)?;
             return Ok(Self {
                 file,
+                id,
                 full,
                 codec: codec(id)?,
                 tiles: vec![id],
@@ -109,6 +147,7 @@ impl<'a> Picture<'a> {
         let first = first.ok_or_else(|| damaged("its tiles are not all there"))?;
         Ok(Self {
             file,
+            id,
             full: (grid.output_width, grid.output_height),
             codec: codec(first)?,
             columns: grid.columns.into(),
@@ -136,7 +175,7 @@ impl<'a> Picture<'a> {
                 matches!(property, Property::AuxiliaryType(kind) if ALPHA.contains(&kind.as_str()))
             })
         };
-        let images = [self.file.primary_id, self.tiles[0]];
+        let images = [self.id, self.tiles[0]];
         let mut helpers = images
             .into_iter()
             .flat_map(|id| self.file.referencing_items(id, b"auxl"));
@@ -299,7 +338,7 @@ impl<'a> Picture<'a> {
 
     /// How the RGB values are to be interpreted.
     fn colours(&self) -> Option<Colours> {
-        let images = [self.file.primary_id, self.tiles[0]];
+        let images = [self.id, self.tiles[0]];
         let said = images.iter().find_map(|id| {
             let mut properties = self.file.item_properties(*id).ok()?;
             properties.find_map(|property| match property {
@@ -311,7 +350,7 @@ impl<'a> Picture<'a> {
                 _ => None,
             })
         });
-        let icc = self.file.icc_profile(self.file.primary_id).ok().flatten();
+        let icc = self.file.icc_profile(self.id).ok().flatten();
         match (said.or_else(|| self.stream_colours()), icc) {
             (Some(coded), _) if coded.is_hdr() => Some(Colours::Coded(coded)),
             (_, Some(icc)) => Some(Colours::Icc(icc.to_vec())),
@@ -346,49 +385,6 @@ impl<'a> Picture<'a> {
             _ => None,
         })
     }
-
-    /// Crops the picture, and notes how it has to be turned.
-    fn transformed<'b>(&self, mut pixels: Pixels<'b>) -> Result<Pixels<'b>, Reason> {
-        let mut turns = Turns::default();
-        for property in self
-            .file
-            .item_properties(self.file.primary_id)
-            .map_err(damaged)?
-        {
-            match property {
-                Property::CleanAperture {
-                    width,
-                    height,
-                    horiz_offset,
-                    vert_offset,
-                } => {
-                    let across = aperture(pixels.full.0, *width, *horiz_offset);
-                    let down = aperture(pixels.full.1, *height, *vert_offset);
-                    let (across, down) = across.zip(down).ok_or_else(|| damaged("its crop"))?;
-                    pixels = pixels.cropped(across, down);
-                }
-                Property::Rotation(quarters) => turns.rotate(*quarters),
-                Property::Mirror(top_bottom) => turns.mirror(*top_bottom),
-                _ => {}
-            }
-        }
-        Ok(Pixels {
-            orientation: Some(turns.orientation()),
-            ..pixels
-        })
-    }
-}
-
-/// The first pixel and the number of pixels that a clean aperture leaves (ISO/IEC 14496-12, 12.1.4).
-fn aperture(full: u32, size: (u32, u32), offset: (i32, u32)) -> Option<(u32, u32)> {
-    if size.1 == 0 || offset.1 == 0 {
-        return None;
-    }
-    let size = f64::from(size.0) / f64::from(size.1);
-    let middle = f64::from(offset.0) / f64::from(offset.1) + f64::from(full) / 2.0;
-    let first = (middle - size / 2.0).round().max(0.0) as u32;
-    let size = (size.round() as u32).min(full.checked_sub(first)?);
-    (size > 0).then_some((first, size))
 }
 
 /// AV1 pictures as a stream in an IVF container, which every version of ffmpeg reads.
@@ -407,39 +403,6 @@ fn ivf(pictures: &[Cow<'_, [u8]>], size: (u32, u32)) -> Vec<u8> {
         out.extend(&**picture);
     }
     out
-}
-
-/// Rotations and reflections, one after the other: a reflection that exchanges left and right or none, and then a
-/// number of quarter turns clockwise.
-#[derive(Default)]
-struct Turns {
-    mirrored: bool,
-    quarters: u8,
-}
-
-impl Turns {
-    /// Rotates anticlockwise.
-    fn rotate(&mut self, quarters: u8) {
-        self.quarters = (self.quarters + 4 - quarters % 4) % 4;
-    }
-
-    fn mirror(&mut self, top_bottom: bool) {
-        self.mirrored = !self.mirrored;
-        self.quarters = (4 - self.quarters) % 4;
-        if top_bottom {
-            self.rotate(2);
-        }
-    }
-
-    /// The same as an EXIF orientation.
-    fn orientation(&self) -> u8 {
-        let orientations = if self.mirrored {
-            [2, 7, 4, 5]
-        } else {
-            [1, 6, 3, 8]
-        };
-        orientations[usize::from(self.quarters)]
-    }
 }
 
 #[cfg(test)]

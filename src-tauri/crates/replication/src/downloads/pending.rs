@@ -40,7 +40,10 @@ impl Downloads {
             });
             let (photos, upto) = look.await?;
             for photo in photos {
-                if !self.what.is_here(replication, &photo.id, &photo.metadata) {
+                if !self
+                    .what
+                    .is_here(replication, &photo.id, &photo.metadata.thumbhash)
+                {
                     let missing = Missing {
                         height: Height::MAX,
                         added_by: photo.added_by,

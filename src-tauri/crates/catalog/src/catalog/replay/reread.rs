@@ -1,4 +1,5 @@
-//! Applies what a later version read from the files of existing photos, once per photo and revision of its rules.
+//! Applies what was read later from the files of existing photos: once for the picture of an undrawn one, and once for
+//! each revision of the rules.
 
 use std::collections::BTreeSet;
 
@@ -8,9 +9,29 @@ use crate::catalog::row::HistoryKind;
 use crate::catalog::state::EditPosition;
 use crate::payload::{LibraryEdit, PhotoAdded};
 use crate::photo_id::PhotoId;
-use kinfolio_metadata::Metadata;
+use kinfolio_metadata::{Drawing, Metadata};
 
 impl Replay<'_> {
+    pub(super) fn drawn(
+        &mut self,
+        place: &EditOrigin,
+        id: &PhotoId,
+        drawing: Drawing,
+        raw: &[u8],
+    ) -> Result<(), CatalogError> {
+        match self.working(id)? {
+            Some(photo) if photo.now.is_undrawn() => {
+                photo.now.take_drawing(drawing, place.at());
+                photo.now.changed = place.author.stamp.height;
+                self.state.put_payload(place.at(), raw)?;
+            }
+            Some(_) => {}
+            // The edit that adds the photo may still turn up.
+            None => self.was_wide = true,
+        }
+        Ok(())
+    }
+
     pub(super) fn reread(
         &mut self,
         place: &EditOrigin,

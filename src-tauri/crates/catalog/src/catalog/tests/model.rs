@@ -95,6 +95,7 @@ impl Model {
             | LibraryEdit::Uploads(_)
             | LibraryEdit::Delivered { .. }
             | LibraryEdit::FoundIn { .. }
+            | LibraryEdit::Drawn(..)
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),

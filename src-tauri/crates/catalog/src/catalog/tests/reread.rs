@@ -10,7 +10,7 @@ use crate::level::FeatureLevel;
 use crate::payload::{Change, LibraryEdit};
 use crate::photo::{ActionKind, HistoryEvent, Photo, Undone};
 use crate::photo_id::PhotoId;
-use kinfolio_metadata::{Metadata, Position, READING_REVISION, Taken, TakenSource};
+use kinfolio_metadata::{Drawing, Metadata, Position, READING_REVISION, Taken, TakenSource};
 
 /// What a file says now: another day, and no position.
 fn read(taken: &str) -> Metadata {
@@ -193,4 +193,43 @@ proptest! {
         let entered = edits.iter().any(|(_, edit)| edit.position.is_some());
         prop_assert_eq!(with.position, if entered { without.position } else { None });
     }
+}
+
+#[test]
+fn the_first_drawing_of_an_undrawn_photo_counts_and_is_no_work_on_it() {
+    let (mut chain, mut undrawn) = (household(), photo(3, "2019-07-16"));
+    if let LibraryEdit::PhotoAdded(photo) = &mut undrawn {
+        photo.metadata.is_undrawn = true;
+    }
+    chain.block(1, 3, &[undrawn]);
+    let (_dir, catalog) = applied(&chain);
+    let waiting = || {
+        catalog
+            .snapshot()
+            .unwrap()
+            .undrawn(shown(&catalog, 3).added_by)
+            .unwrap()
+    };
+    assert_eq!(waiting(), [id(3)]);
+
+    let drawn = |n, hash| {
+        LibraryEdit::Drawn(
+            id(n),
+            Drawing {
+                thumbhash: vec![hash],
+                ..Drawing::default()
+            },
+        )
+    };
+    let other = shown(&catalog, 1);
+    chain.block(1, 4, &[change(&[id(3)], trash(true))]);
+    chain.block(2, 4, &[drawn(3, 8), drawn(3, 9), drawn(1, 9), drawn(4, 9)]);
+    catalog.apply(&chain.blocks()[5..]).unwrap();
+    let now = shown(&catalog, 3);
+    assert_eq!((now.metadata.thumbhash, now.trashed), (vec![8], true));
+    assert_eq!((waiting(), shown(&catalog, 1)), (vec![], other));
+    assert_eq!(
+        catalog.state_hash().unwrap(),
+        applied(&chain).1.state_hash().unwrap()
+    );
 }

@@ -15,7 +15,7 @@ impl Tables<'_> {
     /// Stores changed photos, and updates everything that lists or counts them.
     pub(in crate::catalog) fn put_photos(
         &mut self,
-        changed: &BTreeMap<PhotoId, Working>,
+        changed: &BTreeMap<PhotoId, Box<Working>>,
     ) -> Result<(), CatalogError> {
         let mut counts = Counts::default();
         for (id, photo) in changed.iter().filter(|(_, photo)| photo.before.is_none()) {
@@ -39,7 +39,10 @@ impl Tables<'_> {
         self.follow_visibility(changed)
     }
 
-    fn write_history(&mut self, changed: &BTreeMap<PhotoId, Working>) -> Result<(), CatalogError> {
+    fn write_history(
+        &mut self,
+        changed: &BTreeMap<PhotoId, Box<Working>>,
+    ) -> Result<(), CatalogError> {
         let mut rows = Vec::new();
         for ((id, at), row) in std::mem::take(&mut self.new_history) {
             let first_height = match changed.get(&id) {
@@ -77,6 +80,14 @@ impl Tables<'_> {
             (false, true) => _ = self.outdated.insert(&id.0, ())?,
             (true, false) => _ = self.outdated.remove(&id.0)?,
             _ => {}
+        }
+        if let Some(before) = before.as_ref().filter(|before| before.is_undrawn()) {
+            self.undrawn
+                .remove((&before.added.edit().device.0, &id.0))?;
+        }
+        if now.is_undrawn() {
+            self.undrawn
+                .insert((&now.added.edit().device.0, &id.0), ())?;
         }
         self.photos.put(id, now)?;
         self.labels.put_photo(id, before.as_ref(), now)?;

@@ -1,14 +1,14 @@
 //! Converts the record of an added photo. Lenient, so that an invalid value never costs an original.
 
 use kinfolio_messages::Message as LocalizedMessage;
-use kinfolio_metadata::{Exposure, Kind, Metadata, Position, Taken};
+use kinfolio_metadata::{Drawing, Exposure, Kind, Metadata, Position, Taken};
 
 use super::taken::{source_from_wire, source_to_wire, time_from_wire, time_to_wire};
 use super::{DecodeError, array, photo_id, proto, video};
 use crate::field;
 use crate::label::LabelKind;
-use crate::payload::{CAPTION_CHARS_MAX, PhotoAdded, RATING_MAX};
-use crate::photo_id::ImportId;
+use crate::payload::{CAPTION_CHARS_MAX, LibraryEdit, PhotoAdded, RATING_MAX};
+use crate::photo_id::{ImportId, PhotoId};
 
 pub(super) fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
     let metadata = &added.metadata;
@@ -56,6 +56,7 @@ pub(super) fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
         hidden: added.hidden,
         archived: added.archived,
         likeness: metadata.likeness,
+        undrawn: metadata.is_undrawn,
         duration_ms: metadata.duration_ms,
         title: metadata.title.clone(),
         typed_place: metadata.typed_place.clone(),
@@ -102,6 +103,7 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
             .collect(),
         thumbhash: added.thumbhash,
         likeness: added.likeness,
+        is_undrawn: added.undrawn,
         duration_ms: added.duration_ms,
         title: added.title.chars().take(CAPTION_CHARS_MAX).collect(),
         typed_place: added.typed_place,
@@ -137,6 +139,28 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
             .collect(),
         sidecar: added.sidecar,
     })
+}
+
+pub(super) fn drawn_to_wire(id: &PhotoId, drawing: &Drawing) -> proto::PhotoDrawn {
+    proto::PhotoDrawn {
+        id: id.0.to_vec(),
+        width: drawing.width,
+        height: drawing.height,
+        thumbhash: drawing.thumbhash.clone(),
+        likeness: drawing.likeness,
+        warning: drawing.warning.as_ref().map(message_to_wire),
+    }
+}
+
+pub(super) fn drawn_from_wire(drawn: proto::PhotoDrawn) -> Result<LibraryEdit, DecodeError> {
+    let drawing = Drawing {
+        width: drawn.width,
+        height: drawn.height,
+        thumbhash: drawn.thumbhash,
+        likeness: drawn.likeness,
+        warning: drawn.warning.map(message_from_wire),
+    };
+    Ok(LibraryEdit::Drawn(photo_id(&drawn.id)?, drawing))
 }
 
 fn message_to_wire(message: &LocalizedMessage) -> proto::Said {

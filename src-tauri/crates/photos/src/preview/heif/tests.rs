@@ -30,7 +30,7 @@ fn heifer_and_ffmpeg_draw_the_same_picture_from_each_public_file() {
         let Ok(file) = HeifFile::parse(&bytes) else {
             continue;
         };
-        let Some(picture) = Picture::of(&file)
+        let Some(picture) = Picture::of(&file, file.primary_id)
             .ok()
             .filter(|picture| !picture.has_alpha())
         else {
@@ -40,6 +40,8 @@ fn heifer_and_ffmpeg_draw_the_same_picture_from_each_public_file() {
             continue;
         };
         let second = picture.hevc_by_ffmpeg(Some(&ffmpeg), &budget).unwrap();
+        // ffmpeg applies the loop filters and converts every pixel, so this is also what halving costs a preview.
+        let [first, second] = [first, second].map(|pixels| pixels.fit(LARGE_PX).unwrap());
         let mean = mean_distance(&first, &second);
         println!("{mean:.2} of 255: {}", path.display());
         assert!(mean < 2.0, "{path:?}");

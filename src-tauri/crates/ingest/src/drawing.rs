@@ -1,0 +1,211 @@
+//! Draws the previews of photos that were recorded without them. Decoding a HEIC photo takes far longer than
+//! storing it, so an import stores all files first.
+//!
+//! The catalogue lists the undrawn photos, so nothing is forgotten if an import ends early or its device is lost.
+
+use std::collections::VecDeque;
+use std::iter;
+use std::time::{Duration, Instant};
+
+use bytes::Bytes;
+use futures_util::{StreamExt, stream};
+use kinfolio_catalog::{Drawing, FeatureLevel, LibraryEdit, PhotoId, Placement};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{Code, Result, preview_error};
+use kinfolio_core::peers::within_reach;
+use kinfolio_core::submit::send;
+use kinfolio_core::{features, settings};
+use kinfolio_photos::{OriginalError, PreviewError, PreviewSize};
+use parking_lot::Mutex;
+use tokio::sync::watch;
+
+use crate::Ingest;
+use crate::batch::Batch;
+
+/// About as many photos as a screen shows.
+const LOOKED_AT_MAX: usize = 100;
+
+/// After this many previews could not be stored, the rest would probably be decoded in vain.
+const FAILURES_MAX: usize = 100;
+
+/// The pause before photos whose originals could not be read are tried again.
+const UNREADABLE_PAUSE: Duration = Duration::from_secs(30);
+
+/// The photos whose placeholders were shown, the latest first.
+#[derive(Default)]
+pub(crate) struct LookedAt {
+    photos: Mutex<VecDeque<PhotoId>>,
+    wake: watch::Sender<()>,
+}
+
+/// Whether an import may record photos undrawn. A device that keeps only some originals could drop one too early.
+pub(crate) fn may_defer(ingest: &Ingest) -> Result<bool> {
+    Ok(features::level(ingest)? >= FeatureLevel::LATER_PREVIEWS
+        && settings::placement(ingest) == Placement::All)
+}
+
+/// The small picture inside an undrawn photo that this device has added. Its previews are drawn next.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn placeholder(ingest: &Ingest, id: PhotoId) -> Result<Option<Bytes>> {
+    let here = ingest.clone();
+    ingest
+        .read(move |view| {
+            if !view.photo(&id)?.is_some_and(|photo| {
+                photo.metadata.is_undrawn && !photo.purged && photo.added_by == here.device()
+            }) {
+                return Ok(None);
+            }
+            let mut photos = here.state.looked_at.photos.lock();
+            photos.retain(|other| *other != id);
+            photos.push_front(id);
+            photos.truncate(LOOKED_AT_MAX);
+            drop(photos);
+            let previews = here.previews();
+            let is_drawn = previews.path(&id, PreviewSize::Small).is_file();
+            wake(&here);
+            Ok(if is_drawn {
+                None
+            } else {
+                previews.placeholder(&id, here.originals())
+            })
+        })
+        .await
+}
+
+/// Lets [`DrawingLeftovers`] look for work.
+pub(crate) fn wake(ingest: &Ingest) {
+    ingest.state.looked_at.wake.send_replace(());
+}
+
+/// The photos, each after all that somebody is looking at by then.
+pub(crate) fn after_those_looked_at(
+    ingest: &Ingest,
+    mut photos: impl Iterator<Item = PhotoId>,
+) -> impl Iterator<Item = PhotoId> {
+    let looked_at = || ingest.state.looked_at.photos.lock().pop_front();
+    iter::from_fn(move || looked_at().or_else(|| photos.next()))
+}
+
+/// Draws photos and records the results. A photo whose original cannot be read stays undrawn. So does one whose
+/// previews cannot be stored, and that error is returned at the end.
+pub(crate) async fn draw_all(
+    ingest: &Ingest,
+    photos: impl Iterator<Item = PhotoId> + Send,
+) -> Result<()> {
+    let mut drawn = stream::iter(photos)
+        .map(|id| {
+            let here = ingest.clone();
+            ingest.blocking(move || Ok((id, draw(&here, id)?)))
+        })
+        .buffer_unordered(ingest.threads())
+        .boxed();
+    let (mut batch, mut failures) = (Batch::default(), Vec::new());
+    while let Some(next) = drawn.next().await {
+        match next {
+            Ok((id, Some(drawing))) => {
+                batch.push(id, LibraryEdit::Drawn(id, drawing).encode(), Instant::now());
+            }
+            Ok((_, None)) => {}
+            Err(error) if error.code() == Code::DiskFull || failures.len() >= FAILURES_MAX => {
+                return Err(error);
+            }
+            Err(error) => failures.push(error),
+        }
+        if batch.is_due(Instant::now(), false) {
+            send(ingest, batch.payloads().to_vec()).await?;
+            batch.take();
+        }
+    }
+    if !batch.ids().is_empty() {
+        send(ingest, batch.payloads().to_vec()).await?;
+    }
+    failures.pop().map_or(Ok(()), Err)
+}
+
+/// `None` if there is nothing to record.
+fn draw(ingest: &Ingest, id: PhotoId) -> Result<Option<Drawing>> {
+    let photo = ingest.shown().view().photo(&id)?;
+    let Some(photo) = photo.filter(|photo| photo.metadata.is_undrawn && !photo.purged) else {
+        return Ok(None);
+    };
+    let (previews, failed) = (ingest.previews(), |error| {
+        preview_error(ingest.layout().root(), error)
+    });
+    match previews.drawing(&id, ingest.originals(), photo.metadata.orientation) {
+        Ok(drawing) if ingest.shown().view().contains_unpurged(&id)? => Ok(Some(drawing)),
+        // A purge may have deleted its other files meanwhile.
+        Ok(_) => previews.remove(&id).map(|()| None).map_err(failed),
+        Err(PreviewError::Original(error)) => {
+            if matches!(error, OriginalError::Damaged { .. }) {
+                ingest.suspect_copies().here(id);
+            }
+            Ok(None)
+        }
+        Err(error) => Err(failed(error)),
+    }
+}
+
+/// Draws what somebody looks at. While no import runs, it also draws the other undrawn photos of this device, and those
+/// of devices that are out of reach.
+#[derive(Default)]
+pub(crate) struct DrawingLeftovers {
+    /// When a round last ended with photos that it could not draw.
+    incomplete_at: Option<Instant>,
+}
+
+impl Worker<Ingest> for DrawingLeftovers {
+    const ERRORS: Errors<Ingest> = Errors::Log("some previews are not drawn yet");
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const COLLECT: Duration = Duration::from_millis(200);
+
+    fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {
+        Some(ingest.state.looked_at.wake.subscribe())
+    }
+
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
+        if !ingest.may_record() {
+            return Ok(Next::Change);
+        }
+        self.incomplete_at
+            .take_if(|at| at.elapsed() >= UNREADABLE_PAUSE);
+        let photos = match self.incomplete_at.is_some() || ingest.is_importing() {
+            true => Vec::new(),
+            false => leftovers(ingest).await?,
+        };
+        // The device that added them may come back, and goes on by itself.
+        let others = within_reach(ingest, None).len();
+        let goes_on = || !ingest.is_importing() && within_reach(ingest, None).len() <= others;
+        let readable = photos
+            .clone()
+            .into_iter()
+            .filter(|id| ingest.originals().can_read(id));
+        draw_all(
+            ingest,
+            after_those_looked_at(ingest, readable.take_while(|_| goes_on())),
+        )
+        .await?;
+        if !photos.is_empty() && goes_on() && leftovers(ingest).await? == photos {
+            self.incomplete_at = Some(Instant::now());
+        }
+        Ok(self
+            .incomplete_at
+            .map_or(Next::Change, |_| Next::Within(UNREADABLE_PAUSE)))
+    }
+}
+
+async fn leftovers(ingest: &Ingest) -> Result<Vec<PhotoId>> {
+    let others = within_reach(ingest, None);
+    ingest
+        .read(move |view| {
+            let mut photos = Vec::new();
+            for (device, _) in view.devices()? {
+                if !others.contains(&device) {
+                    photos.extend(view.undrawn(device)?);
+                }
+            }
+            Ok(photos)
+        })
+        .await
+}

@@ -1,0 +1,50 @@
+//! The last part of an import: the previews of the photos that it has recorded without them.
+
+use std::cmp::Reverse;
+use std::collections::HashSet;
+use std::mem::take;
+
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::rebuilding::Progress;
+use kinfolio_photos::Summary;
+
+use super::Import;
+use crate::{drawing, messages};
+
+impl Import<'_> {
+    /// Draws them in the order of the timeline, and adds what went wrong to the receipt.
+    pub(super) async fn draw_previews(&mut self, mut summary: Summary) -> Result<Summary> {
+        if self.undrawn.is_empty() {
+            return Ok(summary);
+        }
+        let (ingest, paths, cancel) = (self.ingest, take(&mut self.undrawn), self.cancel.clone());
+        let mut photos = Vec::from_iter(paths.keys().copied());
+        let sorted = ingest.read(move |view| {
+            photos.sort_by_cached_key(|id| Some(Reverse(view.photo(id).ok()??.taken_at.wall_ms)));
+            Ok(photos)
+        });
+        let (photos, of) = (sorted.await?, paths.len() as u64);
+        let mut left: HashSet<_> = paths.keys().copied().collect();
+        let counted = drawing::after_those_looked_at(ingest, photos.into_iter()).map_while(|id| {
+            let done = of - left.len() as u64;
+            left.remove(&id);
+            self.change(|job| (job.previews, job.current) = (Some(Progress { done, of }), None));
+            self.tell(done == 0);
+            (!cancel.is_cancelled()).then_some(id)
+        });
+        let closing = ingest.closing();
+        let drawn = closing.run_until_cancelled(drawing::draw_all(ingest, counted));
+        drawn.await.ok_or(LibraryError::Closing)??;
+        summary.cancelled = cancel.is_cancelled();
+        for (id, path) in paths {
+            match ingest.find_photo(id).await?.filter(|photo| !photo.purged) {
+                Some(photo) if !photo.metadata.is_undrawn => {
+                    self.warn(&path, &photo.metadata.warnings);
+                }
+                Some(_) if !summary.cancelled => self.warn(&path, &[messages::UNDRAWN.into()]),
+                _ => {}
+            }
+        }
+        Ok(summary)
+    }
+}
