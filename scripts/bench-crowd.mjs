@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,7 +17,7 @@ const PAGE = 500;
 const PAUSE_MS = 250;
 
 const { values: told } = parseArgs({
-  options: Object.fromEntries(["kinfolio", "bench", "report", "records"].map((name) => [name, { type: "string" }])),
+  options: Object.fromEntries(["kinfolio", "bench", "report", "records", "name"].map((name) => [name, { type: "string" }])),
 });
 const work = mkdtempSync(join(tmpdir(), "kinfolio-crowd-"));
 const library = join(work, "library");
@@ -54,6 +54,7 @@ async function milliseconds(path) {
 const page = (from) => `timeline/${MONTH}?group=true&from=${from}&limit=${PAGE}`;
 const found = async (query) => (await call("GET", `search?limit=1&q=${encodeURIComponent(query)}`)).total;
 const memory = () => Number(/RssAnon:\s+(\d+)/.exec(readFileSync(`/proc/${node.pid}/status`, "utf8"))[1]) * 1024e-6;
+const catalogueMb = () => statSync(join(library, "catalog", "catalog.redb")).blocks * 512e-6;
 const quantile = (times, share) => times.toSorted((a, b) => a - b)[Math.floor(share * (times.length - 1))];
 
 const photos = await found("");
@@ -88,7 +89,7 @@ async function measure(name, change, expected) {
   isRunning = false;
   await watching;
   const [page_ms, search_ms] = [pages, searches].map((times) => [quantile(times, 0.95), quantile(times, 1)]);
-  const result = { name, shown_s, found_s, steps: steps.size, most_mb, page_ms, search_ms };
+  const result = { name, shown_s, found_s, steps: steps.size, most_mb, catalogue_mb: catalogueMb(), page_ms, search_ms };
   console.log(JSON.stringify(result));
   return result;
 }
@@ -101,16 +102,25 @@ const works = [
   await measure("undo", undo, { "tag:everything": 0, "": photos }),
 ];
 
+node.kill("SIGTERM");
+await once(node, "exit");
+const restarted = performance.now();
+node = spawn(told.kinfolio, serve, { env, stdio: ["ignore", "pipe", "inherit"] });
+await once(node.stdout, "data");
+const restart = { seconds: (performance.now() - restarted) / 1000, catalogue_mb: catalogueMb() };
+
 const whole = (...numbers) => numbers.map((number) => number.toFixed(0)).join(" | ");
-const row = (one) => `| ${one.name} | ${whole(one.shown_s, one.found_s, one.steps, one.most_mb, ...one.page_ms, ...one.search_ms)} |`;
+const row = (one) => `| ${one.name} | ${whole(one.shown_s, one.found_s, one.steps, one.most_mb, one.catalogue_mb, ...one.page_ms, ...one.search_ms)} |`;
 const markdown = `# ${photos} photos in one month
 
-| work | shown after, s | found after, s | steps of progress | most memory, MB | any page: p95 ms | max ms | search for everything: p95 ms | max ms |
-|---|---|---|---|---|---|---|---|---|
+| work | shown after, s | found after, s | steps of progress | most memory, MB | catalogue, MB | any page: p95 ms | max ms | search for everything: p95 ms | max ms |
+|---|---|---|---|---|---|---|---|---|---|
 ${works.map(row).join("\n")}
+
+The next start took ${restart.seconds.toFixed(1)} s, and left a catalogue of ${whole(restart.catalogue_mb)} MB.
 `;
 mkdirSync(told.report, { recursive: true });
-writeFileSync(join(told.report, "crowd.json"), `${JSON.stringify({ photos, works }, null, 2)}\n`);
-writeFileSync(join(told.report, "crowd.md"), markdown);
+writeFileSync(join(told.report, `${told.name}.json`), `${JSON.stringify({ photos, works, restart }, null, 2)}\n`);
+writeFileSync(join(told.report, `${told.name}.md`), markdown);
 console.log(markdown);
 process.exit(0);

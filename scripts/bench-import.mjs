@@ -5,10 +5,14 @@
 // its fastest form that was found: sharp decodes once, scaled, and makes the small preview from the
 // large one, four photos in flight; vipsthumbnail has no such form, so it runs once per size, as
 // one process per core, each for half of the files.
-import { execFileSync, spawnSync } from "node:child_process";
+//
+// `--camera heic` and `--camera jpeg` take copies of real photos instead of generated ones.
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { closeSync, existsSync, fdatasyncSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync, writeSync } from "node:fs";
 import { cpus } from "node:os";
 import { join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 
 const SIZES = [1080, 256];
@@ -18,14 +22,14 @@ const SEED = 2024;
 
 const { values: told } = parseArgs({
   options: Object.fromEntries(
-    ["kinfolio", "sharp", "work", "report", "photos", "rounds"].map((name) => [name, { type: "string" }]),
+    ["kinfolio", "sharp", "work", "report", "photos", "rounds", "camera"].map((name) => [name, { type: "string" }]),
   ),
 });
 const count = Number(told.photos);
 const cores = cpus().length;
 const work = resolve(told.work);
 const photos = samplePhotos();
-const files = jpegsBelow(photos);
+const files = photosBelow(photos);
 
 function fresh(name) {
   const folder = join(work, name);
@@ -35,20 +39,21 @@ function fresh(name) {
 }
 
 function samplePhotos() {
-  const folder = join(work, `photos-${PIXELS / 1e6}mp-${count}`);
+  const folder = join(work, `photos-${told.camera ?? `${PIXELS / 1e6}mp`}-${count}`);
   const done = `${folder}.complete`;
   if (!existsSync(done)) {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(work, { recursive: true });
-    kinfolio("sample", "--count", count, "--seed", SEED, "--pixels", PIXELS, "--to", folder);
+    if (told.camera) execFileSync("python3", ["scripts/bench_camera_files.py", told.camera, folder, told.photos]);
+    else kinfolio("sample", "--count", count, "--seed", SEED, "--pixels", PIXELS, "--to", folder);
     writeFileSync(done, "");
   }
   return folder;
 }
 
-function jpegsBelow(folder) {
+function photosBelow(folder) {
   return readdirSync(folder, { recursive: true })
-    .filter((name) => /\.jpe?g$/i.test(name))
+    .filter((name) => /\.(jpe?g|heic)$/i.test(name))
     .map((name) => join(folder, name));
 }
 
@@ -76,6 +81,28 @@ function importAll() {
   });
   expectCount("photos added", receipt.added, files.length);
   return took;
+}
+
+/** Photos per second until a running node has stored all of them and shows them, with or without previews. */
+async function timelineRate() {
+  const library = join(fresh("library"), "shown");
+  kinfolio("init", "--name", "Bench", "--data", library);
+  const serve = ["--data", library, "serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"];
+  const node = spawn(told.kinfolio, serve, { stdio: ["ignore", "pipe", "ignore"] });
+  try {
+    const api = /api=(\S+)/.exec(await once(node.stdout, "data"))[1];
+    const headers = { authorization: `Bearer ${readFileSync(join(library, "api-token"), "utf8").trim()}` };
+    const shown = async () => (await (await fetch(`http://${api}/api/v1/timeline`, { headers })).json()).total;
+    expectCount("photos at first", await shown(), 0);
+    const began = performance.now();
+    const command = spawn(told.kinfolio, ["import", photos, "--data", library], { stdio: "ignore" });
+    while (command.exitCode === null && (await shown()) < files.length) await sleep(20);
+    expectCount("photos on the timeline", await shown(), files.length);
+    return (files.length * 1000) / (performance.now() - began);
+  } finally {
+    node.kill("SIGKILL");
+    await once(node, "exit");
+  }
 }
 
 function vipsthumbnail() {
@@ -156,8 +183,10 @@ function version(command, ...args) {
   return execFileSync(command, args, { encoding: "utf8" }).trim().split("\n")[0];
 }
 
-const runs = { kinfolio: importAll, vipsthumbnail, sharp };
-const taken = { kinfolio: [], vipsthumbnail: [], sharp: [] };
+// sharp's packages have no decoder for HEIC.
+const peers = told.camera === "heic" ? { vipsthumbnail } : { vipsthumbnail, sharp };
+const runs = { kinfolio: importAll, ...peers };
+const taken = Object.fromEntries(Object.keys(runs).map((name) => [name, []]));
 const syncs = [];
 for (const file of files) readFileSync(file); // once, so that all read from memory alike
 for (let round = 1; round <= Number(told.rounds); round++) {
@@ -178,7 +207,8 @@ const report = {
   rounds: Number(told.rounds),
   seconds: taken,
   photos_per_s: rate,
-  ratio: { vipsthumbnail: rate.kinfolio / rate.vipsthumbnail, sharp: rate.kinfolio / rate.sharp },
+  timeline_per_s: told.camera === "heic" ? await timelineRate() : undefined,
+  ratio: Object.fromEntries(Object.keys(peers).map((name) => [name, rate.kinfolio / rate[name]])),
   fdatasync_p50_ms: median(syncs),
   versions: {
     kinfolio: version(told.kinfolio, "--version"),
@@ -191,17 +221,16 @@ const row = (name, does) =>
   `| ${name} ${report.versions[name].replace(/^\D+/, "")} | ${does} | ${rate[name].toFixed(1)} | ${taken[name].map((s) => s.toFixed(1)).join(" · ")} | ${name === "kinfolio" ? "" : `${report.ratio[name].toFixed(2)} ×`} |`;
 const markdown = `# Import
 
-${report.photos} generated photos of ${report.megapixels} MP on ${cores} cores (${report.cpu}), ${report.rounds} interleaved rounds, medians.
+${report.photos} ${told.camera ? `copies of three real ${told.camera.toUpperCase()} photos` : `generated photos of ${report.megapixels} MP`} on ${cores} cores (${report.cpu}), ${report.rounds} interleaved rounds, medians.
 fdatasync p50 ${report.fdatasync_p50_ms.toFixed(2)} ms.
 
 | program | does | photos/s | seconds each round | kinfolio is |
 |---|---|---|---|---|
 ${row("kinfolio", "hash, copy, sync, EXIF, two previews, thumbhash, ledger, index")}
-${row("vipsthumbnail", "two previews")}
-${row("sharp", "two previews")}
-`;
+${Object.keys(peers).map((name) => row(name, "two previews")).join("\n")}
+${report.timeline_per_s ? `\nIn one more run, ${report.timeline_per_s.toFixed(0)} photos a second were stored and on the timeline.\n` : ""}`;
 mkdirSync(told.report, { recursive: true });
-writeFileSync(join(told.report, "import.json"), `${JSON.stringify(report, null, 2)}\n`);
-writeFileSync(join(told.report, "import.md"), markdown);
+writeFileSync(join(told.report, `${told.camera ?? "import"}.json`), `${JSON.stringify(report, null, 2)}\n`);
+writeFileSync(join(told.report, `${told.camera ?? "import"}.md`), markdown);
 console.log(`\n${markdown}`);
 for (const name of ["library", "vips", "sharp"]) rmSync(join(work, name), { recursive: true, force: true });

@@ -7,14 +7,12 @@ import argparse
 import json
 import os
 import random
-import subprocess
 import sys
-import tempfile
 import time
-from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any
+
+from bench_machines import Machine, seconds_until
 
 FILES = 8
 SECONDS_OF_DATA = 48
@@ -24,42 +22,6 @@ while peer.recv(65536): pass"""
 SOURCE = """import socket, sys, time
 began = time.monotonic(); peer = socket.create_connection(("10.78.0.2", 9000)); peer.sendall(bytes(int(sys.argv[1])))
 peer.shutdown(socket.SHUT_WR); peer.recv(1); print(time.monotonic() - began)"""
-
-
-def seconds_until(holds: Callable[[], object]) -> float:
-    began = time.monotonic()
-    while not holds():
-        if time.monotonic() - began > 300:
-            raise TimeoutError("the devices have stopped making progress")
-        time.sleep(0.2)
-    return time.monotonic() - began
-
-
-class Machine:
-    def __init__(self, stack: ExitStack, name: str, program: str) -> None:
-        self.stack, self.name = stack, f"kinfolio-{os.getpid()}-{name}"
-        self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        self.program = ["env", f"XDG_STATE_HOME={self.folder}", program, "--data", f"{self.folder}/library"]
-        subprocess.run(["ip", "netns", "add", self.name], check=True)
-        stack.callback(subprocess.run, ["ip", "netns", "del", self.name])
-        self.set_up("ip link set lo up")
-
-    def run(self, *words: str) -> str:
-        return subprocess.check_output(["ip", "netns", "exec", self.name, *words], text=True)
-
-    def set_up(self, *lines: str) -> None:
-        for line in lines:
-            self.run(*line.split())
-
-    def start(self, *words: str) -> None:
-        """Starts a server, and waits for its first line."""
-        line = ["ip", "netns", "exec", self.name, *words]
-        server = self.stack.enter_context(subprocess.Popen(line, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL))
-        self.stack.callback(server.kill)
-        assert server.stdout and server.stdout.readline()
-
-    def kinfolio(self, *words: str) -> Any:
-        return json.loads(self.run(*self.program, *words, "--json"))
 
 
 def measure(stack: ExitStack, program: str, megabits: int, has_firewall: bool) -> dict[str, float]:

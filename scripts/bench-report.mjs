@@ -16,11 +16,18 @@ function ledger(clients) {
   return row && [row.ratio, `${shown(row.kinfolio.ops_per_s)} against ${shown(row.etcd.ops_per_s)} writes/s`];
 }
 
-function imported(peer) {
-  const rate = report.import?.photos_per_s;
-  return rate && [report.import.ratio[peer], `${shown(rate.kinfolio)} against ${shown(rate[peer])} photos/s`];
+function imported(peer, part = report.import) {
+  const rate = part?.photos_per_s;
+  return rate && [part.ratio[peer], `${shown(rate.kinfolio)} against ${shown(rate[peer])} photos/s`];
 }
 
+/** The first row of each work is that of large files without delay. */
+function transferred(work) {
+  const row = report.transfers?.find((one) => one.work === work);
+  return row && [row.mb_s / row.peer_mb_s, `${shown(row.mb_s)} against ${shown(row.peer_mb_s)} MB/s`];
+}
+
+const tagged = (part) => part && [part.works[1].shown_s, `found after ${shown(part.works[1].found_s)} s`];
 const slowest = (engine) => Math.max(...report.search.kinds.map((kind) => kind[engine]?.p95_ms ?? 0));
 const idle = (name) => report.idle && [report.idle.connected[name], `etcd ${shown(report.idle.etcd[name])}`];
 
@@ -35,6 +42,15 @@ const FIGURES = {
   "ledger with 1 client, × etcd": ledger(1),
   "import, × sharp": imported("sharp"),
   "import, × vipsthumbnail": imported("vipsthumbnail"),
+  "import of camera JPEGs, × vipsthumbnail": report.jpeg && imported("vipsthumbnail", report.jpeg),
+  "import of HEIC photos, × vipsthumbnail": report.heic && imported("vipsthumbnail", report.heic),
+  "HEIC photos stored and on the timeline, per second": report.heic && [report.heic.timeline_per_s, ""],
+  "1 GB to a new device, × Syncthing": transferred("sync"),
+  "1 GB into an encrypted folder and read back, × restic": transferred("backup"),
+  "search during import, sync and backup, p95 ms": report.household && [report.household.at(-1)["search p95 ms"], ""],
+  "one tag on 100,000 photos, s": tagged(report.tagging),
+  "one tag on a million photos, s": tagged(report.crowd),
+  "longest pause when one of three nodes is killed, ms": report.ledger && [Math.max(...report.ledger.gaps_ms.kinfolio), `etcd ${shown(Math.max(...report.ledger.gaps_ms.etcd))}`],
   "replay of a million edits, records/s": report.search && [report.search.made.records_per_s, `SQLite ${shown(report.search.sqlite.records_per_s)}`],
   "slowest kind of search in a million photos, p95 ms": report.search && [slowest("kinfolio"), `SQLite ${shown(slowest("sqlite"))}`],
   "memory of `reindex`, 100,000 ÷ 10,000 photos": reindex(),
