@@ -23,7 +23,7 @@ const KEPT_BYTES_MAX: u64 = 16 << 20;
 /// Most results that are remembered, each with about 200 bytes.
 const RECENT_MAX: usize = 20_000;
 
-/// The results by photo. Whoever draws one holds its lock.
+/// Recent results by photo. An entry stays locked while its photo is being drawn.
 pub(super) type Recent = Mutex<HashMap<PhotoId, Arc<Mutex<Option<Drawing>>>>>;
 
 impl PreviewStore {
