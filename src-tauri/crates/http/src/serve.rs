@@ -14,6 +14,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::{Body, Bytes, HttpBody};
 use axum::extract::Request;
+use axum::http::{HeaderValue, header};
 use axum::serve::Listener;
 use hyper::body::{Frame, Incoming, SizeHint};
 use hyper::server::conn::http1;
@@ -120,8 +121,10 @@ async fn serve<L: Listener, F: Future<Output = io::Result<Ready>> + Send + 'stat
             (accepted, connections.admit().await)
         };
         let ((stream, address), connection) = tokio::select! {
-            accepted = accepting => accepted,
+            // Clients that come after the stop stay in the queue of the port, which another server may take over.
+            biased;
             () = stop.cancelled() => break,
+            accepted = accepting => accepted,
         };
         let conversation = serve_connection(
             open(stream, address),
@@ -163,8 +166,16 @@ async fn serve_connection(
         }
         let answering = connection.answering();
         let answer = router.clone().oneshot(unread::discard_rest(request));
+        let stop = stop.clone();
         async move {
-            let response = answer.await?;
+            let mut response = answer.await?;
+            if stop.is_cancelled() {
+                // Otherwise the client may send its next request just while the connection closes.
+                response
+                    .headers_mut()
+                    .entry(header::CONNECTION)
+                    .or_insert(HeaderValue::from_static("close"));
+            }
             Ok::<_, Infallible>(response.map(|body| Answer {
                 body,
                 _answering: answering,

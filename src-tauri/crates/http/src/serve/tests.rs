@@ -41,18 +41,15 @@ async fn connected() -> DuplexStream {
         };
         Body::from_stream(futures_util::StreamExt::then(stream::iter(0..3), part))
     };
+    let stop = CancellationToken::new();
+    let stopping = stop.clone();
     let router = Router::new()
+        .route("/stop", get(async move || stopping.cancel()))
         .route("/", get(async || "done"))
         .route("/parts", get(async move || parts()))
         .route("/upload", post(async |sent: String| sent));
     let (open, opened) = mpsc::channel(1);
-    tokio::spawn(serve(
-        Opened(opened),
-        plain,
-        router,
-        CancellationToken::new(),
-        WITHIN,
-    ));
+    tokio::spawn(serve(Opened(opened), plain, router, stop, WITHIN));
     let (client, served) = tokio::io::duplex(1 << 16);
     open.send(served).await.unwrap();
     client
@@ -122,4 +119,15 @@ async fn a_rejected_request_that_never_ends_is_disconnected() {
         client.write_all(head.as_bytes()).await.unwrap();
         assert!(rest(client).await.0.starts_with("HTTP/1.1 404"), "{expect}");
     }
+}
+
+#[tokio::test]
+async fn the_answer_that_stops_the_server_says_that_its_connection_closes() {
+    let (mut client, mut answer) = (connected().await, String::new());
+    client
+        .write_all(b"GET /stop HTTP/1.1\r\nhost: here\r\n\r\n")
+        .await
+        .unwrap();
+    client.read_to_string(&mut answer).await.unwrap();
+    assert!(answer.contains("connection: close"), "{answer}");
 }
