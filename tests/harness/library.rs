@@ -380,7 +380,8 @@ impl Household {
         self.serving(&mut switch.on(machine, &self.command(["serve", "--api", api])))
     }
 
-    fn serving(&self, command: &mut Command) -> Node {
+    /// Starts this `serve` command, and waits until it is ready.
+    pub fn serving(&self, command: &mut Command) -> Node {
         let mut child = command
             .stdout(Stdio::piped())
             .spawn()

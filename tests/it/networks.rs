@@ -1,7 +1,9 @@
 //! Firewalls, slow networks and wrong clocks, with real devices on loopback.
 
-use std::fs;
+use std::io::{self, Read};
+use std::net::{Shutdown, TcpListener, TcpStream};
 use std::path::PathBuf;
+use std::{fs, thread};
 
 use harness::library::{Household, Node, eventually, flip, ran};
 use serde_json::{Value, json};
@@ -129,6 +131,47 @@ fn a_paused_download_continues_after_a_restart_even_if_its_bytes_are_wrong() {
             fs::read(laptop.blob(&id)).unwrap() == fs::read(desktop.folder("file.bin")).unwrap()
         );
     }
+}
+
+/// The address of a relay to `target`. It cuts each connection after this many bytes in one direction.
+fn relay_that_cuts(target: String, bytes: u64) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    thread::spawn(move || {
+        for near in listener.incoming().flatten() {
+            let Ok(far) = TcpStream::connect(&target) else {
+                continue;
+            };
+            for (from, mut to) in [
+                (near.try_clone().unwrap(), far.try_clone().unwrap()),
+                (far, near),
+            ] {
+                thread::spawn(move || {
+                    let _ = io::copy(&mut from.take(bytes), &mut to);
+                    to.shutdown(Shutdown::Both)
+                });
+            }
+        }
+    });
+    address
+}
+
+#[test]
+fn an_original_arrives_although_no_connection_lasts_for_a_quarter_of_it() {
+    let [(desktop, one), (laptop, other)] = Household::two();
+    one.terminate();
+    other.terminate();
+    let address = harness::tools::free_address();
+    let relay = relay_that_cuts(address.clone(), 3_000_000);
+    let mut serve = desktop.command(["serve", "--api", "127.0.0.1:0", "--peer", &address]);
+    let _desktop = desktop.serving(serve.env("KINFOLIO_ADVERTISE", &relay));
+    let _laptop = laptop.serve_behind_firewall();
+    laptop
+        .run(["devices", "address", "Here", &relay])
+        .succeeded();
+    let id = add(&desktop, 12_000_000);
+    until_holds(&laptop, &id);
+    assert!(fs::read(laptop.blob(&id)).unwrap() == fs::read(desktop.blob(&id)).unwrap());
 }
 
 #[test]
