@@ -461,3 +461,31 @@ fn a_damaged_marker_is_reported_and_the_disk_can_be_added_again() {
     all_is_there(&node.client());
     assert!(holds(&backup.mount, &originals));
 }
+
+#[test]
+fn people_search_and_edit_while_a_slow_disk_is_busy() {
+    let backup = Backup::new(false);
+    let home = &backup.home;
+    // Reading the original back takes longer than a test may run.
+    let Some(_slow) = harness::disk::Slow::reading(&backup.mount, 50_000) else {
+        return;
+    };
+    let node = home.serve();
+    let file = home.folder("large.bin");
+    fs::write(&file, vec![7; 50_000_000]).unwrap();
+    let receipt = home.json(["import".as_ref(), file.as_os_str()]);
+    let id = receipt["ids"][0].as_str().unwrap();
+    let stored = backup
+        .mount
+        .join(format!("originals/{}/{}/{id}", &id[..2], &id[2..4]));
+    eventually("the original is written", || stored.exists().then_some(()));
+    home.json(["edit", id, "--caption", "meanwhile"]);
+    home.finds("meanwhile", 1);
+    eventually(
+        "the disk is shown as connected, and still lacks the original",
+        || {
+            let status = told(&node.client());
+            (status["disks"][0]["here"] == true && status["waiting"] == 1).then_some(())
+        },
+    );
+}

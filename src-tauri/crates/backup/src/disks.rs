@@ -10,7 +10,6 @@ use kinfolio_bucket::Bucket;
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::copy_counts::CopyCounts;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::BackupPlace;
 use kinfolio_node::TaskName;
 
 use crate::claim::{Turn, claim, finish, may_claim};
@@ -110,8 +109,11 @@ pub async fn add_disk(backup: &Backup) -> Result<()> {
 }
 
 /// The disks that alternate at the bucket's address, the first one first.
-pub(crate) fn disks(backup: &Backup, counts: Option<&CopyCounts>) -> Vec<Disk> {
-    let here = backup.link().connected_name();
+pub(crate) fn disks(
+    backup: &Backup,
+    here: Option<String>,
+    counts: Option<&CopyCounts>,
+) -> Vec<Disk> {
     let here = here.filter(|name| name.starts_with("file:"));
     let Some(counts) = counts else {
         return Vec::new();

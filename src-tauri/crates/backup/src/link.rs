@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_bucket::{Address, Bucket, BucketError, Contents, Seal};
+use kinfolio_bucket::{Address, Bucket, BucketError, Contents, Seal, off_async_thread};
 use kinfolio_catalog::Settings;
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
@@ -23,7 +23,7 @@ use crate::branches::Part;
 use crate::credentials::connect;
 use crate::error::{BackupError, as_bucket_error, bucket_error};
 use crate::keys::{Keys, fingerprint};
-use crate::local::LocalFile;
+use crate::local::{FoundFolder, LocalFile};
 use crate::marker::{DiskError, KnownHousehold, Refused};
 use crate::origin::SourceBucket;
 use crate::work::Work;
@@ -155,11 +155,19 @@ impl Link {
         opened.is_some_and(|bucket| !bucket.is_marked())
     }
 
+    /// As [`BackupPlace::connected_name`], but it does not wait for a busy disk. This is only for showing it.
+    pub(crate) fn shown_as_connected(&self) -> Option<String> {
+        let opened = self.lock().opened.clone();
+        let busy = opened.filter(|bucket| bucket.is_marked() && bucket.is_busy());
+        busy.map(|bucket| bucket.to_string())
+            .or_else(|| self.connected_name())
+    }
+
     /// Opens the bucket. `None` if none is set. The first time, this checks whether the bucket is
     /// encrypted. A folder is checked again whenever its disk may have changed.
     pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>>> {
         let awaited = self.lock().awaited.clone();
-        if awaited.is_some_and(|folder| folder.is_dir()) {
+        if awaited.is_some_and(|folder| off_async_thread(|| folder.is_dir())) {
             self.reconnect();
         }
         let (url, opened) = {
@@ -205,17 +213,22 @@ impl Link {
     }
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
-        let awaited =
-            finding::folder_of(url).filter(|folder| folder.is_absolute() && !folder.is_dir());
+        let awaited = finding::folder_of(url)
+            .filter(|folder| folder.is_absolute() && !off_async_thread(|| folder.is_dir()));
         let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
+        // The disk is asked before the state is locked, because requests need that too.
+        let found = off_async_thread(|| FoundFolder::new(url, &bucket, &self.root));
+        let before = self.lock().opened.clone();
+        let outdated = before.filter(|one| !one.is_in_place());
         let mut state = self.lock();
         // The household may have chosen another bucket in the meantime.
         if state.url.as_deref() != Some(url) {
             return Ok(bucket);
         }
-        let before = state.opened.as_ref();
-        if let Some(faster) = before.filter(|one| one.is_in_place()) {
+        if let Some(faster) = &state.opened
+            && outdated.is_none_or(|one| !Arc::ptr_eq(&one, faster))
+        {
             return Ok(Arc::clone(faster));
         }
         let name = Some(bucket.to_string());
@@ -226,7 +239,7 @@ impl Link {
             state.name = name;
         }
         state.status.bucket = Some(address_of(&bucket.to_string()).to_owned());
-        self.remember_folder(url, &bucket);
+        self.remember_folder(found, &bucket);
         state.status.refused = None;
         state.status.encrypted = bucket.is_encrypted();
         // The bucket is used as it is. The environment variable applies only to new buckets.
@@ -237,6 +250,7 @@ impl Link {
         state.keys = fingerprint(&bucket);
         state.awaited = awaited;
         drop(state);
+        finding::remove_placeholder(&bucket);
         self.notify_disk_change();
         Ok(bucket)
     }

@@ -179,7 +179,8 @@ impl KnownHousehold {
         // Before the marker is read, so that one that is written from now on counts as new.
         let unmarked = bucket.clone().guarded(&address, false);
         // Also before the marker is read, because the placeholder is removed once there is a marker.
-        let has_placeholder = placeholder(&bucket).is_some_and(|file| file.exists());
+        let has_placeholder = placeholder(&bucket)
+            .is_some_and(|file| kinfolio_bucket::off_async_thread(|| file.exists()));
         if let Some(mark) = mark_of(&bucket).await? {
             return match mark.household == household.to_string() {
                 true => Ok(bucket.guarded(&mark.name(&address), true)),

@@ -12,6 +12,8 @@ pub fn status(backup: &Backup) -> Option<Status> {
     // Without the choice of this backup, the next restore would go back to an earlier one.
     let lacks_choice = backup.may_record() && backup.link().restored_from().is_some();
     let blocks = backup.node().tip().height + 1;
+    // The disk may take seconds, so it is asked before the counts are locked.
+    let connected = backup.link().shown_as_connected();
     let counts = backup.copy_counts().borrow();
     let name = backup.link().name();
     let counted = name.and_then(|name| counts.as_ref()?.bucket(&name));
@@ -49,7 +51,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
             .blocks
             .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))
             .filter(|behind| *behind > 0 || is_checked),
-        disks: disks::disks(backup, counts.as_ref()),
+        disks: disks::disks(backup, connected, counts.as_ref()),
         ..status
     })
 }

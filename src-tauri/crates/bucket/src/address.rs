@@ -208,7 +208,7 @@ impl Address {
         match &self.place {
             Place::Folder(folder) => {
                 // Windows would look for a path of Linux on the current drive.
-                if !folder.is_absolute() || !folder.is_dir() {
+                if !folder.is_absolute() || !crate::off_async_thread(|| folder.is_dir()) {
                     return Err(BucketError::NoSuchBucket {
                         bucket: self.to_string(),
                     });

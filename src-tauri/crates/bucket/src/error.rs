@@ -250,7 +250,7 @@ fn repair(bucket: &str) -> String {
             same folder here once, in the app or with `kinfolio household --bucket`".to_owned();
     }
     let made = match bucket.starts_with("file:") {
-        true => " or is not mounted: create that folder or mount its disk",
+        true => " or is not mounted: mount its disk or create that folder",
         false => ": create it",
     };
     format!("{made}, or correct the address {WHERE_IT_WAS_GIVEN}")

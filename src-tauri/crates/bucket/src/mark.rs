@@ -5,10 +5,12 @@
 //! checked before each write, and after each write that counts. Clouds do not need this.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use object_store::path::Path;
 use parking_lot::Mutex;
+use tokio::runtime::{Handle, RuntimeFlavor};
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
@@ -28,11 +30,13 @@ pub(crate) struct Guard {
     /// Whether the marker identifies the backup.
     is_marked: bool,
     newest: Mutex<Option<PathBuf>>,
+    /// Each original that is being written or verified holds a clone.
+    users: Arc<()>,
 }
 
 impl Guard {
     fn holds(&self) -> bool {
-        let newest = self.newest.lock();
+        let newest = self.newest.lock().clone();
         let is_there = newest.as_deref();
         let is_there = is_there.is_none_or(|one| one.exists() || one.with_extension(OWN).exists());
         is_there
@@ -44,7 +48,7 @@ impl Guard {
 
     /// Whether a marker was written since.
     fn is_outdated(&self) -> bool {
-        self.bytes.is_none() && self.mark.exists()
+        self.bytes.is_none() && off_async_thread(|| self.mark.exists())
     }
 }
 
@@ -82,10 +86,13 @@ impl Bucket {
             let mark = folder.join(self.at(&Path::from(MARK)).as_ref());
             self.guard = Some(
                 Guard {
-                    bytes: std::fs::read(&mark).ok().map(Bytes::from),
+                    bytes: off_async_thread(|| std::fs::read(&mark))
+                        .ok()
+                        .map(Bytes::from),
                     mark,
                     is_marked,
                     newest: Mutex::default(),
+                    users: Arc::default(),
                 }
                 .into(),
             );
@@ -107,6 +114,18 @@ impl Bucket {
         self.is_mounted().is_ok() && !guard.is_some_and(|guard| guard.is_outdated())
     }
 
+    /// Whether an original is being written to its folder or verified there. That work notices a missing disk.
+    pub fn is_busy(&self) -> bool {
+        self.guard
+            .as_ref()
+            .is_some_and(|guard| Arc::strong_count(&guard.users) > 1)
+    }
+
+    /// It is busy until the result is dropped.
+    pub(crate) fn keep_busy(&self) -> Option<Arc<()>> {
+        self.guard.as_ref().map(|guard| Arc::clone(&guard.users))
+    }
+
     /// Notes that it holds this segment. If the segment is missing later, it is another or an older
     /// bucket.
     pub fn expect_segment(&self, line: Option<&str>, number: u64) {
@@ -121,14 +140,21 @@ impl Bucket {
     /// the wrong disk.
     pub(crate) fn is_mounted(&self) -> Result<(), BucketError> {
         let bucket = || self.name.to_string();
-        match (&self.folder, &self.guard) {
-            (Some(folder), _) if !folder.is_dir() => {
-                Err(BucketError::NoSuchBucket { bucket: bucket() })
-            }
-            (Some(_), Some(guard)) if !guard.holds() => {
-                Err(BucketError::Replaced { bucket: bucket() })
-            }
+        let Some(folder) = &self.folder else {
+            return Ok(());
+        };
+        off_async_thread(|| match &self.guard {
+            _ if !folder.is_dir() => Err(BucketError::NoSuchBucket { bucket: bucket() }),
+            Some(guard) if !guard.holds() => Err(BucketError::Replaced { bucket: bucket() }),
             _ => Ok(()),
-        }
+        })
+    }
+}
+
+/// Looks at a backup disk, which takes seconds if it is busy or asleep. Other tasks go on meanwhile.
+pub fn off_async_thread<T>(look: impl FnOnce() -> T) -> T {
+    match Handle::try_current().map(|runtime| runtime.runtime_flavor()) {
+        Ok(RuntimeFlavor::MultiThread) => tokio::task::block_in_place(look),
+        _ => look(),
     }
 }

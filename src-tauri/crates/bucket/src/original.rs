@@ -85,6 +85,7 @@ impl Bucket {
     where
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
+        let _busy = self.keep_busy();
         match self.verify_original(id, size).await {
             Ok(()) => return Ok(Put::Found),
             Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => {}
@@ -109,6 +110,7 @@ impl Bucket {
     /// # Errors
     /// [`BucketError::Missing`], [`BucketError::Damaged`], or another problem with the bucket.
     pub async fn verify_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
+        let _busy = self.keep_busy();
         // Encrypted chunks authenticate themselves.
         let mut sums = (size > range::WHOLE_BYTES_MAX && self.seal.is_none()).then(Sums::new);
         let mut bytes = self.original(id, size).await?;

@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use kinfolio_bucket::{Address, Bucket, BucketError};
+use kinfolio_bucket::{Address, Bucket, BucketError, off_async_thread};
 use kinfolio_common::files;
 use kinfolio_core::error::Result;
 
@@ -63,20 +63,22 @@ impl Link {
         }
     }
 
-    pub(super) fn remember_folder(&self, setting: &str, bucket: &Bucket) {
-        let found = FoundFolder::new(setting, bucket, &self.root);
+    pub(super) fn remember_folder(&self, found: Option<FoundFolder>, bucket: &Bucket) {
         let marked = found.as_ref().filter(|_| bucket.is_marked());
         let claimed = marked.map(|found| found.address.clone());
         let saved = self.local.change(|local| {
             local.folder = found;
             local.claimed.extend(claimed);
         });
-        if let Some(placeholder) = placeholder(bucket).filter(|_| bucket.is_marked()) {
-            // Beside a marker it has no effect, so it does not matter if it stays.
-            let _ = files::remove_file(placeholder);
-        }
         if let Err(error) = saved {
             tracing::warn!(%error, "cannot save where the backup is on this device");
         }
+    }
+}
+
+pub(super) fn remove_placeholder(bucket: &Bucket) {
+    if let Some(placeholder) = placeholder(bucket).filter(|_| bucket.is_marked()) {
+        // Beside a marker it has no effect, so it does not matter if it stays.
+        let _ = off_async_thread(|| files::remove_file(placeholder));
     }
 }
