@@ -42,6 +42,7 @@ const LATER: Duration = Duration::from_secs(10);
 pub(crate) struct Checking;
 
 impl Worker<Backup> for Checking {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Check, error));
     const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];

@@ -52,6 +52,7 @@ struct Candidate {
 }
 
 impl Worker<Backup> for Moving {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> = Errors::Log("cannot copy originals from an earlier backup");
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
     const COLLECT: Duration = Duration::from_secs(2);

@@ -72,6 +72,7 @@ impl Storing {
 }
 
 impl Worker<Backup> for Storing {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
     const CHANGES: &'static [Change] = &[
@@ -381,6 +382,9 @@ async fn record(
     for id in join_all(finished).await {
         waiting.forget(id?);
     }
+    backup
+        .link()
+        .note(|status| status.waiting = Some(waiting.len()));
     Ok(())
 }
 

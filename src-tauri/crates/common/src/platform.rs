@@ -4,6 +4,7 @@
 
 mod disks;
 mod names;
+mod priority;
 #[cfg(feature = "tokio")]
 mod signals;
 #[cfg(feature = "tokio")]
@@ -31,6 +32,7 @@ pub use native::{
     inherit_access, is_online_only, make_read_only, path_from_bytes, private_file, read_exact_at,
     restrict_access, special_file, sync_folder, write_all_at,
 };
+pub use priority::{lower_thread_priority, spawn_at_usual_priority};
 pub use system::{System, bundled_folders};
 
 /// Returns the memory that C and C++ libraries have freed to the system. Only glibc keeps it otherwise.

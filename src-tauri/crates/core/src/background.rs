@@ -12,9 +12,9 @@ use futures_util::{FutureExt, StreamExt};
 use tokio::sync::watch;
 use tokio_stream::wrappers::WatchStream;
 
-use crate::Core;
 use crate::error::{Code, LibraryError, Result};
 use crate::log_limit::Repeated;
+use crate::{Core, bulk};
 
 /// Pause while the disk is full.
 const FULL_PAUSE: Duration = Duration::from_secs(30);
@@ -51,6 +51,8 @@ pub trait Worker<H: Host = Core>: Send + 'static {
     const DELAY: Duration = Duration::ZERO;
     /// Whether it relies on the shown catalogue, and so waits until that is verified.
     const NEEDS_PROOF: bool = true;
+    /// Whether it goes through many originals, and so runs at the low priority of [`bulk`].
+    const IS_BULK: bool = false;
 
     /// Changes in the state of its own feature that it also waits for.
     fn own_changes(_host: &H) -> Option<watch::Receiver<()>> {
@@ -130,10 +132,15 @@ fn watched<T: Clone + Send + Sync + 'static>(
 }
 
 /// Starts a worker that runs until the library closes.
-pub fn start<H: Host>(host: &H, worker: impl Worker<H>) {
+pub fn start<H: Host, W: Worker<H>>(host: &H, worker: W) {
     let (here, closing) = (host.clone(), host.core().closing());
-    let work = async move { closing.run_until_cancelled(run(&here, worker)).await };
-    host.core().tasks().spawn(work);
+    let work = async move { closing.run_until_cancelled(run(&here, worker)).await }.boxed();
+    let core = host.core();
+    if W::IS_BULK {
+        core.tasks().spawn(bulk::spawn(core, work));
+    } else {
+        core.tasks().spawn(work);
+    }
 }
 
 /// Runs a worker until it is done.

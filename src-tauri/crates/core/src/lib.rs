@@ -5,6 +5,7 @@
 
 pub mod background;
 pub mod backup_name;
+pub mod bulk;
 pub mod changed_photos;
 pub mod changes;
 pub mod changing;

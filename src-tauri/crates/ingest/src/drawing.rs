@@ -5,6 +5,7 @@
 
 use std::collections::VecDeque;
 use std::iter;
+use std::panic::resume_unwind;
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -14,7 +15,7 @@ use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::submit::send;
-use kinfolio_core::{features, settings};
+use kinfolio_core::{bulk, features, settings};
 use kinfolio_photos::{OriginalError, PreviewError, PreviewSize};
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -97,13 +98,17 @@ pub(crate) async fn draw_all(
     let mut drawn = stream::iter(photos)
         .map(|id| {
             let here = ingest.clone();
-            ingest.blocking(move || Ok((id, draw(&here, id)?)))
+            bulk::spawn(ingest, async move {
+                here.clone()
+                    .blocking(move || Ok((id, draw(&here, id)?)))
+                    .await
+            })
         })
         .buffer_unordered(ingest.threads())
         .boxed();
     let (mut batch, mut failures) = (Batch::default(), Vec::new());
     while let Some(next) = drawn.next().await {
-        match next {
+        match next.unwrap_or_else(|ended| resume_unwind(ended.into_panic())) {
             Ok((id, Some(drawing))) => {
                 batch.push(id, LibraryEdit::Drawn(id, drawing).encode(), Instant::now());
             }

@@ -31,6 +31,7 @@ pub(crate) struct Hashing {
 }
 
 impl Worker<Ingest> for Hashing {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("the SHA-1 of photos is not recorded yet");
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
     const COLLECT: Duration = Duration::from_secs(2);

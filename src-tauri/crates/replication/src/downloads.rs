@@ -110,6 +110,7 @@ pub(crate) struct Downloads {
 }
 
 impl Worker<Replication> for Downloads {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot download what other devices added");
     const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::BackupDisk];
 

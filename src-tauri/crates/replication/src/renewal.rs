@@ -22,6 +22,7 @@ pub(crate) struct RenewingPreviews {
 }
 
 impl Worker<Replication> for RenewingPreviews {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("previews are not renewed yet");
     const CHANGES: &'static [Change] = &[Change::Catalogue];
     /// New photos get their previews in other ways.

@@ -53,6 +53,7 @@ pub(crate) fn start(replication: &Replication) {
 }
 
 impl Worker<Replication> for Pass {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> =
         Errors::Log("the scrub was interrupted and will continue later");
     /// So that it does not slow down the start.

@@ -193,6 +193,20 @@ pub fn host_name() -> Option<String> {
     Some(str::from_utf8(&name).ok()?.trim().to_owned())
 }
 
+/// On macOS this does nothing, because a lower class of service also slows down disk access.
+pub(super) fn lower_thread_priority() {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    #[expect(unsafe_code, reason = "the standard library does not wrap these calls")]
+    // SAFETY: They take no pointers. On Linux, they apply only to the calling thread.
+    unsafe {
+        // Beside a usual thread, it gets a tenth of a core.
+        const NICE: i32 = 10;
+        if libc::getpriority(libc::PRIO_PROCESS, 0) < NICE {
+            libc::setpriority(libc::PRIO_PROCESS, 0, NICE);
+        }
+    }
+}
+
 /// A command for a helper program. `gently`: it leaves the processor to other programs.
 pub fn command(program: &Path, gently: bool) -> Command {
     if !gently {

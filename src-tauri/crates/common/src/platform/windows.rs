@@ -10,6 +10,9 @@ use std::process::Command;
 
 use winapi_util::{AsHandleRef, Handle};
 use windows_sys::Win32::System::Power::{GetSystemPowerStatus, SYSTEM_POWER_STATUS};
+use windows_sys::Win32::System::Threading::{
+    GetCurrentThread, SetThreadPriority, THREAD_PRIORITY_BELOW_NORMAL,
+};
 
 use super::{FileId, SpecialFile};
 
@@ -147,6 +150,12 @@ pub fn special_file(_: FileType) -> Option<SpecialFile> {
 /// The path with these bytes. `None` if they are not UTF-8.
 pub fn path_from_bytes(bytes: Vec<u8>) -> Option<PathBuf> {
     String::from_utf8(bytes).ok().map(PathBuf::from)
+}
+
+#[expect(unsafe_code, reason = "the standard library does not wrap these calls")]
+pub(super) fn lower_thread_priority() {
+    // SAFETY: The handle of the current thread is always valid, and need not be closed.
+    unsafe { SetThreadPriority(GetCurrentThread(), THREAD_PRIORITY_BELOW_NORMAL) };
 }
 
 /// A command for a helper program, without a console window. `gently`: it leaves the processor to other programs.

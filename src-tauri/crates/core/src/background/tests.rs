@@ -69,3 +69,29 @@ async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() 
     running.await;
     core.close().await;
 }
+
+/// Reports the thread on which its blocking work runs.
+struct Bulky(tokio::sync::mpsc::Sender<std::thread::Thread>);
+
+impl Worker for Bulky {
+    const IS_BULK: bool = true;
+
+    async fn round(&mut self, core: &Core) -> Result<Next> {
+        let thread = core.blocking(|| Ok(std::thread::current())).await?;
+        self.0.send(thread).await.unwrap();
+        Ok(Next::Change)
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_bulk_worker_has_its_own_threads_and_ends_with_the_library() {
+    let folder = tempfile::tempdir().unwrap();
+    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    found(folder.path(), &Founding { household, device }).unwrap();
+    let core = Core::open(folder.path()).await.unwrap();
+    let (sender, mut threads) = tokio::sync::mpsc::channel(8);
+    start(&core, Bulky(sender));
+    assert_eq!(threads.recv().await.unwrap().name(), Some("bulk"));
+    core.close().await;
+    assert!(threads.is_closed());
+}

@@ -193,6 +193,7 @@ impl Job<'_> {
 
     /// Processes files until the walk ends. After a stop it only empties the queue, so that the walk never blocks.
     fn work(&self, queue: &Mutex<Receiver<Queued>>, publisher: &SyncSender<Finished>) {
+        kinfolio_common::platform::lower_thread_priority();
         loop {
             let Ok((found, unpacked)) = queue.lock().recv() else {
                 return;

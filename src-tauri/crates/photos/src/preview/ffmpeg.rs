@@ -10,6 +10,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use kinfolio_common::limits::{FFMPEG_FORMATS, FFMPEG_TIME_MAX};
+use kinfolio_common::platform::spawn_at_usual_priority;
 
 use super::Reason;
 use super::canvas::{Canvas, SCALE_MAX};
@@ -109,7 +110,7 @@ impl Ffmpeg {
         });
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let failed = |error| messages::FFMPEG_FAILED.with("error", error);
-        let mut child = command.spawn().map_err(failed)?;
+        let mut child = spawn_at_usual_priority(command).map_err(failed)?;
         if let (Some(mut stdin), Some(stream)) = (child.stdin.take(), stream) {
             // An error means that ffmpeg has ended, which its output shows.
             thread::spawn(move || stdin.write_all(&stream));
