@@ -29,7 +29,7 @@ process.on("exit", () => {
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 
-execFileSync(told.bench, ["make", work, told.records, SEED, told.records].map(String), { env });
+execFileSync(told.bench, ["make", work, told.records, SEED, told.records].map(String), { env, stdio: "inherit" });
 const serve = ["--data", library, "serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"];
 node = spawn(told.kinfolio, serve, { env, stdio: ["ignore", "pipe", "inherit"] });
 const api = /api=(\S+)/.exec(await once(node.stdout, "data"))[1];

@@ -51,14 +51,19 @@ def measure(stack: ExitStack, program: str, gigabytes: int) -> dict[str, float]:
         return time.monotonic() - began
 
     searches_ms, most_mb = [], 0.0
+    # When the import had reached each whole GB.
+    reached = [time.monotonic()]
     with ThreadPoolExecutor() as thread:
         seconds = thread.submit(bring_everywhere)
         for query in itertools.takewhile(lambda _: not seconds.done(), itertools.cycle(QUERIES)):
             asked = time.monotonic()
-            first.get(f"search?limit=100&group=true&q={query}")
+            total = first.get(f"search?limit=100&group=true&q={query}")["total"]
             searches_ms.append((time.monotonic() - asked) * 1000)
+            if total * gigabytes >= count * len(reached):
+                reached.append(asked)
             most_mb = max(most_mb, *map(memory_mb, pids))
             time.sleep(0.25)
+    print("Seconds for each imported GB:", *(round(end - start) for start, end in itertools.pairwise(reached)))
     p95_ms = quantiles(searches_ms, n=20)[-1]
     return {"GB": gigabytes, "s per GB": seconds.result() / gigabytes, "most MB": most_mb, "search p95 ms": p95_ms}
 
