@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
-import { afterEach, expect, it } from 'vitest';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { afterEach, expect, it, vi } from 'vitest';
 import { App } from '../app.svelte';
 import { Root } from '../test-app';
 import { scriptedBackend } from '../testing/backend';
@@ -51,4 +51,21 @@ it('treats two keys separately if the second is late', async () => {
     ['m', 2000],
   ]);
   expect(app.navigation.page.name).toBe('photos');
+});
+
+it('keeps a dialog open while the browser is still going back from a closed search', async () => {
+  await pressed([]);
+  const back = vi.spyOn(history, 'back').mockImplementation(() => undefined);
+  app.navigation.noteSearch('zoo');
+  app.navigation.noteSearch('');
+  expect(back).toHaveBeenCalledOnce();
+  await fireEvent.keyDown(document.body, { key: '?' });
+  await screen.findByTestId('keys');
+
+  await fireEvent(window, new HashChangeEvent('hashchange'));
+  expect(app.keysShown).toBe(true);
+
+  // This time the person has pressed Back.
+  await fireEvent(window, new HashChangeEvent('hashchange'));
+  await waitFor(() => expect(screen.queryByTestId('keys')).toBeNull());
 });

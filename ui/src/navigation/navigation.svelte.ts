@@ -78,8 +78,10 @@ export class Navigation {
     } else history.replaceState(history.state, '', this.address);
   }
 
-  private readonly follow = () => {
+  private readonly follow = (event: Event) => {
     if (this.returning) {
+      // Nobody has pressed Back, so a dialog that was opened meanwhile must stay.
+      event.stopImmediatePropagation();
       this.arrive();
       return;
     }
