@@ -32,6 +32,9 @@ pub(super) struct Builder {
     graph: Graph,
     stored: HashMap<String, Stored>,
     header_end: u64,
+    /// ONNX Runtime rearranges the second factor of each product. For the few rows of a text, it saves a fifth of the
+    /// time if the weights are the first. For a picture it costs as much.
+    has_few_rows: bool,
 }
 
 impl Builder {
@@ -44,6 +47,7 @@ impl Builder {
             graph: Graph::default(),
             stored: serde_json::from_reader(io::BufReader::new(file.take(length)))?,
             header_end: 8 + length,
+            has_few_rows: false,
         })
     }
 
@@ -52,7 +56,7 @@ impl Builder {
         let strides = Attribute::of_integers("strides", &[PATCH_PX; 2]);
         let x = self.with("Conv", &[INPUT, &kernel, &bias], strides);
         let x = self.reshaped(&x, &[WIDTH as i64, -1]);
-        let x = self.with("Transpose", &[&x], Attribute::of_integers("perm", &[1, 0]));
+        let x = self.add("Transpose", &[&x]);
         let x = self.with_positions(&x, "vision_model");
         let x = self.layers(x, "vision_model", None);
         let x = self.norm(&x, "vision_model.post_layernorm");
@@ -74,6 +78,7 @@ impl Builder {
     }
 
     pub(super) fn text_encoder(mut self) -> Vec<u8> {
+        self.has_few_rows = true;
         let table = self.weights("text_model.embeddings.token_embedding.weight", 0, 1);
         let x = self.reshaped(INPUT, &[-1]);
         let x = self.add("Gather", &[&table, &x]);
@@ -134,9 +139,11 @@ impl Builder {
 
     fn plus_perceptron(&mut self, x: &str, layer: &str, norm: &str) -> String {
         let y = self.norm(x, &format!("{layer}.{norm}"));
-        let y = self.linear(&y, &format!("{layer}.mlp.fc1"));
+        let [first, second] = [1, 2].map(|number| self.pair(&format!("{layer}.mlp.fc{number}")));
+        let y = self.product(&y, first, true);
         let y = self.with("Gelu", &[&y], Attribute::of_text("approximate", "tanh"));
-        let y = self.linear(&y, &format!("{layer}.mlp.fc2"));
+        let y = self.product(&y, second, !self.has_few_rows);
+        let y = self.rows(y);
         self.add("Add", &[x, &y])
     }
 
@@ -151,9 +158,26 @@ impl Builder {
         self.affine(x, pair)
     }
 
-    fn affine(&mut self, x: &str, [weights, bias]: [String; 2]) -> String {
-        let transposed = Attribute::of_integer("transB", 1);
-        self.with("Gemm", &[x, &weights, &bias], transposed)
+    fn affine(&mut self, x: &str, pair: [String; 2]) -> String {
+        let y = self.product(x, pair, true);
+        self.rows(y)
+    }
+
+    /// With `has_few_rows`, the result has a column for each position instead of a row.
+    fn product(&mut self, x: &str, [weights, bias]: [String; 2], is_in_rows: bool) -> String {
+        let transposed = Attribute::of_integer("transB", is_in_rows.into());
+        if !self.has_few_rows {
+            return self.with("Gemm", &[x, &weights, &bias], transposed);
+        }
+        let bias = self.reshaped(&bias, &[-1, 1]);
+        self.with("Gemm", &[&weights, x, &bias], transposed)
+    }
+
+    fn rows(&mut self, product: String) -> String {
+        match self.has_few_rows {
+            true => self.add("Transpose", &[&product]),
+            false => product,
+        }
     }
 
     fn reshaped(&mut self, x: &str, shape: &[i64]) -> String {
