@@ -122,12 +122,11 @@ impl Compiler<'_> {
             Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) | Node::Safety(_) => {
                 Filter::NOTHING
             }
-            Node::Photos(photos) => self.any_term(photos.iter().map(|id| self.fields.id_term(id))),
+            Node::Photos(photos) => self.any_photo(photos),
             Node::Ranked(photos) => {
                 let (best, rest) = photos.split_at(photos.len().min(RANKED_ALONE));
                 let tier = |(rank, ids): (u32, &[PhotoId])| {
-                    let terms = ids.iter().map(|id| self.fields.id_term(id));
-                    (SCORE_TYPO / rank as f32, Filter::Terms(terms.collect()))
+                    (SCORE_TYPO / rank as f32, self.any_photo(ids))
                 };
                 let ranks = best.chunks(1).chain(rest.chunks(RANKED_TOGETHER));
                 Filter::Tiers((2..).zip(ranks).map(tier).collect())
@@ -201,6 +200,11 @@ impl Compiler<'_> {
                 .map(|(id, _)| token(self.fields.device, &id.to_string()))
                 .collect(),
         )
+    }
+
+    /// Ids share no prefixes, so looking up each is faster than building one automaton for all.
+    fn any_photo(&self, photos: &[PhotoId]) -> Filter {
+        Filter::Terms(photos.iter().map(|id| self.fields.id_term(id)).collect())
     }
 
     fn any_term(&self, terms: impl Iterator<Item = Term>) -> Filter {
