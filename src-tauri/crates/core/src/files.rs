@@ -13,7 +13,7 @@ use crate::error::{IoContext, LibraryError, Result};
 use crate::folder_access;
 use crate::layout::Layout;
 
-pub use append_log::{AppendLog, Cursor};
+pub use append_log::{AppendLog, Cursor, Span};
 pub use state_file::StateFile;
 
 /// Replaces a file durably.

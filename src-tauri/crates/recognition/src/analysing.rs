@@ -10,7 +10,6 @@ use kinfolio_common::{now_ms, power};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result};
 use kinfolio_photos::{PreviewSize, preview};
-use kinfolio_search::Searchable;
 use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -249,16 +248,14 @@ async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bo
             .contents()?
             .get(job, model, &photo)
             .map_or(0, |before| before.attempt + 1);
-        let (made, text) = ((now_ms(), here.device().0), Searchable::new(&findings.text));
         state.store.add(vec![Record {
             photo,
             job,
             model,
             turns,
             attempt,
-            made,
+            made: (now_ms(), here.device().0),
             findings,
-            text,
             portraits: portraits.into(),
         }])?;
         *state.activity.lock().processed.entry(job).or_default() += 1;

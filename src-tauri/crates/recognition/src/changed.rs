@@ -1,13 +1,13 @@
 //! Lists the photos that have changed since the last look at the catalogue.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use kinfolio_catalog::people::ShownPicture;
 use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
 use kinfolio_core::error::Result;
 use kinfolio_vision::Job;
 
-use crate::store::Record;
+use crate::store::Entry;
 
 /// How far the catalogue was looked at.
 #[derive(Clone, Default)]
@@ -50,7 +50,7 @@ impl Seen {
 /// The photos that are analysed: the pictures and videos in the timeline.
 #[derive(Default)]
 pub(crate) struct Pictures {
-    pub(crate) all: BTreeMap<PhotoId, ShownPicture>,
+    pub(crate) all: HashMap<PhotoId, ShownPicture>,
     seen: Seen,
 }
 
@@ -67,10 +67,10 @@ impl Pictures {
         &self,
         job: Job,
         photo: &PhotoId,
-        record: Option<&Record>,
+        entry: Option<&Entry>,
     ) -> Option<&ShownPicture> {
         self.get(job, photo)
-            .filter(|picture| record.is_none_or(|record| record.turns != picture.turns))
+            .filter(|picture| entry.is_none_or(|entry| entry.turns != picture.turns))
     }
 
     /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.

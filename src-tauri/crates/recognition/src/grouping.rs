@@ -21,7 +21,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::Recognizer;
 use crate::changed::Seen;
-use crate::store::Record;
+use crate::store::Found;
 
 /// After this many new faces the progress of clustering is saved, so that the next start is quick.
 const SAVED_EVERY: usize = 1_000;
@@ -47,7 +47,7 @@ struct Clustering {
 #[derive(Default)]
 struct Shown {
     /// In the order in which they were made, so that new ones are at the end.
-    records: Vec<Arc<Record>>,
+    records: Vec<(PhotoId, Arc<Found>)>,
     clusters: Vec<usize>,
     /// `None` for photos that are not in the timeline.
     people: HashMap<PhotoId, Option<PeopleInPhoto>>,
@@ -124,11 +124,13 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
         return Ok(());
     }
     let current = contents.current(Job::Faces).into_iter();
-    let mut records: Vec<_> = current
-        .flat_map(|(_, results)| results.by_photo.values().cloned())
+    let mut entries: Vec<_> = current.flat_map(|(_, results)| &results.by_photo).collect();
+    entries.sort_by_key(|(photo, entry)| (entry.made, *photo));
+    let records: Vec<_> = entries
+        .into_iter()
+        .map(|(photo, entry)| (*photo, Arc::clone(&entry.found)))
         .collect();
     drop(contents);
-    records.sort_by_key(|record| (record.made, record.photo));
     let clusters = clustering.of(recognizer, &records);
 
     // Many photos are read while the last groups are still in use.
@@ -136,12 +138,12 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
     let shown = state.grouping.shown.lock();
     let new: Vec<_> = records
         .iter()
-        .filter(|record| !shown.people.contains_key(&record.photo))
+        .filter(|(photo, _)| !shown.people.contains_key(photo))
         .collect();
     drop(shown);
     let people = new
         .into_iter()
-        .map(|record| Ok((record.photo, people(&view, &record.photo)?)));
+        .map(|(photo, _)| Ok((*photo, people(&view, photo)?)));
     let people: Vec<_> = people.collect::<Result<_>>()?;
 
     let (seen, mut shown) = (Seen::at(&view), state.grouping.shown.lock());
@@ -159,13 +161,12 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
 }
 
 impl Clustering {
-    fn of(&mut self, recognizer: &Recognizer, records: &[Arc<Record>]) -> Vec<usize> {
-        let faces = records.iter().flat_map(|record| {
-            record
-                .findings
+    fn of(&mut self, recognizer: &Recognizer, records: &[(PhotoId, Arc<Found>)]) -> Vec<usize> {
+        let faces = records.iter().flat_map(|(photo, found)| {
+            found
                 .faces
                 .iter()
-                .map(|face| (record.photo, face.embedding.clone()))
+                .map(|face| (*photo, face.embedding.clone()))
         });
         let (faces, path): (Vec<_>, _) = (faces.collect(), recognizer.state.store.path("clusters"));
         let file = StateFile::<Vec<_>>::binary(path.clone());
@@ -193,8 +194,8 @@ impl Shown {
         }
         let groups = self.groups.get_or_insert_with(|| {
             let mut rest = self.clusters.as_slice();
-            let photos = self.records.iter().filter_map(|record| {
-                let (photo, faces) = (record.photo, &record.findings.faces);
+            let photos = self.records.iter().filter_map(|(photo, found)| {
+                let (photo, faces) = (*photo, &found.faces);
                 let clusters = rest.split_off(..faces.len())?;
                 Some(PhotoFaces {
                     photo,

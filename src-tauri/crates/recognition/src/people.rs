@@ -159,20 +159,22 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognis
             .filter_map(|name| Some((name.to_owned(), birthdays.get(name)?.months_old(taken)?)))
             .collect();
         let contents = here.state.store.contents()?;
-        let [seen, read] = [Job::Things, Job::Text]
-            .map(|job| contents.record(job, &id).map(|record| &record.findings));
+        let [seen, read] = [Job::Things, Job::Text].map(|job| contents.entry(job, &id));
         let described = contents.get(Job::Scenes, ModelId::built_in(), &id);
-        let all = || {
-            seen.into_iter()
-                .chain(described.map(|record| &record.findings))
+        let all = || seen.into_iter().chain(described);
+        let is_seen = |thing: &&Thing| {
+            all()
+                .flat_map(|seen| &seen.found.things)
+                .any(|id| id == thing.id)
         };
-        let is_seen = |thing: &&Thing| all().flat_map(|seen| &seen.things).any(|id| id == thing.id);
         Ok(Recognised {
             faces,
             things: things::all().iter().filter(is_seen).collect(),
-            text: read.map(|read| read.text.clone()).unwrap_or_default(),
+            text: read
+                .map(|read| read.found.text.to_string())
+                .unwrap_or_default(),
             ages,
-            is_comparable: seen.is_some_and(|seen| seen.embedding.is_some()),
+            is_comparable: seen.is_some_and(|seen| seen.has_embedding),
         })
     };
     recognizer.read(read).await
@@ -187,9 +189,9 @@ pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result
     let here = recognizer.clone();
     let of_video = move || {
         let contents = here.state.store.contents()?;
-        let record = contents.record(Job::Faces, &id).into_iter();
+        let entry = contents.entry(Job::Faces, &id).into_iter();
         let mut faces =
-            record.flat_map(|record| record.findings.faces.iter().zip(&record.portraits));
+            entry.flat_map(|entry| entry.found.faces.iter().zip(&entry.found.portraits));
         Ok(faces
             .find(|(face, _)| face.area == area)
             .map(|(_, jpeg)| jpeg.clone()))

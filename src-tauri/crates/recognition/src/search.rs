@@ -10,10 +10,10 @@ use kinfolio_core::services::{Findings, Look};
 use kinfolio_search::{Asked, Pattern, Query, Searchable, Sort, folded};
 use kinfolio_vision::groups::Groups;
 use kinfolio_vision::things::{self, Thing};
-use kinfolio_vision::{Embedding, Job, ModelId};
+use kinfolio_vision::{Job, ModelId};
 
 use crate::error::RecognitionError;
-use crate::store::{Record, Results};
+use crate::store::{Found, Results};
 use crate::{Recognizer, State, grouping};
 
 /// Most photos that a search by similarity finds.
@@ -48,7 +48,7 @@ impl Findings for Recognizer {
                 }
                 Asked::Thing(pattern, with_built_in) => of_things(state, pattern, with_built_in),
                 Asked::Text(pattern) => {
-                    matching(state, Job::Text, |record| pattern.is_in(&record.text))
+                    matching(state, Job::Text, |found| pattern.is_in(&found.searchable))
                 }
                 Asked::Like(photo) if here.view().is_hidden(&photo)? => {
                     Err(RecognitionError::NotCompared(photo).into())
@@ -84,15 +84,12 @@ impl Findings for Recognizer {
         let has_faces = |photo| {
             faces
                 .and_then(|all| all.get(&photo))
-                .is_some_and(|one| !one.findings.faces.is_empty())
+                .is_some_and(|one| !one.found.faces.is_empty())
         };
-        let look = |record: &Record| {
-            let shows = |thing: &str| record.findings.things.iter().any(|id| id == thing);
+        let look = |(photo, found): (PhotoId, &Found)| {
+            let shows = |thing: &str| found.things.iter().any(|id| id == thing);
             let look = shows("screenshot").then_some(Look::Screenshot);
-            Some((
-                record.photo,
-                look.or(shows("document").then_some(Look::Document))?,
-            ))
+            Some((photo, look.or(shows("document").then_some(Look::Document))?))
         };
         Ok(records(contents.of(Job::Scenes, ModelId::built_in()))
             .filter_map(look)
@@ -107,11 +104,11 @@ fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {
         .chain(thing.words.iter().copied())
 }
 
-fn records(results: Option<&Results>) -> impl Iterator<Item = &Record> {
+fn records(results: Option<&Results>) -> impl Iterator<Item = (PhotoId, &Found)> {
     results
         .into_iter()
-        .flat_map(|results| results.by_photo.values())
-        .map(Arc::as_ref)
+        .flat_map(|results| &results.by_photo)
+        .map(|(photo, entry)| (*photo, &*entry.found))
 }
 
 fn without_videos(view: &View, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
@@ -156,36 +153,32 @@ fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Resul
     if meant.is_empty() {
         return Ok(Vec::new());
     }
-    let shows = |record: &&Record| {
-        record
-            .findings
-            .things
-            .iter()
-            .any(|id| meant.contains(&id.as_str()))
-    };
+    let shows =
+        |(_, found): &(_, &Found)| found.things.iter().any(|id| meant.contains(&id.as_str()));
     let all = records(named).chain(records(described));
-    Ok(all.filter(shows).map(|record| record.photo).collect())
+    Ok(all.filter(shows).map(|(photo, _)| photo).collect())
 }
 
-fn matching(state: &State, job: Job, is_meant: impl Fn(&Record) -> bool) -> Result<Vec<PhotoId>> {
+fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Result<Vec<PhotoId>> {
     let contents = state.store.contents()?;
     Ok(records(contents.current(job).map(|(_, results)| results))
-        .filter(|record| is_meant(record))
-        .map(|record| record.photo)
+        .filter(|(_, found)| is_meant(found))
+        .map(|(photo, _)| photo)
         .collect())
 }
 
 fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
-    let contents = state.store.contents()?;
-    let wanted = contents
-        .record(Job::Things, &photo)
-        .and_then(|record| record.findings.embedding.as_ref());
-    let wanted = wanted.ok_or(RecognitionError::NotCompared(photo))?;
-    Ok(nearest(
-        contents.current(Job::Things).map(|(_, results)| results),
-        wanted,
-        ALIKE,
-    ))
+    let (store, missing) = (&state.store, || RecognitionError::NotCompared(photo));
+    let model = store
+        .contents()?
+        .current(Job::Things)
+        .ok_or_else(missing)?
+        .0;
+    let wanted = store
+        .embedding(Job::Things, model, photo)?
+        .ok_or_else(missing)?;
+    let found = store.best(Job::Things, model, ALIKE, |other| wanted.similarity(other))?;
+    Ok(found.iter().take(SIMILAR_MAX).map(|one| one.0).collect())
 }
 
 /// Without `is_unlimited`, a model that people have added finds as many photos as in released versions.
@@ -202,11 +195,12 @@ fn about(
         .map_err(RecognitionError::NoSceneModel)?;
     // The analysis frees the encoder's memory later.
     state.news.send_replace(());
-    let contents = state.store.contents()?;
-    let pictures = records(contents.of(Job::Scenes, description.model))
-        .filter_map(|record| Some((record.photo, record.findings.embedding.as_ref()?)));
-    let mut found = description.candidates(pictures);
-    drop(contents);
+    let (lowest, score) = (description.cut_off(f32::MIN), |one: &[i8]| {
+        description.score(one)
+    });
+    let mut found = state
+        .store
+        .best(Job::Scenes, description.model, lowest, score)?;
     if !is_unlimited && description.model != ModelId::built_in() {
         found.truncate(SIMILAR_MAX);
     }
@@ -226,21 +220,4 @@ fn about(
     }
     found.retain(|one| one.1 >= least);
     Ok(photos(&found))
-}
-
-fn nearest(results: Option<&Results>, wanted: &Embedding, threshold: f32) -> Vec<PhotoId> {
-    let all = records(results).filter_map(|record| {
-        Some((
-            record.findings.embedding.as_ref()?.similarity(wanted),
-            record.photo,
-        ))
-    });
-    let mut near: Vec<_> = all
-        .filter(|(similarity, _)| *similarity >= threshold)
-        .collect();
-    near.sort_by(|a, b| b.0.total_cmp(&a.0).then(a.1.cmp(&b.1)));
-    near.into_iter()
-        .take(SIMILAR_MAX)
-        .map(|(_, photo)| photo)
-        .collect()
 }

@@ -1,17 +1,19 @@
-//! The findings of all devices: in memory, and in a log of [`Record`]s. Other devices copy the log from where they
-//! stopped. It is read when it is first needed.
+//! The findings of all devices, in a log of [`Record`]s. Other devices copy the log from where they stopped.
+//!
+//! The log is read when it is first needed. The embeddings of whole pictures are most of it, and few searches need
+//! them, so they stay on disk. The rest is kept in memory.
 
 use std::collections::{BTreeMap, HashSet};
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use indexmap::IndexMap;
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::files;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::files::{AppendLog, Cursor};
+use kinfolio_core::files::{AppendLog, Cursor, Span};
 use kinfolio_search::Searchable;
-use kinfolio_vision::{Findings, Job, ModelId};
+use kinfolio_vision::{Embedding, Face, Findings, Job, ModelId};
 use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -29,19 +31,75 @@ pub(crate) struct Record {
     /// When and where it was computed. Of two records of one attempt, the lesser one stays.
     pub(crate) made: (i64, [u8; 16]),
     pub(crate) findings: Findings,
-    #[serde(skip)]
-    pub(crate) text: Searchable,
     /// For a video, a JPEG of each face. They follow the record in the log, where released versions ignore them.
     #[serde(skip)]
     pub(crate) portraits: Box<[Vec<u8>]>,
 }
 
+/// The start of an encoded [`Record`], up to its embedding.
+type Start<'a> = (
+    PhotoId,
+    (
+        Job,
+        ModelId,
+        u8,
+        u32,
+        (i64, [u8; 16]),
+        Vec<Face>,
+        Vec<&'a str>,
+    ),
+    Option<&'a [u8]>,
+);
+
+/// What is kept in memory of a [`Record`].
+#[derive(Debug)]
+pub(crate) struct Entry {
+    pub(crate) turns: u8,
+    pub(crate) attempt: u32,
+    pub(crate) made: (i64, [u8; 16]),
+    pub(crate) has_embedding: bool,
+    pub(crate) found: Arc<Found>,
+    span: Span,
+}
+
+/// The faces, things and text of a [`Record`].
+#[derive(Debug, Default)]
+pub(crate) struct Found {
+    pub(crate) faces: Box<[Face]>,
+    pub(crate) portraits: Box<[Vec<u8>]>,
+    pub(crate) things: Box<[String]>,
+    pub(crate) text: Box<str>,
+    pub(crate) searchable: Searchable,
+}
+
+impl Found {
+    /// Most records have none of these, and share one value.
+    fn of(record: Record) -> Arc<Found> {
+        static NOTHING: LazyLock<Arc<Found>> = LazyLock::new(Arc::default);
+        let Findings {
+            faces,
+            things,
+            text,
+            ..
+        } = record.findings;
+        if faces.is_empty() && things.is_empty() && text.is_empty() {
+            return Arc::clone(&NOTHING);
+        }
+        Arc::new(Found {
+            faces: faces.into(),
+            portraits: record.portraits,
+            things: things.into(),
+            searchable: Searchable::new(&text),
+            text: text.into(),
+        })
+    }
+}
+
 /// The records of one model.
 #[derive(Debug, Default)]
 pub(crate) struct Results {
-    /// In the order of their arrival, which differs between devices. They lie in memory in that order too, so reading
-    /// them all is several times as fast as in the order of their ids.
-    pub(crate) by_photo: IndexMap<PhotoId, Arc<Record>>,
+    /// In the order of their arrival, which differs between devices.
+    pub(crate) by_photo: IndexMap<PhotoId, Entry>,
     first_ms: Option<i64>,
 }
 
@@ -49,7 +107,8 @@ pub(crate) struct Results {
 #[derive(Debug, Default)]
 pub(crate) struct Contents {
     results: BTreeMap<(Job, ModelId), Results>,
-
+    /// The last record of the log, whether it is kept or not.
+    last: Span,
     /// The jobs whose records are accepted; `None` until the household's switches are known.
     jobs: Option<Vec<Job>>,
     /// Counts the changes of records about faces.
@@ -61,8 +120,8 @@ impl Contents {
         self.results.get(&(job, model))
     }
 
-    pub(crate) fn get(&self, job: Job, model: ModelId, photo: &PhotoId) -> Option<&Record> {
-        self.of(job, model)?.by_photo.get(photo).map(Arc::as_ref)
+    pub(crate) fn get(&self, job: Job, model: ModelId, photo: &PhotoId) -> Option<&Entry> {
+        self.of(job, model)?.by_photo.get(photo)
     }
 
     /// The results that count: those of the newest model that has done nine tenths of what the best one has.
@@ -75,18 +134,12 @@ impl Contents {
             .map(|(key, results)| (key.1, results))
     }
 
-    pub(crate) fn record(&self, job: Job, photo: &PhotoId) -> Option<&Arc<Record>> {
+    pub(crate) fn entry(&self, job: Job, photo: &PhotoId) -> Option<&Entry> {
         self.current(job)?.1.by_photo.get(photo)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
         self.results.is_empty()
-    }
-
-    fn all(&self) -> impl Iterator<Item = &Arc<Record>> {
-        self.results
-            .values()
-            .flat_map(|results| results.by_photo.values())
     }
 
     fn wants(&self, record: &Record) -> bool {
@@ -98,13 +151,26 @@ impl Contents {
                 .is_none_or(|jobs| jobs.contains(&record.job))
     }
 
-    fn insert(&mut self, record: Arc<Record>) {
-        if self.wants(&record) {
-            self.faces_version += u64::from(record.job == Job::Faces);
-            let results = self.results.entry((record.job, record.model)).or_default();
-            results.first_ms = Some(record.made.0.min(results.first_ms.unwrap_or(i64::MAX)));
-            results.by_photo.insert(record.photo, record);
-        }
+    /// Takes in the next record of the log.
+    fn push(&mut self, bytes: &[u8]) {
+        self.last = self.last.next(bytes);
+        let Some(record) = decode_one(bytes).filter(|record| self.wants(record)) else {
+            return;
+        };
+        self.faces_version += u64::from(record.job == Job::Faces);
+        let results = self.results.entry((record.job, record.model)).or_default();
+        results.first_ms = Some(record.made.0.min(results.first_ms.unwrap_or(i64::MAX)));
+        results.by_photo.insert(
+            record.photo,
+            Entry {
+                turns: record.turns,
+                attempt: record.attempt,
+                made: record.made,
+                has_embedding: record.findings.embedding.is_some(),
+                span: self.last,
+                found: Found::of(record),
+            },
+        );
     }
 }
 
@@ -114,7 +180,7 @@ pub(crate) struct Store {
     /// `None` until the log is read.
     contents: Mutex<Option<Contents>>,
     log: Mutex<Option<AppendLog>>,
-    /// Held while the file changes. Readers do not wait for the disk.
+    /// Held while the file changes or is read. Readers of the contents do not wait for the disk.
     writing: Mutex<()>,
     changes: watch::Sender<()>,
 }
@@ -146,23 +212,16 @@ impl Store {
     pub(crate) fn contents(&self) -> Result<MappedMutexGuard<'_, Contents>> {
         let mut contents = self.contents.lock();
         if contents.is_none() {
-            *contents = Some(self.read()?);
+            let mut read = Contents::default();
+            *self.log.lock() = Some(self.open(|bytes| read.push(bytes))?);
+            *contents = Some(read);
         }
         Ok(MutexGuard::map(contents, Option::get_or_insert_default))
     }
 
-    fn read(&self) -> Result<Contents> {
-        let mut contents = Contents::default();
-        let take = |bytes: &[u8]| {
-            if let Some(record) = decode_one(bytes) {
-                contents.insert(Arc::new(record));
-            }
-        };
+    fn open(&self, take: impl FnMut(&[u8])) -> Result<AppendLog> {
         // What is lost here must be copied from the other devices again.
-        *self.log.lock() = Some(AppendLog::open(self.log(), take, || {
-            self.remove("cursors")
-        })?);
-        Ok(contents)
+        AppendLog::open(self.log(), take, || self.remove("cursors"))
     }
 
     fn with_log<T>(&self, work: impl FnOnce(&mut AppendLog) -> Result<T>) -> Result<T> {
@@ -187,11 +246,10 @@ impl Store {
         if records.is_empty() {
             return Ok(());
         }
-        self.with_log(|log| log.append(records.iter().map(encode)))?;
+        let records: Vec<_> = records.iter().map(encode).collect();
+        self.with_log(|log| log.append(&records))?;
         let mut contents = self.contents()?;
-        records
-            .into_iter()
-            .for_each(|record| contents.insert(Arc::new(record)));
+        records.iter().for_each(|record| contents.push(record));
         self.changes.send_replace(());
         Ok(())
     }
@@ -217,16 +275,83 @@ impl Store {
             faces_version,
             ..Contents::default()
         };
-        contents
-            .all()
-            .filter(|one| !purged.contains(&one.photo))
-            .for_each(|one| kept.insert(Arc::clone(one)));
         drop(contents);
+        let mut records = Vec::new();
+        self.open(|bytes| {
+            if decode_one(bytes).is_some_and(|one| kept.wants(&one) && !purged.contains(&one.photo))
+            {
+                kept.push(bytes);
+                records.push(bytes.to_vec());
+            }
+        })?;
         self.remove("clusters")?;
-        self.with_log(|log| log.replace(kept.all().map(|record| encode(record))))?;
+        self.with_log(|log| log.replace(records))?;
         *self.contents.lock() = Some(kept);
         self.changes.send_replace(());
         Ok(())
+    }
+
+    /// The embedding of one photo.
+    pub(crate) fn embedding(
+        &self,
+        job: Job,
+        model: ModelId,
+        photo: PhotoId,
+    ) -> Result<Option<Embedding>> {
+        let mut found = None;
+        self.embeddings(
+            job,
+            model,
+            |one| *one == photo,
+            |_, values| found = Some(values.to_vec().into()),
+        )?;
+        Ok(found)
+    }
+
+    /// The photos whose embeddings have at least this score, the best first.
+    pub(crate) fn best(
+        &self,
+        job: Job,
+        model: ModelId,
+        least: f32,
+        score: impl Fn(&[i8]) -> f32,
+    ) -> Result<Vec<(PhotoId, f32)>> {
+        let mut found = Vec::new();
+        let take = |photo, values: &[i8]| {
+            found.extend(Some((photo, score(values))).filter(|one| one.1 >= least));
+        };
+        self.embeddings(job, model, |_| true, take)?;
+        found.sort_unstable_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
+        Ok(found)
+    }
+
+    fn embeddings(
+        &self,
+        job: Job,
+        model: ModelId,
+        is_wanted: impl Fn(&PhotoId) -> bool,
+        mut take: impl FnMut(PhotoId, &[i8]),
+    ) -> Result<()> {
+        let _writing = self.writing.lock();
+        let contents = self.contents()?;
+        let entries = contents
+            .of(job, model)
+            .into_iter()
+            .flat_map(|results| &results.by_photo);
+        let mut spans: Vec<_> = entries
+            .filter(|(photo, entry)| entry.has_embedding && is_wanted(photo))
+            .map(|(_, entry)| entry.span)
+            .collect();
+        drop(contents);
+        spans.sort();
+        let take = |bytes: &[u8]| match postcard::from_bytes::<Start<'_>>(bytes) {
+            Ok((photo, rest, Some(values))) if (rest.0, rest.1) == (job, model) => {
+                take(photo, bytemuck::cast_slice(values));
+                true
+            }
+            _ => false,
+        };
+        self.with_log(|log| log.read_spans(&spans, take))
     }
 
     /// See [`AppendLog::after`].
@@ -249,7 +374,6 @@ fn encode(record: &Record) -> Vec<u8> {
 fn decode_one(bytes: &[u8]) -> Option<Record> {
     let (mut record, rest): (Record, _) = postcard::take_from_bytes(bytes).ok()?;
     record.portraits = postcard::from_bytes(rest).unwrap_or_default();
-    record.text = Searchable::new(&record.findings.text);
     Some(record)
 }
 
@@ -260,99 +384,4 @@ pub(crate) fn decode(bytes: &[u8]) -> (Vec<Record>, usize) {
 }
 
 #[cfg(test)]
-mod tests {
-    use std::fs;
-
-    use super::{Cursor, Findings, Job, ModelId, PhotoId, Record, Searchable, Store, decode};
-
-    fn record(photo: u8, model: u8, ms: i64) -> Record {
-        Record {
-            photo: PhotoId([photo; 32]),
-            job: Job::Text,
-            model: ModelId([model; 8]),
-            turns: 0,
-            attempt: 0,
-            made: (ms, [0; 16]),
-            findings: Findings {
-                text: format!("secret {photo} {ms}"),
-                ..Findings::default()
-            },
-            text: Searchable::default(),
-            portraits: Box::default(),
-        }
-    }
-
-    fn texts(store: &Store) -> Vec<String> {
-        let contents = store.contents().unwrap();
-        let current = contents
-            .current(Job::Text)
-            .into_iter()
-            .flat_map(|(_, results)| results.by_photo.values());
-        current.map(|record| record.findings.text.clone()).collect()
-    }
-
-    #[test]
-    fn a_truncated_file_keeps_its_complete_records_and_stays_writable() {
-        let folder = tempfile::tempdir().unwrap();
-        let open = || Store::new(folder.path().to_owned());
-        open()
-            .add((0..3).map(|photo| record(photo, 1, 5)).collect())
-            .unwrap();
-        let whole = fs::read(open().log()).unwrap();
-        for length in (0..whole.len()).step_by(7) {
-            fs::write(open().log(), &whole[..length]).unwrap();
-            open().add(vec![record(9, 1, 5)]).unwrap();
-            assert_eq!(
-                texts(&open()).len(),
-                length.saturating_sub(8) / ((whole.len() - 8) / 3) + 1
-            );
-        }
-    }
-
-    #[test]
-    fn copies_are_equal_in_whatever_order_records_arrive() {
-        let folders = [(); 2].map(|()| tempfile::tempdir().unwrap());
-        let [one, other] = folders
-            .each_ref()
-            .map(|folder| Store::new(folder.path().to_owned()));
-        one.add(vec![record(1, 1, 10), record(2, 1, 20)]).unwrap();
-        other.add(vec![record(1, 1, 11), record(2, 1, 19)]).unwrap();
-        for (from, to) in [(&one, &other), (&other, &one)] {
-            to.add(decode(&from.after(Cursor::default(), 1 << 20).unwrap().1).0)
-                .unwrap();
-            assert_eq!(texts(to), ["secret 1 10", "secret 2 19"]);
-        }
-    }
-
-    #[test]
-    fn a_new_model_counts_once_it_has_caught_up() {
-        let folder = tempfile::tempdir().unwrap();
-        let store = Store::new(folder.path().to_owned());
-        store
-            .add((0..10).map(|photo| record(photo, 2, 1)).collect())
-            .unwrap();
-        store
-            .add((0..8).map(|photo| record(photo, 1, 2)).collect())
-            .unwrap();
-        assert_eq!(texts(&store)[0], "secret 0 1");
-        store.add(vec![record(8, 1, 2)]).unwrap();
-        assert_eq!(texts(&store)[0], "secret 0 2");
-    }
-
-    #[test]
-    fn deleted_findings_are_removed_from_disk() {
-        let folder = tempfile::tempdir().unwrap();
-        let store = Store::new(folder.path().to_owned());
-        let on_disk = || {
-            String::from_utf8_lossy(&fs::read(store.log()).unwrap())
-                .matches("secret")
-                .count()
-        };
-        store.add(vec![record(1, 1, 1), record(2, 1, 1)]).unwrap();
-        store.keep_only(&[Job::Text], &[PhotoId([1; 32])]).unwrap();
-        assert_eq!(on_disk(), 1);
-        store.keep_only(&[Job::Faces], &[]).unwrap();
-        store.add(vec![record(3, 1, 1)]).unwrap();
-        assert_eq!(on_disk(), 0);
-    }
-}
+mod tests;

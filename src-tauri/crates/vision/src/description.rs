@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use fearless_simd::{Level, dispatch};
 
-use crate::{Embedding, ModelId};
+use crate::ModelId;
 
 /// The steps of 1 in a description. Whole numbers are multiplied several times as fast.
 const ONE: f32 = 8192.0;
@@ -55,29 +55,14 @@ impl Description {
     }
 
     /// How well a picture fits, or the best frame of a video.
-    pub fn score(&self, embedding: &Embedding) -> f32 {
+    pub fn score(&self, embedding: &[i8]) -> f32 {
         let mut best = f32::MIN;
-        for frame in embedding.0.chunks_exact(self.values.len().max(1)) {
+        for frame in embedding.chunks_exact(self.values.len().max(1)) {
             // The wider instructions of newer processors are more than twice as fast.
             let (product, square) = dispatch!(Level::new(), _ => products(frame, &self.values));
             best = best.max(product as f32 / (ONE * (square.max(1) as f32).sqrt()));
         }
         best
-    }
-
-    /// The pictures that fit unless there is a much better one, with their scores, the best first.
-    pub fn candidates<'a, P: Ord>(
-        &self,
-        pictures: impl IntoIterator<Item = (P, &'a Embedding)>,
-    ) -> Vec<(P, f32)> {
-        let scored = pictures
-            .into_iter()
-            .map(|(picture, embedding)| (picture, self.score(embedding)));
-        let mut found: Vec<_> = scored.filter(|one| one.1 >= self.cut_off.least).collect();
-        found.sort_unstable_by(|one, other| {
-            other.1.total_cmp(&one.1).then_with(|| one.0.cmp(&other.0))
-        });
-        found
     }
 
     /// The score from which a picture fits, if the best one has this score.
@@ -111,7 +96,8 @@ fn products(frame: &[i8], description: &[i16]) -> (i32, i32) {
 
 #[cfg(test)]
 mod tests {
-    use super::{CutOff, Description, Embedding, ModelId};
+    use super::{CutOff, Description, ModelId};
+    use crate::Embedding;
 
     fn picture(score: f32) -> Embedding {
         Embedding::finely(&[score, (1.0 - score * score).sqrt()])
@@ -125,13 +111,6 @@ mod tests {
             fixed: 0.25,
         };
         Description::new(ModelId([0; 8]), [1.0, 0.0].into_iter(), cut_off)
-    }
-
-    #[test]
-    fn candidates_come_best_first_and_equal_ones_in_their_own_order() {
-        let pictures = [0.3, 0.1, 0.9, 0.3].map(picture);
-        let found = description().candidates(pictures.iter().enumerate().rev());
-        assert_eq!(Vec::from_iter(found.iter().map(|one| one.0)), [2, 0, 3]);
     }
 
     #[test]

@@ -5,7 +5,19 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 /// A vector of length 1, stored in steps of 1/127. Whole numbers give the same results on every processor.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    derive_more::Deref,
+)]
+#[deref(forward)]
 #[serde(from = "Vec<i8>", into = "Vec<i8>")]
 pub struct Embedding(pub(crate) Arc<[i8]>);
 
@@ -29,11 +41,11 @@ impl Embedding {
     }
 
     /// The cosine: 1 for the same direction, about 0 for unrelated ones.
-    pub fn similarity(&self, other: &Embedding) -> f32 {
+    pub fn similarity(&self, other: &[i8]) -> f32 {
         let products = self
             .0
             .iter()
-            .zip(&*other.0)
+            .zip(other)
             .map(|(&a, &b)| i32::from(i16::from(a) * i16::from(b)));
         products.fold(0, i32::wrapping_add) as f32 / (ONE * ONE)
     }

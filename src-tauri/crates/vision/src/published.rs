@@ -2,11 +2,11 @@
 //! `scripts/models` reads that table too.
 
 use std::fs::File;
-use std::io;
+use std::io::{self, BufRead};
 use std::path::Path;
 use std::sync::LazyLock;
 
-use sha2::{Digest, Sha256};
+use ring::digest::{Context, SHA256};
 
 use crate::Job;
 
@@ -42,12 +42,14 @@ impl Published {
     /// # Errors
     /// The file cannot be read.
     pub fn has_hash_of(&self, path: &Path) -> io::Result<bool> {
-        let (mut file, mut hash) = (
-            io::BufReader::with_capacity(1 << 20, File::open(path)?),
-            Sha256::new(),
-        );
-        io::copy(&mut file, &mut hash)?;
-        Ok(hash.finalize()[..] == self.sha256)
+        let mut file = io::BufReader::with_capacity(1 << 18, File::open(path)?);
+        // `ring` is twice as fast as `sha2` on processors without instructions for SHA.
+        let mut hash = Context::new(&SHA256);
+        while !file.fill_buf()?.is_empty() {
+            hash.update(file.buffer());
+            file.consume(file.buffer().len());
+        }
+        Ok(hash.finish().as_ref() == self.sha256)
     }
 }
 

@@ -242,7 +242,7 @@ fn text_is_read_in_order_even_when_rotated() {
 }
 
 fn is_candidate(description: &Description, picture: &Embedding) -> bool {
-    !description.candidates([((), picture)]).is_empty()
+    description.score(picture) >= description.cut_off(f32::MIN)
 }
 
 #[test]

@@ -5,15 +5,19 @@
 //! written again with a new generation, so a reader never mistakes another record for one that it has.
 
 use std::fs::File;
+use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::{platform, random};
 use serde::{Deserialize, Serialize};
 
-use super::{create_parent, read_if_present, write_durably};
+use super::{create_parent, write_durably};
 use crate::error::{IoContext, Result};
 
 const HEAD_BYTES: usize = 8;
+const FRAME_HEAD_BYTES: usize = 8;
+/// A buffer of this size stays in the processor's cache.
+const BUFFER_BYTES: usize = 128 << 10;
 
 /// An open log. Only one may exist for a file.
 #[derive(Debug)]
@@ -31,8 +35,38 @@ pub struct Cursor {
     pub offset: u64,
 }
 
+/// Where a record is in a log, until its records are replaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Span {
+    start: u64,
+    end: u64,
+}
+
+impl Default for Span {
+    /// The span before the first record.
+    fn default() -> Self {
+        Self {
+            start: 0,
+            end: HEAD_BYTES as u64,
+        }
+    }
+}
+
+impl Span {
+    /// The span of the record that follows this one.
+    #[must_use]
+    pub fn next(self, record: &[u8]) -> Self {
+        let start = self.end + FRAME_HEAD_BYTES as u64;
+        Self {
+            start,
+            end: start + record.len() as u64,
+        }
+    }
+}
+
 impl AppendLog {
-    /// Passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called first.
+    /// Passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called before the file
+    /// is repaired.
     ///
     /// # Errors
     /// It cannot be read, or it is damaged and cannot be written again.
@@ -41,25 +75,16 @@ impl AppendLog {
         take: impl FnMut(&[u8]),
         on_loss: impl FnOnce() -> Result<()>,
     ) -> Result<Self> {
-        let bytes = read_if_present(&path)?.unwrap_or_default();
-        let mut log = Self {
-            path,
-            end: Cursor::default(),
-        };
-        let Some((&generation, frames)) = bytes.split_first_chunk() else {
-            return on_loss().map(|()| log);
-        };
-        log.end = Cursor {
-            generation,
-            offset: bytes.len() as u64,
-        };
-        let (records, used) = Self::records(frames);
-        if used < frames.len() {
+        let (end, length) = scan(&path, take).doing("read", &path)?;
+        let mut log = Self { path, end };
+        if end.offset == 0 {
+            on_loss()?;
+        } else if end.offset < length {
             tracing::warn!(path = %log.path.display(), "the end of the file cannot be read, so that work is done again");
             on_loss()?;
-            log.replace(&records)?;
+            let (_, frames, _) = log.after(Cursor::default(), u64::MAX)?;
+            log.replace(Self::records(&frames).0)?;
         }
-        records.into_iter().for_each(take);
         Ok(log)
     }
 
@@ -68,10 +93,33 @@ impl AppendLog {
     /// # Errors
     /// It cannot be read.
     pub fn read(path: &Path, take: impl FnMut(&[u8])) -> Result<()> {
-        let bytes = read_if_present(path)?.unwrap_or_default();
-        let frames = bytes.get(HEAD_BYTES..).unwrap_or_default();
-        Self::records(frames).0.into_iter().for_each(take);
-        Ok(())
+        scan(path, take).map(drop).doing("read", path)
+    }
+
+    /// Passes the record in each span to `take`, which returns whether it is the expected one. Their checksums were
+    /// compared when the log was opened. Ascending spans are the fastest.
+    ///
+    /// # Errors
+    /// The file cannot be read, or another program has changed it.
+    pub fn read_spans(&self, spans: &[Span], mut take: impl FnMut(&[u8]) -> bool) -> Result<()> {
+        if spans.is_empty() {
+            return Ok(());
+        }
+        let mut read = || {
+            let mut file = BufReader::with_capacity(BUFFER_BYTES, File::open(&self.path)?);
+            let (mut at, mut record) = (0, Vec::new());
+            for span in spans {
+                file.seek_relative(span.start as i64 - at as i64)?;
+                record.resize((span.end - span.start) as usize, 0);
+                file.read_exact(&mut record)?;
+                at = span.end;
+                if !take(&record) {
+                    return Err(io::Error::other("another program has changed it"));
+                }
+            }
+            Ok(())
+        };
+        read().doing("read", &self.path)
     }
 
     /// Appends records durably. None of them may be empty.
@@ -138,6 +186,41 @@ impl AppendLog {
             rest = after;
         }
         (records, frames.len() - rest.len())
+    }
+}
+
+/// Passes each intact record to `take`, with one in memory at a time. Returns their end, and the length of the file.
+fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
+    let mut end = Cursor::default();
+    let file = match File::open(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok((end, 0)),
+        opened => opened?,
+    };
+    let length = file.metadata()?.len();
+    let mut file = BufReader::with_capacity(BUFFER_BYTES, file);
+    let mut read = || {
+        file.read_exact(&mut end.generation)?;
+        end.offset = HEAD_BYTES as u64;
+        let mut frame = vec![0; FRAME_HEAD_BYTES];
+        loop {
+            file.read_exact(&mut frame[..FRAME_HEAD_BYTES])?;
+            let size = FRAME_HEAD_BYTES
+                + u32::from_le_bytes([frame[0], frame[1], frame[2], frame[3]]) as usize;
+            if end.offset + size as u64 > length {
+                return io::Result::Ok(());
+            }
+            frame.resize(size, 0);
+            file.read_exact(&mut frame[FRAME_HEAD_BYTES..])?;
+            let Some((record, _)) = first_record(&frame) else {
+                return Ok(());
+            };
+            take(record);
+            end.offset += size as u64;
+        }
+    };
+    match read() {
+        Err(error) if error.kind() != io::ErrorKind::UnexpectedEof => Err(error),
+        _ => Ok((end, length)),
     }
 }
 
