@@ -85,6 +85,8 @@ impl Desktop {
     ) -> Result<App, Failure> {
         let (port, native_port) = (free_port(), free_port());
         let mut command = self.display.command("tauri-driver");
+        // It would print a backtrace for each request that comes before WebKit's driver listens.
+        command.env("RUST_LIB_BACKTRACE", "0");
         command.envs(variables.iter().map(|(name, value)| (name, value)));
         command.arg("--port").arg(port.to_string());
         command.arg("--native-port").arg(native_port.to_string());

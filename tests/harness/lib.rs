@@ -48,7 +48,7 @@ pub fn poll<T>(limit: Duration, mut ask: impl FnMut() -> Option<T>) -> Option<T>
         if answer.is_some() || asked - began > limit {
             return answer;
         }
-        let pause = asked.elapsed() + began.elapsed() / 8;
+        let pause = asked.elapsed() * 3 + began.elapsed() / 8;
         std::thread::sleep(pause.clamp(Duration::from_millis(10), Duration::from_millis(500)));
     }
 }

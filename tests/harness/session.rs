@@ -324,6 +324,15 @@ impl Chromium {
             options["binary"] = json!(shell);
             args.push(format!("--accept-lang={language}"));
             args.push("--force-prefers-reduced-motion".to_owned());
+            // Fewer processes start sooner, and a page lives too briefly to gain from optimising its scripts.
+            args.extend(
+                [
+                    "--in-process-gpu",
+                    "--enable-features=NetworkServiceInProcess2",
+                    "--js-flags=--no-turbofan --no-maglev",
+                ]
+                .map(str::to_owned),
+            );
         }
         options["args"] = json!(args);
         let request = json!({ "browserName": browser, "goog:chromeOptions": options });

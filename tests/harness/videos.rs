@@ -7,11 +7,15 @@ use crate::desktop::{Failure, Page};
 use crate::generated;
 use crate::library::ran;
 
-/// Writes a minute of moving pictures and a tone, encoded with these options of ffmpeg.
+/// Writes a minute of moving pictures and sound, encoded with these options of ffmpeg.
 pub fn film(path: &Path, codecs: &[&str]) {
     let sources = [
-        "testsrc=size=320x180:rate=10:duration=60",
-        "sine=duration=60",
+        crate::size(
+            "testsrc=size=160x90:rate=5:duration=60",
+            "testsrc=size=320x180:rate=10:duration=60",
+        ),
+        // ffmpeg takes five times as long to encode a pure tone as AAC.
+        "anoisesrc=duration=60:amplitude=0.1:seed=1",
     ];
     let mut ffmpeg = Command::new("ffmpeg");
     ffmpeg.args(["-nostdin", "-loglevel", "error"]);

@@ -121,7 +121,7 @@ fn every_command_in_the_docs_works() {
     for (seed, folder) in [(8, "Pictures"), (7, "Takeout"), (6, "Archive")] {
         here.run(
             &switch,
-            &format!("kinfolio sample --count 12 --seed {seed} --to {folder}"),
+            &format!("kinfolio sample --count 12 --pixels 76800 --seed {seed} --to {folder}"),
         );
     }
     let [disk, cloud, usb] = ["backup", "cloud", "usb"].map(|name| here.path(name));

@@ -70,13 +70,27 @@ fn text(value: &Value) -> &str {
 /// A new folder in which a script has run.
 fn made(home: &Household, name: &str, script: &str) -> std::path::PathBuf {
     let folder = home.folder(name);
-    fs::create_dir(&folder).unwrap();
-    let script = format!("source \"$0\"\n{script}");
-    ran(Command::new("bash")
-        .args(["-ec", &script])
-        .arg(project("tests/it/old_archives/make.sh"))
-        .current_dir(&folder))
-    .succeeded();
+    let make = |folder: &std::path::Path| {
+        fs::create_dir(folder).unwrap();
+        ran(Command::new("bash")
+            .args(["-ec", &format!("source \"$0\"\n{script}")])
+            .arg(project("tests/it/old_archives/make.sh"))
+            .current_dir(folder))
+        .succeeded();
+    };
+    // These scripts depend on other files, or on their folder's path.
+    if ["library", "CASES"]
+        .iter()
+        .any(|word| script.contains(word))
+    {
+        make(&folder);
+    } else {
+        harness::generated::copy(
+            (name, script, include_str!("old_archives/make.sh")),
+            &folder,
+            make,
+        );
+    }
     folder
 }
 

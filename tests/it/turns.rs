@@ -19,9 +19,10 @@ fn rounds() -> usize {
     std::env::var("KINFOLIO_ROUNDS").map_or(2, |rounds| rounds.parse().unwrap())
 }
 
-fn with_each_backup(ending: impl Fn(&mut Family) + Sync) {
+/// Plays the turns with one kind of backup, and in `make soak` with the other too.
+fn after_turns(is_cloud: bool, ending: impl Fn(&mut Family) + Sync) {
     std::thread::scope(|scope| {
-        for is_cloud in [false, true] {
+        for is_cloud in harness::combined([false, true], is_cloud) {
             let ending = &ending;
             scope.spawn(move || {
                 let cloud = is_cloud.then(|| Emulator::start(Cloud::S3));
@@ -37,7 +38,7 @@ fn with_each_backup(ending: impl Fn(&mut Family) + Sync) {
 
 #[test]
 fn both_pcs_commit_the_state_that_they_showed_once_both_are_online() {
-    with_each_backup(|family| {
+    after_turns(false, |family| {
         let _nodes = family.meet();
         eventually("the bundles have left the backup", || {
             family.bundles().is_empty().then_some(())
@@ -47,7 +48,7 @@ fn both_pcs_commit_the_state_that_they_showed_once_both_are_online() {
 
 #[test]
 fn a_restore_has_every_photo_and_edit_after_both_pcs_are_destroyed() {
-    with_each_backup(|family| {
+    after_turns(true, |family| {
         family.pcs[0] = family.restore();
         let node = family.start(0);
         family.expect_all(0, &node);
@@ -62,7 +63,7 @@ fn a_restore_has_every_photo_and_edit_after_both_pcs_are_destroyed() {
 
 #[test]
 fn the_last_edits_of_a_destroyed_pc_are_kept_by_the_other() {
-    with_each_backup(|family| {
+    after_turns(false, |family| {
         let mut remove = family.pcs[0].command(["devices", "remove", "Laptop", "--gone", "--yes"]);
         harness::library::ran(remove.envs(family.variables.clone())).succeeded();
         let node = family.start(0);

@@ -131,7 +131,7 @@ fn either_of_two_devices_commits_with_the_bucket_and_they_never_diverge() {
             has_bucket(&node.client());
             let client = node.client();
             thread::spawn(move || {
-                let texts = (0..20).map(|k| format!("both at once {n} {k}"));
+                let texts = (0..harness::size(6, 20)).map(|k| format!("both at once {n} {k}"));
                 texts
                     .inspect(|text| drop(append(&client, text)))
                     .collect::<Vec<_>>()

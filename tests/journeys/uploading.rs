@@ -11,10 +11,11 @@ use crate::looks::look_at_all_sizes;
 use crate::steps::{click, named, open_page, until_attribute, until_gone, until_said};
 
 #[test]
-fn a_phone_sends_fifty_photos_although_it_loses_its_connection() -> Result<(), Failure> {
+fn a_phone_sends_its_photos_although_it_loses_its_connection() -> Result<(), Failure> {
     let [(home, first), (_other, two)] = Household::two();
     first.terminate();
-    let folder = home.large_sample("phone", 50);
+    let count = harness::size(25, 50);
+    let folder = home.large_sample("phone", count);
     let mut files: Vec<_> = walk(&folder)?;
     files.sort();
     home.json(["import".as_ref(), files[0].as_os_str()]);
@@ -35,7 +36,7 @@ fn a_phone_sends_fifty_photos_although_it_loses_its_connection() -> Result<(), F
 
     let (phone, _browser) = Chromium::open(Preferences::default())?;
     touch_screen(&phone, 390, 844)?;
-    network(&phone, false, 1_500_000)?;
+    network(&phone, false, harness::size(700_000, 1_500_000))?;
     phone.go(link)?;
     let chosen: Vec<_> = files
         .iter()
@@ -51,13 +52,18 @@ fn a_phone_sends_fifty_photos_although_it_loses_its_connection() -> Result<(), F
     phone.until("some photos", || Ok((sent()? >= 3).then_some(())))?;
     network(&phone, true, 0)?;
     phone.wait(&named("phone-offline"))?;
-    assert!(sent()? < 49);
+    assert!(sent()? < count - 1);
     phone.picture("phone-offline")?;
     network(&phone, false, -1)?;
-    until_attribute(&phone, &named("phone-summary"), "data-sent", "49")?;
+    until_attribute(
+        &phone,
+        &named("phone-summary"),
+        "data-sent",
+        &(count - 1).to_string(),
+    )?;
     let arrived = Instant::now();
     phone.until("all photos on the other device", || {
-        Ok((two.client().get("/api/v1/ledger").json()["photos"] == 50).then_some(()))
+        Ok((two.client().get("/api/v1/ledger").json()["photos"] == count).then_some(()))
     })?;
     eprintln!("on the other device after {:?}", arrived.elapsed());
     until_said(&phone, "phone-summary", "1 was there already")?;

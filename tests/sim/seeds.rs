@@ -9,12 +9,12 @@ use crate::plan::{Fault, Plan};
 use crate::tally::Tally;
 use crate::world::World;
 
-/// Seeds in a run of all tests, of each kind of household.
-const MIXED: u64 = 150;
+/// Seeds in `make test`, of each kind of household. `make soak` begins with three times as many.
+const MIXED: u64 = 50;
 const LOSSES: u64 = 60;
-const BUCKET: u64 = 60;
-const TURNS: u64 = 150;
-const SHORT: u64 = 500;
+const BUCKET: u64 = 30;
+const TURNS: u64 = 60;
+const SHORT: u64 = 250;
 const IDLE: u64 = 100;
 
 /// How often it is told how far a long run is, in seeds.
@@ -133,7 +133,7 @@ fn number(name: &str) -> Option<u64> {
 /// Runs the seeds of a kind, in which all of `expected` must occur.
 fn come_to_rest(kind: Kind, usual: u64, expected: &[String]) {
     let first = number("KINFOLIO_SEED").unwrap_or(1);
-    let seeds = number("KINFOLIO_SEEDS").unwrap_or(usual);
+    let seeds = number("KINFOLIO_SEEDS").unwrap_or(usual * harness::size(1, 3));
     let began = Instant::now();
     let (tally, failures) = run_many(first, |_| kind, |seed| seed < first + seeds);
     eprintln!("{tally}{:>12.1}  seconds", began.elapsed().as_secs_f64());

@@ -94,6 +94,8 @@ impl Display {
             .is_none_or(|test| test.starts_with("videos::"));
         if !plays_videos && env::var_os("KINFOLIO_SHOTS").is_none() && crate::size(true, false) {
             command.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1");
+            // The page lives too briefly to gain from optimising its scripts.
+            command.env("JSC_useDFGJIT", "false");
         }
         command
     }

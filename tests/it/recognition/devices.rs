@@ -10,9 +10,15 @@ use serde_json::json;
 
 use super::{decide, face, groups, shows, summary};
 
-const PHOTOS: u64 = 120;
+fn people() -> u32 {
+    harness::size(6, 12)
+}
 
-/// Three devices that have begun with the pictures of twelve people.
+fn photos() -> u64 {
+    u64::from(people()) * 10
+}
+
+/// Three devices that have begun with the pictures of some people.
 fn at_work() -> Three {
     let three = Three::found();
     for (n, home) in three.homes.iter().enumerate() {
@@ -20,12 +26,12 @@ fn at_work() -> Three {
         assert!(job(&three.client(n), "faces")["model"].is_string());
     }
     let folder = three.homes[0].folder("photos");
-    (1..=12).for_each(|person| copy_faces(&folder, person, 10));
+    (1..=people()).for_each(|person| copy_faces(&folder, person, 10));
     three.homes[0]
         .run(["import", folder.to_str().unwrap()])
         .succeeded();
     eventually("the third device works", || {
-        (processed(&three, 2) >= 10).then_some(())
+        (processed(&three, 2) >= harness::size(2, 10)).then_some(())
     });
     three
 }
@@ -46,7 +52,7 @@ fn a_killed_device_returns_and_no_photo_is_analysed_twice() {
     three.kill(2);
     three.start(2);
     for n in 0..3 {
-        wait_for_job(&three.client(n), "faces", PHOTOS);
+        wait_for_job(&three.client(n), "faces", photos());
     }
     // A file also has the records that were replaced by others for the same photo.
     let stored = |home: &Household| {
@@ -62,11 +68,11 @@ fn a_killed_device_returns_and_no_photo_is_analysed_twice() {
         records
     };
     let all: std::collections::BTreeSet<_> = three.homes.iter().flat_map(stored).collect();
-    assert_eq!(all.len() as u64, PHOTOS);
+    assert_eq!(all.len() as u64, photos());
     assert!((0..3).all(|n| processed(&three, n) > 0));
     eventually("equal groups", || {
         let all = [0, 1, 2].map(|n| groups(&three.client(n)));
-        (all[0].len() >= 12 && all[0] == all[1] && all[0] == all[2]).then_some(())
+        (all[0].len() >= people() as usize && all[0] == all[1] && all[0] == all[2]).then_some(())
     });
 
     let naming = json!({ "action": "name", "groups": [face(&three.client(2), "p1n1")["group"]], "name": "Anna" });
@@ -97,15 +103,15 @@ fn the_others_finish_the_share_of_a_device_that_stays_away() {
     let mut three = at_work();
     three.kill(2);
     for n in 0..2 {
-        wait_for_job(&three.client(n), "faces", PHOTOS);
+        wait_for_job(&three.client(n), "faces", photos());
     }
-    assert!(processed(&three, 0) + processed(&three, 1) <= PHOTOS);
+    assert!(processed(&three, 0) + processed(&three, 1) <= photos());
     three.start(2);
-    wait_for_job(&three.client(2), "faces", PHOTOS);
+    wait_for_job(&three.client(2), "faces", photos());
     assert_eq!(processed(&three, 2), 0);
     eventually("equal groups", || {
         let all = [0, 1, 2].map(|n| groups(&three.client(n)));
-        (all[0].len() >= 12 && all[0] == all[1] && all[0] == all[2]).then_some(())
+        (all[0].len() >= people() as usize && all[0] == all[1] && all[0] == all[2]).then_some(())
     });
 }
 

@@ -45,6 +45,11 @@ async fn s3() {
     let bucket = emulated(&moto, "our/home");
     suite(&bucket, true).await;
     what_is_there_is_listed(&bucket).await;
+}
+
+#[tokio::test]
+async fn soak_s3_encrypted() {
+    let moto = Emulator::start(Cloud::S3);
     let bucket = emulated(&moto, "encrypted").encrypted(&crate::encrypted::key());
     suite(&bucket, true).await;
 }

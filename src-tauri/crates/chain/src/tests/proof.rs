@@ -11,7 +11,10 @@ use crate::proof::{ConsistencyProof, HistoryTree, InclusionProof};
 use crate::store::conformance::Author;
 use crate::{Block, BlockHash, EditId, HistoryRoot, merkle};
 
-const LEAVES_MAX: usize = 130;
+/// Just above a power of two.
+fn leaves_max() -> usize {
+    std::env::var_os("KINFOLIO_SOAK").map_or(34, |_| 130)
+}
 
 fn leaves(count: usize) -> Vec<[u8; 32]> {
     let bytes = (0..count).map(|n| (n as u64).to_le_bytes());
@@ -37,8 +40,8 @@ fn spoiled(path: &[[u8; 32]]) -> Vec<Vec<[u8; 32]>> {
 
 #[test]
 fn only_correct_audit_paths_verify_for_all_sizes() {
-    let leaves = leaves(LEAVES_MAX);
-    for size in 1..=LEAVES_MAX {
+    let leaves = leaves(leaves_max());
+    for size in 1..=leaves_max() {
         let root = merkle::root(&leaves[..size]);
         for index in 0..size {
             let path = merkle::inclusion(&leaves[..size], index);
@@ -63,8 +66,8 @@ fn only_correct_audit_paths_verify_for_all_sizes() {
 
 #[test]
 fn only_correct_consistency_proofs_verify_for_all_sizes() {
-    let leaves = leaves(LEAVES_MAX);
-    for new in 0..=LEAVES_MAX {
+    let leaves = leaves(leaves_max());
+    for new in 0..=leaves_max() {
         let new_root = merkle::root(&leaves[..new]);
         for old in 0..=new {
             let old_root = merkle::root(&leaves[..old]);

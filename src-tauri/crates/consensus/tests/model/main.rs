@@ -145,7 +145,8 @@ fn two_heights() {
         heights: 2,
         ..THREE
     };
-    check("2 heights", model, bounded(DAILY));
+    let states = std::env::var_os("KINFOLIO_SOAK").map_or(DAILY / 3, |_| DAILY);
+    check("2 heights", model, bounded(states));
 }
 
 /// The block of device 0 at height 1 changes the voters of height 2. They decide another block only

@@ -31,7 +31,7 @@ fn encodings_and_sizes_of_one_photo_are_alike() {
         ..SampleOptions::new(40, 11)
     };
     let mut hashes = Vec::new();
-    for n in 0..40 {
+    for n in 0..harness::size(16, 40) {
         let (_, bytes) = photo(n, &options).unwrap();
         let picture = image::load_from_memory(&bytes).unwrap().into_rgb8();
         let (width, height) = picture.dimensions();
@@ -43,15 +43,12 @@ fn encodings_and_sizes_of_one_photo_are_alike() {
         }
         hashes.push(best);
     }
-    let pairs = (0..40).flat_map(|a| (0..a).map(move |b| (a, b)));
+    let all = hashes.len() * (hashes.len() - 1) / 2;
+    let pairs = (0..hashes.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
     let far = pairs
         .filter(|&(a, b)| distance(hashes[a], hashes[b]) > 16)
         .count();
-    assert!(
-        far * 100 > 40 * 39 / 2 * 90,
-        "{far} of {} pairs",
-        40 * 39 / 2
-    );
+    assert!(far * 100 > all * 90, "{far} of {all} pairs");
 }
 
 #[test]

@@ -343,7 +343,7 @@ fn clock_jumps_and_sleep_do_not_count_as_silence() {
 #[test]
 fn silence_is_not_counted_without_a_quorum() {
     let mut house = House::of(4, 0..2);
-    house.pass(60 * DAY);
+    house.pass(harness::size(32, 60) * DAY);
     assert!(house.engine(0).missing_voters().is_empty());
     house.start(2);
     house.pass(29 * DAY);
@@ -374,7 +374,7 @@ fn a_device_keeps_its_vote_while_one_peer_hears_from_it() {
     let mut house = found(4, false);
     house.cut = BTreeSet::from([(0, 3), (1, 3)]);
     (0..4).for_each(|n| house.start(n));
-    house.pass(60 * DAY);
+    house.pass(harness::size(32, 60) * DAY);
     assert!(
         house
             .engine(0)

@@ -188,7 +188,11 @@ async fn hundreds_of_megabytes_of_garbage_do_not_increase_memory_use() {
     let attack = async |address: SocketAddr| {
         for round in 0..6 {
             let mut hostile = Raw::open(address, Some(&key)).await.expect("let in");
-            let bytes = if round % 2 == 0 { &one } else { &many };
+            let bytes = if round % harness::size(6, 2) == 1 {
+                &many
+            } else {
+                &one
+            };
             hostile.say(bytes.clone()).await;
             hostile.say(bytes.clone()).await;
             hostile.end();
