@@ -288,7 +288,7 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
             let failed = now.failed.iter();
             return Ok(Originals {
                 here: all.saturating_sub(now.missing.unwrap_or(all)),
-                missing: failed.map(|(&id, why)| (id, why.clone())).collect(),
+                missing: failed.map(|(&id, why)| (id, why.to_string())).collect(),
                 trouble: now.trouble,
             });
         }

@@ -16,7 +16,7 @@ pub struct DownloadProgress {
     /// are not available at the moment.
     pub settled: bool,
     /// The missing originals whose download failed, and why.
-    pub failed: Arc<BTreeMap<PhotoId, String>>,
+    pub failed: Arc<BTreeMap<PhotoId, Arc<str>>>,
     /// What prevents all downloads. `None` if they work.
     pub trouble: Option<String>,
 }

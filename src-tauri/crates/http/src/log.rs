@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use serde_json::{Map, Value};
 use tracing::field::{Field, Visit};
 use tracing::{Event, Subscriber};
-use tracing_appender::non_blocking::WorkerGuard;
+use tracing_appender::non_blocking::{NonBlocking, NonBlockingBuilder, WorkerGuard};
 use tracing_appender::rolling::{RollingFileAppender, Rotation};
 use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
@@ -20,6 +20,8 @@ use crate::telemetry::{SpanIds, Telemetry};
 
 /// Number of daily log files to keep.
 const LOGS_MAX: usize = 14;
+/// Entries that may wait for the disk. The queue takes up its memory even while it is empty.
+const QUEUED_MAX: usize = 16_000;
 
 const ECS_VERSION: &str = "8.11.0";
 
@@ -50,13 +52,8 @@ pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
             .build(folder)
             .ok()
     });
-    let stdout = also
-        .stdout
-        .then(|| tracing_appender::non_blocking(std::io::stdout()));
-    let writers = files
-        .map(tracing_appender::non_blocking)
-        .into_iter()
-        .chain(stdout);
+    let stdout = also.stdout.then(|| queued(std::io::stdout()));
+    let writers = files.map(queued).into_iter().chain(stdout);
     let (writers, guards): (Vec<_>, _) = writers.unzip();
     let lines = |writer| {
         tracing_subscriber::fmt::layer()
@@ -79,6 +76,12 @@ pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
         .with(filter)
         .try_init();
     installed.ok().map(|()| Logging { _writers: guards })
+}
+
+fn queued(writer: impl std::io::Write + Send + 'static) -> (NonBlocking, WorkerGuard) {
+    NonBlockingBuilder::default()
+        .buffered_lines_limit(QUEUED_MAX)
+        .finish(writer)
 }
 
 struct Ecs;

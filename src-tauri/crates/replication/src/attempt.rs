@@ -1,5 +1,7 @@
 //! One attempt to download the original or the previews of a photo in the background.
 
+use std::sync::Arc;
+
 use futures_util::stream::{self, FuturesUnordered};
 use futures_util::{Stream, StreamExt};
 use kinfolio_catalog::{DeviceId, PhotoId};
@@ -36,7 +38,7 @@ pub(crate) fn several_at_once<F: Future>(
 pub(crate) enum Came {
     Here,
     /// Not downloaded, with the reason if it is known.
-    Not(Option<String>),
+    Not(Option<Arc<str>>),
 }
 
 /// Downloads a photo's previews.
@@ -83,7 +85,7 @@ pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<C
             if !matches!(error, LibraryError::OriginalMissing { .. }) {
                 tracing::warn!(%id, %error, "an original was not downloaded");
             }
-            Ok(Came::Not(Some(error.to_string())))
+            Ok(Came::Not(Some(error.to_string().into())))
         }
     }
 }

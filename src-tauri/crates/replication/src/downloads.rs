@@ -8,6 +8,7 @@ mod mark;
 mod pending;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::StreamExt;
@@ -80,7 +81,7 @@ struct Missing {
     height: Height,
     added_by: DeviceId,
     /// Why the last download failed.
-    why: Option<String>,
+    why: Option<Arc<str>>,
 }
 
 /// Downloads missing files of one kind.
