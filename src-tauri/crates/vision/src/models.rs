@@ -163,12 +163,13 @@ impl Models {
                 self.unload();
             }
             let load = || files.read(|_| TextEncoder::load(&runtime, &files));
-            let described = self
-                .text_encoder
-                .with(vec![files.clone()], load, |encoder| match encoder {
-                    TextEncoder::BuiltIn(encoder) => encoder.describe(&text),
-                    TextEncoder::Own(encoder) => encoder.describe(id, &text),
-                });
+            let described = self.on_own_thread(|| {
+                self.text_encoder
+                    .with(vec![files.clone()], load, |encoder| match encoder {
+                        TextEncoder::BuiltIn(encoder) => encoder.describe(&text),
+                        TextEncoder::Own(encoder) => encoder.describe(id, &text),
+                    })
+            });
             *self.last_described.lock() = Some(Instant::now());
             described
         };

@@ -9,16 +9,13 @@ use prost::Message;
 
 use super::TOKENS;
 
+const PIECES: u32 = 256_000;
 const PADDING: i64 = 0;
 const END: i64 = 1;
 /// What stands for a space.
 const SPACE: &str = "\u{2581}";
-
-#[derive(Message)]
-struct Stored {
-    #[prost(message, repeated, tag = "1")]
-    pieces: Vec<Piece>,
-}
+/// The file is a protobuf message that begins with its pieces. This is the key of that field.
+const PIECE_KEY: u8 = 0x0a;
 
 #[derive(Message)]
 struct Piece {
@@ -35,23 +32,40 @@ const NORMAL: i32 = 1;
 const BYTE: i32 = 6;
 
 pub(super) struct Vocabulary {
+    /// The texts of all pieces, joined.
+    texts: String,
     /// The text, score and token of each piece, by text.
-    pieces: Vec<(Box<str>, f32, u32)>,
+    pieces: Vec<(Range<u32>, f32, u32)>,
     /// The token of the byte 0. The others follow it. They spell characters that have no piece.
     first_byte: i64,
 }
 
 impl Vocabulary {
-    pub(super) fn decode(bytes: &[u8]) -> Option<Vocabulary> {
-        let stored = Stored::decode(bytes).ok()?.pieces;
-        let first_byte = stored.iter().position(|one| one.kind == Some(BYTE))? as i64;
-        let mut pieces: Vec<_> = (0..)
-            .zip(stored)
-            .filter(|(_, piece)| piece.kind.is_none_or(|kind| kind == NORMAL))
-            .map(|(token, piece)| (piece.text.into_boxed_str(), piece.score, token))
-            .collect();
-        pieces.sort_unstable_by(|one, other| one.0.cmp(&other.0));
-        Some(Vocabulary { pieces, first_byte })
+    pub(super) fn decode(mut bytes: &[u8]) -> Option<Vocabulary> {
+        let (mut texts, mut pieces, mut first_byte) = (String::new(), Vec::new(), None);
+        let mut token = 0_u32;
+        while *bytes.split_off_first()? == PIECE_KEY {
+            let piece = Piece::decode_length_delimited(&mut bytes).ok()?;
+            match piece.kind.unwrap_or(NORMAL) {
+                NORMAL => {
+                    let start = texts.len() as u32;
+                    texts.push_str(&piece.text);
+                    pieces.push((start..texts.len() as u32, piece.score, token));
+                }
+                BYTE => first_byte = first_byte.or(Some(token)),
+                _ => {}
+            }
+            token += 1;
+        }
+        if token != PIECES {
+            return None;
+        }
+        pieces.sort_unstable_by_key(|one| slice(&texts, &one.0));
+        Some(Vocabulary {
+            texts,
+            pieces,
+            first_byte: first_byte?.into(),
+        })
     }
 
     /// Exactly [`TOKENS`] tokens.
@@ -91,9 +105,15 @@ impl Vocabulary {
     }
 
     fn piece(&self, text: &str) -> Option<(f32, u32)> {
-        let at = self.pieces.binary_search_by(|one| (*one.0).cmp(text));
+        let at = self
+            .pieces
+            .binary_search_by_key(&text, |one| slice(&self.texts, &one.0));
         at.ok().map(|at| (self.pieces[at].1, self.pieces[at].2))
     }
+}
+
+fn slice<'a>(texts: &'a str, range: &Range<u32>) -> &'a str {
+    &texts[range.start as usize..range.end as usize]
 }
 
 /// The position of the highest score, the first of equal ones.
@@ -103,4 +123,20 @@ fn best(scores: &[Option<f32>]) -> Option<usize> {
     possible
         .min_by(|one, other| other.1.total_cmp(&one.1))
         .map(|(at, _)| at)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Vocabulary;
+    use crate::models::cached;
+
+    #[test]
+    fn a_vocabulary_that_ends_early_is_refused() {
+        let whole = std::fs::read(cached("test-siglip2/siglip2/tokenizer.model")).unwrap();
+        assert!(Vocabulary::decode(&whole).is_some());
+        for length in 50_000..50_040 {
+            assert!(Vocabulary::decode(&whole[..length]).is_none());
+            assert!(Vocabulary::decode(&[&whole[..length], &[0; 100]].concat()).is_none());
+        }
+    }
 }
