@@ -138,7 +138,7 @@ impl Parser<'_, '_> {
             terms.push(self.term()?);
         }
         Ok(match &mut self.reader {
-            Some(reader) => reader.read(&terms, &mut self.query.phrases),
+            Some(reader) => reader.read(terms, &mut self.query.phrases),
             None => joined(terms.into_iter().map(|term| term.node).collect(), Node::And),
         })
     }

@@ -1,6 +1,7 @@
 //! Reads words as a sentence, in English and German. In `Anna on the beach without Ben`, names and dates filter, small
 //! words connect them, and the rest describes the picture.
 
+mod lists;
 mod small_words;
 mod units;
 
@@ -57,6 +58,12 @@ pub(super) struct Term {
     pub(super) form: Form,
 }
 
+impl Term {
+    fn has_comma(&self) -> bool {
+        self.text.ends_with(',')
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Form {
     Word,
@@ -75,16 +82,23 @@ pub(super) struct Reader<'a> {
 
 impl Reader<'_> {
     /// What terms that follow each other mean. A photo that has all of them in its texts is always found.
-    pub(super) fn read(&mut self, terms: &[Term], phrases: &mut [Phrase]) -> Node {
+    pub(super) fn read(&mut self, mut terms: Vec<Term>, phrases: &mut Vec<Phrase>) -> Node {
         let literal = joined(
             terms.iter().map(|term| term.node.clone()).collect(),
             Node::And,
         );
-        let units = self.units(terms, phrases);
-        self.understood.has_only_small_words = units.is_empty();
+        let typed_count = terms.len();
+        let removed = lists::remove_both_kinds(&mut terms, phrases);
+        lists::share_years(&mut terms, phrases);
+        let units = self.units(&terms, phrases);
+        let asks_nothing = units
+            .iter()
+            .all(|unit| matches!(unit.terms[0].node, Node::Forms(_)));
+        self.understood.has_only_small_words = asks_nothing && typed_count > units.len();
         self.note(&units, phrases);
-        let has_small_words = terms.len() > units.iter().map(|unit| unit.terms.len()).sum();
-        let mut own_terms = units.iter().flat_map(|unit| &unit.terms).zip(terms);
+        phrases.retain(|phrase| !removed.contains(&phrase.at));
+        let has_small_words = typed_count > units.iter().map(|unit| unit.terms.len()).sum();
+        let mut own_terms = units.iter().flat_map(|unit| &unit.terms).zip(&terms);
         let has_endings = own_terms.any(|(own, typed)| own.node != typed.node);
         let described_before = self.understood.descriptions.len();
         let sentence = joined(
@@ -93,7 +107,7 @@ impl Reader<'_> {
         );
         if self.guesses && self.understood.descriptions.len() > described_before {
             sentence
-        } else if !units.is_empty() && (has_small_words || has_endings) {
+        } else if !asks_nothing && (has_small_words || has_endings) {
             Node::Or(vec![literal, sentence])
         } else {
             literal
@@ -259,7 +273,11 @@ impl Reader<'_> {
     fn note(&mut self, units: &[Unit], phrases: &mut [Phrase]) {
         // The outermost sentence is read last.
         self.understood.parts = Vec::from_iter(whole_description(units));
-        for unit in units {
+        for (position, unit) in units.iter().enumerate() {
+            // In "without Ben and Carl", Carl needs the small word before Ben.
+            let dependent = units
+                .get(position + 1)
+                .filter(|next| next.is_excluded && !next.follows(Small::Without));
             let signed = |term: &str| match (unit.is_excluded, term.strip_prefix('-')) {
                 (false, _) => term.to_owned(),
                 (true, Some(positive)) => positive.to_owned(),
@@ -283,8 +301,12 @@ impl Reader<'_> {
                 let lead = unit.lead.first().filter(|_| {
                     number == 0 && unit.terms.last().is_some_and(|last| last.at.end == at.end)
                 });
-                let start = lead.map_or(at.start, |(_, first)| first.at.start);
-                self.understood.parts.push((start..at.end, at.clone()));
+                let whole = match (lead, dependent) {
+                    (Some(_), Some(next)) => at.start..next.terms[0].at.start,
+                    (Some((_, first)), None) => first.at.start..at.end,
+                    (None, _) => at.clone(),
+                };
+                self.understood.parts.push((whole, at.clone()));
                 self.understood.names.extend(name.and_then(|name| {
                     Some(Phrase {
                         at: at.start,
@@ -302,7 +324,7 @@ impl Reader<'_> {
 fn is_state_code(terms: &[Term]) -> bool {
     let is_code =
         |text: &str| text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_uppercase());
-    matches!(terms, [.., town, state] if state.text == "OR" || town.text.ends_with(',') && is_code(&state.text))
+    matches!(terms, [.., town, state] if state.text == "OR" || town.has_comma() && is_code(&state.text))
 }
 
 fn name_term(name: &Name) -> Option<String> {
@@ -336,7 +358,7 @@ mod tests {
         #[test]
         fn any_query_can_be_read_as_a_sentence(
             words in proptest::collection::vec(
-                sample::select(Vec::from_iter("dog or and without no the of 2019 june photos ( ) OR -cat \"a\" tag:x 2 é".split(' '))),
+                sample::select(Vec::from_iter("dog or and without no the of 2019 june may, photos videos ( ) OR -cat \"a\" tag:x 2 é".split(' '))),
                 1..9,
             ),
         ) {

@@ -120,7 +120,8 @@ fn without_forms_every_word_must_be_there() {
 
 #[test]
 fn names_and_dates_get_their_terms() {
-    let query = Library::of(photos()).sentence("Annas dog in New York without Ben, not in 2018");
+    let query = Library::of(photos())
+        .sentence("photos and videos of Annas dog in New York without Ben, not in 2018");
     let phrases = query.understood().names.iter().chain(query.phrases());
     let terms: Vec<_> = phrases.map(|phrase| phrase.meaning.clone()).collect();
     let expected = [
@@ -171,6 +172,21 @@ fn shorter_queries_leave_out_one_part_with_its_small_words() {
         shorter
             .iter()
             .any(|one| one.word == "spielt am Strand" && one.query == "Anna")
+    );
+}
+
+#[test]
+fn a_shorter_query_keeps_the_other_people_left_out() {
+    let text = "Anna without Ben and Oma";
+    let shorter = Library::of(photos()).sentence(text).shorter(text);
+    let shorter: Vec<_> = shorter.iter().map(|one| &one.query[..]).collect();
+    assert_eq!(
+        shorter,
+        [
+            "Anna without Ben",
+            "Anna without Oma",
+            "without Ben and Oma"
+        ]
     );
 }
 

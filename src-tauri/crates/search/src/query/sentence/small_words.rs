@@ -16,8 +16,11 @@ pub(super) enum Small {
     Filler,
 }
 
+const PHOTOS: &str = "photo photos picture pictures pic pics image images foto fotos bild bilder";
+
 /// Without case and accents.
-const SMALL: [(&str, Small); 7] = [
+const SMALL: [(&str, Small); 8] = [
+    (PHOTOS, Small::Filler),
     ("and und plus sowie", Small::And),
     ("or nor oder noch", Small::Or),
     ("with mit", Small::With),
@@ -36,10 +39,10 @@ const SMALL: [(&str, Small); 7] = [
         Small::Link,
     ),
     (
-        "photo photos picture pictures pic pics image images show showing find search me all only but please taken \
-        together where which that year i you we he she they want would could look looking there any either \
-        foto fotos bild bilder zeig zeige finde suche mir alle nur aber bitte aufgenommen zusammen wo jahr \
-        ich du wir es gibt kannst mochte sehen suchen nahe entweder",
+        "show showing find search me all only but please taken \
+        together where which that year i you we he she they want would could look looking there any either both \
+        zeig zeige finde suche mir alle nur aber bitte aufgenommen zusammen wo jahr \
+        ich du wir es gibt kannst mochte sehen suchen nahe entweder beide sowohl auch",
         Small::Filler,
     ),
 ];
@@ -49,6 +52,10 @@ const OF_FILE_NAMES: &str = "img dsc dscf dscn dcim pxl vid mvi gopr dji jpg jpe
     arw mov avi pdf";
 
 pub(super) fn of(word: &str) -> Option<Small> {
+    let word = ["'s", "’s"]
+        .iter()
+        .find_map(|ending| word.strip_suffix(ending))
+        .unwrap_or(word);
     let [word] = &fold::tokens(word)[..] else {
         return None;
     };
@@ -56,6 +63,12 @@ pub(super) fn of(word: &str) -> Option<Small> {
     kinds
         .find(|(words, _)| words.split_whitespace().any(|one| one == word))
         .map(|(_, kind)| *kind)
+}
+
+pub(super) fn means_photos(word: &str) -> bool {
+    PHOTOS
+        .split_whitespace()
+        .any(|one| one.eq_ignore_ascii_case(word))
 }
 
 /// Whether the second of three words belongs to a request. Elsewhere `can` and `See` describe something.

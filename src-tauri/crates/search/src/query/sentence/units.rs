@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::small_words::Small;
-use super::{Named, Term};
+use super::{Named, Term, lists};
 use crate::query::Node;
 use crate::query::parser::{joined, not};
 
@@ -38,19 +38,12 @@ impl Unit {
 
     /// `without Ben Carl`, `without dogs, cats and cows`.
     pub(super) fn lists_exclusions(&self, is_next_a_name: bool) -> bool {
-        self.is_excluded
-            && (is_next_a_name
-                || self
-                    .terms
-                    .last()
-                    .is_some_and(|last| last.text.ends_with(',')))
+        self.is_excluded && (is_next_a_name || self.terms.last().is_some_and(Term::has_comma))
     }
 
-    fn node(&self) -> Node {
-        joined(
-            self.terms.iter().map(|term| term.node.clone()).collect(),
-            Node::And,
-        )
+    /// Whether it is the start of a list such as `Hamburg, Berlin or Munich`. `Austin, Texas or Reno, Nevada` is none.
+    fn is_listed_with(&self, next: &Unit) -> bool {
+        self.role == next.role && !next.terms.iter().rev().skip(1).any(Term::has_comma)
     }
 
     /// Its words, after `before` and the small words that connect them.
@@ -98,11 +91,20 @@ pub(super) fn grouped(units: &[Unit]) -> Vec<Vec<&Unit>> {
 }
 
 pub(super) fn group_node(group: &[&Unit]) -> Node {
-    let node = |unit: &&Unit| match unit.is_excluded {
-        true => not(unit.node()),
-        false => unit.node(),
+    let all = |terms: &[Term]| {
+        joined(
+            terms.iter().map(|term| term.node.clone()).collect(),
+            Node::And,
+        )
     };
-    joined(group.iter().map(node).collect(), Node::Or)
+    let node = |(at, unit): (usize, &&Unit)| match group.get(at + 1) {
+        _ if unit.is_excluded => not(all(&unit.terms)),
+        Some(next) if unit.is_listed_with(next) => {
+            joined(lists::items(&unit.terms).map(all).collect(), Node::Or)
+        }
+        _ => all(&unit.terms),
+    };
+    joined(group.iter().enumerate().map(node).collect(), Node::Or)
 }
 
 /// One text for each way to choose among the alternatives.
