@@ -124,6 +124,13 @@ fn guesses_stay_apart_from_matches_and_from_what_is_edited() {
     finds(&client, "tag:edited", &["c1", "e1.mp4"]);
     // A PC with 4 GB has room for this beside its other programs.
     assert!(node.peak_bytes() < 1_000_000_000, "{}", node.peak_bytes());
+
+    // Deleting the findings must not bring back what an album leaves out.
+    assert_eq!(search(&client, "-about:cat", "")["total"], 4);
+    home.run(["recognition", "--things", "off"]).succeeded();
+    eventually("nothing is known to show no cat", || {
+        (search(&client, "-about:cat", "")["total"] == 0).then_some(())
+    });
 }
 
 #[test]
@@ -215,5 +222,33 @@ fn a_person_is_found_late_in_a_video() {
         portrait
             .pixels()
             .all(|pixel| pixel[0].abs_diff(pixel[2]) < 10)
+    );
+}
+
+#[test]
+fn the_newest_photos_are_analysed_first() {
+    let home = Household::found();
+    let folder = home.folder("photos");
+    fs::create_dir_all(&folder).unwrap();
+    for year in 10..16 {
+        RgbImage::from_pixel(64, 64, Rgb([0, 0, year * 15]))
+            .save(folder.join(format!("IMG_20{year}0605_120000.jpg")))
+            .unwrap();
+    }
+    home.json(["import".as_ref(), folder.as_os_str()]);
+    install_models(&home, &["scenes"]);
+    let node = home.serve();
+    let client = node.client();
+    wait_for_job(&client, "scenes", 6);
+
+    let findings = fs::read(home.root().join("recognised/findings")).unwrap();
+    let positions = [2015, 2014, 2013, 2012, 2011, 2010].map(|year| {
+        let id = search(&client, &year.to_string(), "")["photos"][0]["id"].clone();
+        let id = hex::decode(id.as_str().unwrap()).unwrap();
+        findings.windows(32).position(|bytes| bytes == id).unwrap()
+    });
+    assert!(
+        positions.is_sorted_by(|one, next| one < next),
+        "{positions:?}"
     );
 }

@@ -14,7 +14,7 @@ use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
-use crate::changed::Pictures;
+use crate::changed::Seen;
 use crate::exchange::{Offer, Peers, Plan};
 use crate::status::Pause;
 use crate::store::Record;
@@ -54,7 +54,7 @@ struct Backlog {
     /// Photos that failed, with the time of the first failure and the devices at that time.
     failed: BTreeSet<(Job, PhotoId)>,
     failed_since: Option<(Instant, usize)>,
-    pictures: Pictures,
+    seen: Seen,
 }
 
 impl Worker<Recognizer> for Analysing {
@@ -310,33 +310,35 @@ impl Backlog {
         if models.is_empty() && state.store.contents()?.is_empty() {
             return state.store.keep_only(&jobs, &[]).map(|()| (jobs, false));
         }
-        let changed = self.pictures.follow(view)?;
+        let changed = self.seen.changed(view)?;
+        let mut pictures = state.pictures.lock();
+        pictures.follow(view)?;
         let mut purged = Vec::new();
         for photo in changed
             .iter()
-            .filter(|photo| !self.pictures.all.contains_key(photo))
+            .filter(|photo| !pictures.all.contains_key(photo))
         {
             purged.extend((!view.contains_unpurged(photo)?).then_some(*photo));
         }
-        if let Err(error) = state.store.keep_only(&jobs, &purged) {
-            *self = Self::default();
-            return Err(error);
-        }
+        drop(pictures);
+        state.store.keep_only(&jobs, &purged)?;
         let is_over = |(since, devices): &mut (Instant, usize)| {
             since.elapsed() >= LONG_PAUSE || *devices != reachable(recognizer)
         };
         if self.failed_since.take_if(is_over).is_some() {
             self.failed.clear();
         }
-        let contents = state.store.contents()?;
+        let pictures = state.pictures.lock();
+        let mut contents = state.store.contents()?;
+        if std::mem::take(&mut contents.has_lost) {
+            self.open.clear();
+        }
         for (job, model) in models {
             let queued = |photo: &PhotoId| {
-                let picture = self
-                    .pictures
-                    .open(job, photo, contents.get(job, model, photo))?;
+                let picture = pictures.open(job, photo, contents.get(job, model, photo))?;
                 Some((Reverse(picture.taken_ms), *photo))
             };
-            let all = || self.pictures.all.keys().filter_map(queued).collect();
+            let all = || pictures.all.keys().filter_map(queued).collect();
             let open = self.open.entry((job, model)).or_insert_with(all);
             open.extend(changed.iter().filter_map(queued));
             while open
@@ -346,6 +348,7 @@ impl Backlog {
                 open.pop_first();
             }
         }
+        self.seen = Seen::at(view);
         Ok((jobs, self.open.values().any(|open| !open.is_empty())))
     }
 
@@ -358,6 +361,7 @@ impl Backlog {
         plan: &Plan,
     ) -> Result<Vec<(Job, PhotoId)>> {
         let (device, has_quorum) = (recognizer.device().0, recognizer.node().status().quorum);
+        let pictures = recognizer.state.pictures.lock();
         let contents = recognizer.state.store.contents()?;
         for &job in jobs {
             let Some((&(_, model), open)) = self.open.iter_mut().find(|(key, _)| key.0 == job)
@@ -375,9 +379,7 @@ impl Backlog {
                 .iter()
                 .filter(|(_, photo)| !self.failed.contains(&(job, *photo)))
             {
-                let picture = self
-                    .pictures
-                    .open(job, &photo, contents.get(job, model, &photo));
+                let picture = pictures.open(job, &photo, contents.get(job, model, &photo));
                 // A photo whose date has changed is in the list twice.
                 let Some(picture) = picture.filter(|picture| picture.taken_ms == taken.0) else {
                     done.push((taken, photo));

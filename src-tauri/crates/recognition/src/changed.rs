@@ -73,19 +73,18 @@ impl Pictures {
             .filter(|picture| entry.is_none_or(|entry| entry.turns != picture.turns))
     }
 
-    /// Brings them up to date. Returns the files that have changed, whether they are pictures or not.
-    pub(crate) fn follow(&mut self, view: &View) -> Result<Vec<PhotoId>> {
+    /// Brings them up to date.
+    pub(crate) fn follow(&mut self, view: &View) -> Result<()> {
         if self.seen.revision >= view.revision() {
-            return Ok(Vec::new());
+            return Ok(());
         }
-        let changed = self.seen.changed(view)?;
-        for photo in &changed {
+        for photo in &self.seen.changed(view)? {
             match view.shown_picture(photo)? {
                 Some(picture) => self.all.insert(*photo, picture),
                 None => self.all.remove(photo),
             };
         }
         self.seen = Seen::at(view);
-        Ok(changed)
+        Ok(())
     }
 }

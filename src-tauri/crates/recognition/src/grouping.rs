@@ -197,11 +197,12 @@ impl Shown {
             let photos = self.records.iter().filter_map(|(photo, found)| {
                 let (photo, faces) = (*photo, &found.faces);
                 let clusters = rest.split_off(..faces.len())?;
-                Some(PhotoFaces {
+                let people = self.people.get(&photo)?.as_ref()?;
+                (!faces.is_empty() || !people.marks.is_empty()).then_some(PhotoFaces {
                     photo,
                     faces,
                     clusters,
-                    people: self.people.get(&photo)?.as_ref()?,
+                    people,
                 })
             });
             Arc::new(Groups::of(&photos.collect::<Vec<_>>()))

@@ -41,6 +41,8 @@ pub struct State {
     pub(crate) news: watch::Sender<()>,
     served: Mutex<exchange::Served>,
     activity: Mutex<status::Activity>,
+    /// Locked before the contents of the store.
+    pictures: Mutex<changed::Pictures>,
     grouping: grouping::Grouping,
     downloads: download::Downloads,
 }
@@ -54,6 +56,7 @@ impl State {
             news: watch::Sender::new(()),
             served: Mutex::default(),
             activity: Mutex::default(),
+            pictures: Mutex::default(),
             grouping: grouping::Grouping::default(),
             downloads: download::Downloads::default(),
         }

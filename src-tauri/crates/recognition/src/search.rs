@@ -24,10 +24,11 @@ const ALIKE: f32 = 0.4;
 #[async_trait]
 impl Findings for Recognizer {
     async fn add_to(&self, mut query: Query, text: &str) -> Result<Query> {
-        let (mut is_asked, mut needs_groups) = (false, false);
+        let (mut is_asked, mut needs_groups, mut excludes) = (false, false, false);
         query.clone().recognise::<LibraryError>(&mut |asked| {
             is_asked = true;
             needs_groups |= matches!(asked, Asked::Person(..));
+            excludes |= matches!(asked, Asked::Unanalysed);
             Ok(Vec::new())
         })?;
         if !is_asked {
@@ -41,6 +42,13 @@ impl Findings for Recognizer {
         let (here, text) = (self.clone(), text.to_owned());
         let add = move || {
             let state = &here.state;
+            // A model that people have added keeps its released meaning.
+            let open = || match excludes && !state.models.has_own_scenes() {
+                true => unanalysed(state, &here.shown().view()),
+                false => Ok(Vec::new()),
+            };
+            // Findings come and go during the search, so it looks before and after.
+            let open_before = open()?;
             query.recognise(&mut |asked| match asked {
                 Asked::Person(pattern, true) => Ok(suggested(&groups, pattern)),
                 Asked::Person(pattern, false) => {
@@ -57,6 +65,7 @@ impl Findings for Recognizer {
                 Asked::About(text, is_unlimited, filters) => {
                     about(&here, text, is_unlimited, filters)
                 }
+                Asked::Unanalysed => Ok([open_before.clone(), open()?].concat()),
                 Asked::AboutAll
                     if state.store.contents()?.current(Job::Scenes).is_none()
                         || !state.models.has_own_scenes() =>
@@ -165,6 +174,14 @@ fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Resul
         .filter(|(_, found)| is_meant(found))
         .map(|(photo, _)| photo)
         .collect())
+}
+
+fn unanalysed(state: &State, view: &View) -> Result<Vec<PhotoId>> {
+    let mut pictures = state.pictures.lock();
+    pictures.follow(view)?;
+    let (contents, model) = (state.store.contents()?, ModelId::built_in());
+    let is_open = |photo: &PhotoId| contents.get(Job::Scenes, model, photo).is_none();
+    Ok(pictures.all.keys().copied().filter(is_open).collect())
 }
 
 fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {

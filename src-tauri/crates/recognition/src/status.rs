@@ -1,15 +1,12 @@
 //! How far recognition is, and what holds it up.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use kinfolio_catalog::View;
 use kinfolio_core::error::Result;
 use kinfolio_vision::{Job, ModelId, VisionError};
-use parking_lot::Mutex;
 
 use crate::Recognizer;
-use crate::changed::Pictures;
 use crate::download::{self, Download};
 use crate::switches::jobs;
 
@@ -23,11 +20,10 @@ pub enum Pause {
 }
 
 /// What this process does and has done.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Activity {
     pub(crate) pause: Option<Pause>,
     pub(crate) processed: BTreeMap<Job, u64>,
-    pictures: Arc<Mutex<Pictures>>,
 }
 
 /// The state of recognition.
@@ -77,16 +73,9 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
         jobs(view.recognition()?),
         view.devices()?,
     );
-    let activity = state.activity.lock();
-    let (pause, processed, pictures) = (
-        activity.pause,
-        activity.processed.clone(),
-        Arc::clone(&activity.pictures),
-    );
-    drop(activity);
+    let Activity { pause, processed } = state.activity.lock().clone();
     let plan = state.served.lock().plan.clone().unwrap_or_default();
-    let mut pictures = pictures.lock();
-    pictures.follow(view)?;
+    state.pictures.lock().follow(view)?;
     let mut all = Vec::new();
     for job in Job::ALL {
         let model = state.models.model(job);
@@ -104,6 +93,7 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
             .filter(|(id, _)| differs(&id.0))
             .map(|(_, name)| name.clone())
             .collect();
+        let pictures = state.pictures.lock();
         let contents = state.store.contents()?;
         let results = match model {
             Ok(model) => contents.of(job, model),

@@ -113,6 +113,8 @@ pub(crate) struct Contents {
     jobs: Option<Vec<Job>>,
     /// Counts the changes of records about faces.
     pub(crate) faces_version: u64,
+    /// Whether records were lost, of which the analysis does not know yet.
+    pub(crate) has_lost: bool,
 }
 
 impl Contents {
@@ -213,15 +215,16 @@ impl Store {
         let mut contents = self.contents.lock();
         if contents.is_none() {
             let mut read = Contents::default();
-            *self.log.lock() = Some(self.open(|bytes| read.push(bytes))?);
+            let log = AppendLog::open(self.log(), |bytes| read.push(bytes), || self.copy_again())?;
+            *self.log.lock() = Some(log);
             *contents = Some(read);
         }
         Ok(MutexGuard::map(contents, Option::get_or_insert_default))
     }
 
-    fn open(&self, take: impl FnMut(&[u8])) -> Result<AppendLog> {
-        // What is lost here must be copied from the other devices again.
-        AppendLog::open(self.log(), take, || self.remove("cursors"))
+    /// What is lost here must be copied from the other devices again.
+    fn copy_again(&self) -> Result<()> {
+        self.remove("cursors")
     }
 
     fn with_log<T>(&self, work: impl FnOnce(&mut AppendLog) -> Result<T>) -> Result<T> {
@@ -273,17 +276,24 @@ impl Store {
         let mut kept = Contents {
             jobs: Some(jobs.to_vec()),
             faces_version,
+            has_lost: contents.has_lost,
             ..Contents::default()
         };
+        let expected = contents.last;
         drop(contents);
-        let mut records = Vec::new();
-        self.open(|bytes| {
+        let (mut records, mut last) = (Vec::new(), Span::default());
+        AppendLog::read(&self.log(), |bytes| {
+            last = last.next(bytes);
             if decode_one(bytes).is_some_and(|one| kept.wants(&one) && !purged.contains(&one.photo))
             {
                 kept.push(bytes);
                 records.push(bytes.to_vec());
             }
         })?;
+        if last != expected {
+            kept.has_lost = true;
+            self.copy_again()?;
+        }
         self.remove("clusters")?;
         self.with_log(|log| log.replace(records))?;
         *self.contents.lock() = Some(kept);

@@ -5,6 +5,7 @@
 //! written again with a new generation, so a reader never mistakes another record for one that it has.
 
 use std::fs::File;
+use std::io::ErrorKind::{InvalidData, NotFound, UnexpectedEof};
 use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
@@ -114,12 +115,18 @@ impl AppendLog {
                 file.read_exact(&mut record)?;
                 at = span.end;
                 if !take(&record) {
-                    return Err(io::Error::other("another program has changed it"));
+                    return Err(InvalidData.into());
                 }
             }
             Ok(())
         };
-        read().doing("read", &self.path)
+        let explained = |error: io::Error| match error.kind() {
+            InvalidData | NotFound | UnexpectedEof => {
+                io::Error::other("another program has changed or deleted it; start Kinfolio again")
+            }
+            _ => error,
+        };
+        read().map_err(explained).doing("read", &self.path)
     }
 
     /// Appends records durably. None of them may be empty.
@@ -193,7 +200,7 @@ impl AppendLog {
 fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
     let mut end = Cursor::default();
     let file = match File::open(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok((end, 0)),
+        Err(error) if error.kind() == NotFound => return Ok((end, 0)),
         opened => opened?,
     };
     let length = file.metadata()?.len();
@@ -219,7 +226,7 @@ fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
         }
     };
     match read() {
-        Err(error) if error.kind() != io::ErrorKind::UnexpectedEof => Err(error),
+        Err(error) if error.kind() != UnexpectedEof => Err(error),
         _ => Ok((end, length)),
     }
 }

@@ -153,4 +153,26 @@ fn a_file_that_another_program_has_changed_is_named_and_gives_no_wrong_photos() 
         fs::write(store.log(), changed).unwrap();
         assert!(best(&store).unwrap_err().to_string().contains("findings"));
     }
+    fs::remove_file(store.log()).unwrap();
+    let message = best(&store).unwrap_err().to_string();
+    assert!(message.contains("start Kinfolio again"), "{message}");
+}
+
+#[test]
+fn damage_that_is_found_while_deleting_makes_the_device_copy_again() {
+    let folder = tempfile::tempdir().unwrap();
+    let store = Store::new(folder.path().to_owned());
+    store
+        .add((1..5).map(|photo| picture(photo, 0, 3)).collect())
+        .unwrap();
+    fs::write(store.path("cursors"), "").unwrap();
+    store.keep_only(&[Job::Text], &[PhotoId([1; 32])]).unwrap();
+    assert!(store.path("cursors").exists());
+
+    let whole = fs::read(store.log()).unwrap();
+    fs::write(store.log(), &whole[..whole.len() - 1]).unwrap();
+    store.keep_only(&[Job::Text], &[PhotoId([2; 32])]).unwrap();
+    assert!(!store.path("cursors").exists());
+    assert!(store.contents().unwrap().has_lost);
+    assert_eq!(best(&store).unwrap(), [3]);
 }

@@ -92,6 +92,8 @@ pub enum Asked<'a> {
     About(&'a str, bool, Option<&'a Query>),
     /// The same for the whole query, which has only plain words. Only a model that people have added answers it.
     AboutAll,
+    /// Pictures that could fit any description, because they are not analysed.
+    Unanalysed,
 }
 
 type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<PhotoId>, E>;
@@ -245,6 +247,9 @@ impl Node {
                 let filters =
                     (query.is_guessing && !is_excluding).then(|| query.with_all(filters.to_vec()));
                 *self = Node::Ranked(find(Asked::About(text, adds_forms, filters.as_ref()))?);
+                if is_excluding {
+                    self.or(find(Asked::Unanalysed)?, Node::Photos);
+                }
             }
             _ => {}
         }
