@@ -26,10 +26,8 @@ pub struct Area {
     pub id: u32,
     /// What it is.
     pub kind: Kind,
-    /// The ISO code of a country, or of a state that people write after a town. Otherwise empty.
-    pub code: &'static str,
-    /// Its German name. Empty if that is unknown or the same.
-    pub german: &'static str,
+    /// Whether released versions knew this town.
+    pub(crate) was_known: bool,
     /// It ends at this country's border.
     pub(crate) country: Option<u32>,
     /// The region of a town, or the continent of a country.
@@ -38,12 +36,12 @@ pub struct Area {
     pub(crate) lon: f32,
     /// The size of a town, estimated from its population.
     pub(crate) radius_km: f32,
-    names: &'static str,
-    former: &'static str,
+    /// Its code, German name, former names and names, separated by tabs. Most loaded towns are never asked for them.
+    texts: &'static str,
 }
 
 impl Area {
-    pub(crate) fn parse(id: u32, line: &'static str) -> Area {
+    pub(crate) fn parse(id: u32, line: &str) -> Area {
         let mut fields = line.split('\t');
         let [
             kind,
@@ -69,16 +67,28 @@ impl Area {
                 "park" | "sight" | "resort" | "island" | "lake" => Kind::Landmark,
                 _ => Kind::Other,
             },
-            code,
-            german,
+            was_known: !former.is_empty() && !former.starts_with('|'),
             country: country.parse().ok(),
             region: region.parse().ok(),
             lat: lat.parse().unwrap_or_default(),
             lon: lon.parse().unwrap_or_default(),
             radius_km: radius.parse().unwrap_or_default(),
-            names,
-            former,
+            texts: [code, german, former, names].join("\t").leak(),
         }
+    }
+
+    fn text(&self, number: usize) -> &'static str {
+        self.texts.splitn(4, '\t').nth(number).unwrap_or_default()
+    }
+
+    /// The ISO code of a country, or of a state that people write after a town. Otherwise empty.
+    pub fn code(&self) -> &'static str {
+        self.text(0)
+    }
+
+    /// Its German name. Empty if that is unknown or the same.
+    pub fn german(&self) -> &'static str {
+        self.text(1)
     }
 
     /// Its usual English name.
@@ -88,17 +98,12 @@ impl Area {
 
     /// All its names, the usual one first.
     pub fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
-        self.names.split('|')
+        self.text(3).split('|')
     }
 
     /// What released versions called it. A town also has the names of its region and county here.
     pub fn former_names(&self) -> impl Iterator<Item = &'static str> + use<> {
-        self.former.split('|').filter(|name| !name.is_empty())
-    }
-
-    /// Whether released versions knew this town.
-    pub(crate) fn was_known(&self) -> bool {
-        !self.former.is_empty() && !self.former.starts_with('|')
+        self.text(2).split('|').filter(|name| !name.is_empty())
     }
 
     /// Whether it is a state or a region.

@@ -23,12 +23,24 @@ pub const DATA_VERSION: u32 = u32::from_le_bytes([FILE[0], FILE[1], FILE[2], FIL
 const AREA_BLOCKS: usize = 256;
 const BLOCK_COUNT: usize = AREA_BLOCKS + 180 * 360;
 
+/// The start of a shape's line.
+const SHAPE: &str = "shape\t";
+
 static BLOCKS: [OnceLock<Box<Block>>; BLOCK_COUNT] = [const { OnceLock::new() }; BLOCK_COUNT];
 
-#[derive(Default)]
 pub(crate) struct Block {
-    pub(crate) areas: Vec<Area>,
-    pub(crate) shapes: Vec<Shape>,
+    number: usize,
+    pub(crate) areas: Box<[Area]>,
+    shapes: OnceLock<Box<[Shape]>>,
+}
+
+impl Block {
+    /// They are read when they are first needed, because many blocks are only asked for their towns.
+    pub(crate) fn shapes(&self) -> &[Shape] {
+        let shape = |line: &str| Shape::parse(line.strip_prefix(SHAPE)?);
+        self.shapes
+            .get_or_init(|| text(self.number).lines().filter_map(shape).collect())
+    }
 }
 
 type List = &'static [[u8; 4]];
@@ -45,21 +57,25 @@ fn sections() -> ([List; 3], &'static [u8]) {
     (lists, rest)
 }
 
+fn text(number: usize) -> String {
+    let ([starts, ..], blocks) = sections();
+    let packed = &blocks[u32::from_le_bytes(starts[number]) as usize..];
+    let mut text = String::new();
+    let unpacked = DeflateDecoder::new(packed).read_to_string(&mut text);
+    debug_assert!(unpacked.is_ok());
+    text
+}
+
 fn block(number: usize) -> &'static Block {
     BLOCKS[number].get_or_init(|| {
-        let ([starts, ..], blocks) = sections();
-        let packed = &blocks[u32::from_le_bytes(starts[number]) as usize..];
-        let (mut text, mut block) = (String::new(), Box::<Block>::default());
-        let unpacked = DeflateDecoder::new(packed).read_to_string(&mut text);
-        debug_assert!(unpacked.is_ok());
-        for (id, line) in ((number as u32) << 16..).zip(text.lines()) {
-            match line.strip_prefix("shape\t") {
-                Some(shape) => block.shapes.extend(Shape::parse(shape)),
-                None => block.areas.push(Area::parse(id, line.to_owned().leak())),
-            }
-        }
-        block.areas.shrink_to_fit();
-        block
+        let text = text(number);
+        let lines = text.lines().take_while(|line| !line.starts_with(SHAPE));
+        let lines = ((number as u32) << 16..).zip(lines);
+        Box::new(Block {
+            number,
+            areas: lines.map(|(id, line)| Area::parse(id, line)).collect(),
+            shapes: OnceLock::new(),
+        })
     })
 }
 

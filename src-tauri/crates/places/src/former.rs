@@ -34,7 +34,7 @@ pub fn former_names(lat: f64, lon: f64) -> Vec<String> {
         .collect();
     shown.dedup();
     let mut names: Vec<_> = town.former_names().chain(country()).collect();
-    names.extend(town.region.and_then(area).map(|region| region.german));
+    names.extend(town.region.and_then(area).map(Area::german));
     let neighbours = (0..8_u8).filter_map(|eighth| {
         let (east, north) = (f32::from(eighth) * FRAC_PI_4).sin_cos();
         let lon = lon + east * NEIGHBOURS_KM / km_per_degree_east(lat);
@@ -45,7 +45,7 @@ pub fn former_names(lat: f64, lon: f64) -> Vec<String> {
         )
     });
     for one in neighbours.chain([town]) {
-        names.extend(one.former_names().take(1).chain([one.name(), one.german]));
+        names.extend(one.former_names().take(1).chain([one.name(), one.german()]));
     }
     let areas = crate::place(town.lat.into(), town.lon.into())
         .areas
@@ -63,8 +63,5 @@ pub fn former_names(lat: f64, lon: f64) -> Vec<String> {
 
 fn nearest(lat: f32, lon: f32, within_km: f32) -> Option<&'static Area> {
     let towns = around(lat, lon, within_km);
-    least(towns.iter().filter(|one| one.town.was_known()), |one| {
-        one.km
-    })
-    .map(|one| one.town)
+    least(towns.iter().filter(|one| one.town.was_known), |one| one.km).map(|one| one.town)
 }

@@ -38,7 +38,7 @@ pub fn place(lat: f64, lon: f64) -> Place {
         return Place::default();
     }
     let (south, west) = (lat.floor().min(89.0), lon.floor());
-    let shapes = cell(south as i32, west as i32).shapes.iter();
+    let shapes = cell(south as i32, west as i32).shapes().iter();
     let shapes = shapes.filter(|shape| shape.holds(lat - south, lon - west));
     let mut areas: Vec<_> = shapes.filter_map(|shape| area(shape.area)).collect();
     let mut near = around(lat as f32, lon as f32, REACH_KM);

@@ -5,7 +5,7 @@ const UNITS_PER_DEGREE: f64 = 10_000.0;
 pub(crate) struct Shape {
     pub(crate) area: u32,
     /// Outlines and holes, in units east and north of the cell's corner. There are none if the area fills the cell.
-    rings: Vec<Box<[[i16; 2]]>>,
+    rings: Box<[Box<[[i16; 2]]>]>,
 }
 
 impl Shape {

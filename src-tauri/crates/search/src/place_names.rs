@@ -88,13 +88,13 @@ impl PlaceNames {
             others = Vec::from_iter(area.names());
             match area.kind {
                 Kind::Country | Kind::State | Kind::Region | Kind::Town => {
-                    usual.extend([area.name(), area.german]);
+                    usual.extend([area.name(), area.german()]);
                 }
                 Kind::District | Kind::Landmark | Kind::Other => {}
             }
             match area.kind {
-                Kind::Country => self.countries.extend([area.name(), area.german]),
-                Kind::State => insert(&mut self.codes, fold::fold(area.code)),
+                Kind::Country => self.countries.extend([area.name(), area.german()]),
+                Kind::State => insert(&mut self.codes, fold::fold(area.code())),
                 _ => {
                     for words in area.former_names().map(fold::tokens) {
                         insert(&mut self.names, key(&words));

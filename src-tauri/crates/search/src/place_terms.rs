@@ -79,9 +79,7 @@ pub(crate) fn tree(leaves: &[(String, u64)]) -> Vec<PlaceNode> {
         let names = place.path(parts.next().filter(|own| !own.is_empty()));
         for (path, &name) in levels(&names).zip(&names) {
             let area = areas.into_iter().flatten().find(|area| area.name() == name);
-            let german = area
-                .map(|area| area.german)
-                .filter(|german| !german.is_empty());
+            let german = area.map(Area::german).filter(|german| !german.is_empty());
             let new = |path: &String| PlaceNode {
                 path: path.clone(),
                 name: name.to_owned(),
