@@ -30,10 +30,7 @@ use clap::{CommandFactory, Parser};
 
 use crate::options::Options;
 
-/// For the reason, see the headless node's `main.rs`.
-#[cfg(not(windows))]
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
+kinfolio_common::use_jemalloc!();
 
 fn main() -> ExitCode {
     let options = Options::parse();

@@ -19,11 +19,7 @@ use failure::Failure;
 use output::Output;
 use usage::Usage;
 
-/// A node handles requests on many threads for weeks. With the system allocator, fragmentation in each thread doubles
-/// its memory use (`make bench` reports the memory).
-#[cfg(not(windows))]
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
+kinfolio_common::use_jemalloc!();
 
 /// What Linux gives to the main thread. Windows gives it 1 MB, which the largest commands exceed.
 const STACK_BYTES: usize = 8 << 20;

@@ -3,6 +3,7 @@
 //! Decisions that need no call to the system are methods of [`System`], so that every system can test all of them.
 
 mod disks;
+mod memory;
 mod names;
 mod priority;
 #[cfg(feature = "tokio")]
@@ -26,6 +27,7 @@ use windows as native;
 #[cfg(windows)]
 pub(crate) use windows::is_on_battery;
 
+pub use memory::{limit_freed_memory, release_freed_memory};
 pub use names::is_reserved_name;
 pub use native::{
     changed_ns, clone_file, command, create_private_folder, file_id, file_id_at, host_name,
@@ -34,16 +36,6 @@ pub use native::{
 };
 pub use priority::{lower_thread_priority, spawn_at_usual_priority};
 pub use system::{System, bundled_folders};
-
-/// Returns the memory that C and C++ libraries have freed to the system. Only glibc keeps it otherwise.
-pub fn release_freed_memory() {
-    #[cfg(all(target_os = "linux", target_env = "gnu"))]
-    #[expect(unsafe_code, reason = "the standard library does not wrap this call")]
-    // SAFETY: It takes no pointer, locks what it changes, and leaves memory alone that is in use.
-    unsafe {
-        libc::malloc_trim(0);
-    }
-}
 
 /// Identifies a file or folder, whatever its name is. A copy has another id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

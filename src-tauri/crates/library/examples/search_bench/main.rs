@@ -19,10 +19,7 @@ use std::path::Path;
 
 use record::World;
 
-/// The same allocator as in the node.
-#[cfg(not(windows))]
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
+kinfolio_common::use_jemalloc!();
 
 fn main() -> Result<(), Box<dyn Error>> {
     let args: Vec<String> = std::env::args().skip(1).collect();

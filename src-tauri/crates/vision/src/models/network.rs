@@ -38,6 +38,7 @@ impl Runtime {
         if let Some(runtime) = &*loaded {
             return Ok(runtime.clone());
         }
+        kinfolio_common::platform::limit_freed_memory();
         // Any other call to `ort` panics unless this one has succeeded.
         let builder = ort::init_from(&path).map_err(|error| unusable(&path, error))?;
         let environment = builder.with_telemetry(false).build();
