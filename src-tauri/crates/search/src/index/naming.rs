@@ -35,8 +35,10 @@ impl Index {
                 let (place, own) = (text_of(&row[at..at + length]), text_of(&row[at..=at]));
                 let token = word.tokens.concat();
                 let is_located = at > 0 && row[at - 1].tokens == ["in"];
-                // Essen is a town and a meal, and Apple makes cameras.
-                let is_ordinary = is_thing(&token);
+                let follows_article = at > 0 && row[at - 1].tokens == ["a"];
+                // Essen is a town and a meal, Apple makes cameras, and a nice sunset can be anywhere.
+                let is_ordinary =
+                    is_thing(&token) || follows_article && own.starts_with(char::is_lowercase);
                 let camera = Term::from_field_text(self.inner.fields.camera, &token);
                 let (of, text, length) = if length > 1 && is_shown("place", &place)? {
                     (Some(Named::Place), place, length)
