@@ -50,7 +50,7 @@ enum Consent {
 pub enum DownloadProblem {
     /// The source cannot be reached, or the connection was cut. The download continues by itself.
     #[error(
-        "the download from {from} was interrupted ({reason}); it continues by itself as soon as that is possible"
+        "the download from {from} was interrupted ({reason}); it continues by itself while the app or `kinfolio serve` runs"
     )]
     Interrupted {
         /// The server or device.

@@ -29,7 +29,7 @@ fn advice(error: &VisionError) -> &'static str {
         VisionError::NoModel => "get it under Settings, or with `kinfolio recognition --download`",
         VisionError::NoRuntime => "install a package of Kinfolio, which includes it",
         VisionError::Unusable { .. } | VisionError::Picture(_) => {
-            "remove its folder, and get the model under Settings"
+            "remove its folder, and get the model under Settings if it is offered there"
         }
     }
 }
