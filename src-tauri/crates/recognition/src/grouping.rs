@@ -4,7 +4,7 @@
 //! read, so they show as soon as the catalogue has them.
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 use kinfolio_catalog::{FaceMark, LabelKind, PeopleInPhoto, PhotoId, Verdict, View};
@@ -50,7 +50,7 @@ struct Shown {
     records: Vec<(PhotoId, Arc<Found>)>,
     clusters: Vec<usize>,
     /// `None` for photos that are not in the timeline.
-    people: HashMap<PhotoId, Option<PeopleInPhoto>>,
+    people: HashMap<PhotoId, Option<Arc<PeopleInPhoto>>>,
     seen: Seen,
     groups: Option<Arc<Groups>>,
 }
@@ -124,7 +124,7 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
         return Ok(());
     }
     let current = contents.current(Job::Faces).into_iter();
-    let mut entries: Vec<_> = current.flat_map(|(_, results)| &results.by_photo).collect();
+    let mut entries: Vec<_> = current.flat_map(|(_, results)| results.all()).collect();
     entries.sort_by_key(|(photo, entry)| (entry.made, *photo));
     let records: Vec<_> = entries
         .into_iter()
@@ -197,7 +197,7 @@ impl Shown {
             let photos = self.records.iter().filter_map(|(photo, found)| {
                 let (photo, faces) = (*photo, &found.faces);
                 let clusters = rest.split_off(..faces.len())?;
-                let people = self.people.get(&photo)?.as_ref()?;
+                let people = self.people.get(&photo)?.as_deref()?;
                 (!faces.is_empty() || !people.marks.is_empty()).then_some(PhotoFaces {
                     photo,
                     faces,
@@ -222,7 +222,7 @@ impl Shown {
         let rejecting = self
             .people
             .iter()
-            .filter(|(_, people)| people.as_ref().is_some_and(rejects));
+            .filter(|(_, people)| people.as_deref().is_some_and(rejects));
         changed.extend(rejecting.map(|(photo, _)| *photo));
         for photo in changed {
             if let Some(known) = self.people.get_mut(&photo) {
@@ -238,13 +238,18 @@ impl Shown {
 }
 
 /// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
-fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>> {
+fn people(view: &View, photo: &PhotoId) -> Result<Option<Arc<PeopleInPhoto>>> {
+    /// Most photos share this value.
+    static NOBODY: LazyLock<Arc<PeopleInPhoto>> = LazyLock::new(Arc::default);
     let Some(picture) = view.shown_picture(photo)? else {
         return Ok(None);
     };
     let mut people = view.people_in(photo)?;
+    if people == **NOBODY {
+        return Ok(Some(Arc::clone(&NOBODY)));
+    }
     if people.names.is_empty() || picture.is_video {
-        return Ok(Some(people));
+        return Ok(Some(people.into()));
     }
     let past = Past::of(view, photo)?;
     if let Some(sidecar) = past.sidecar().and_then(kept::unpack) {
@@ -263,5 +268,5 @@ fn people(view: &View, photo: &PhotoId) -> Result<Option<PeopleInPhoto>> {
         });
         people.marks.splice(..0, regions);
     }
-    Ok(Some(people))
+    Ok(Some(people.into()))
 }

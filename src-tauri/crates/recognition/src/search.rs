@@ -87,9 +87,7 @@ impl Findings for Recognizer {
 
     fn looks(&self) -> Result<BTreeMap<PhotoId, Look>> {
         let contents = self.state.store.contents()?;
-        let faces = contents
-            .current(Job::Faces)
-            .map(|(_, results)| &results.by_photo);
+        let faces = contents.current(Job::Faces).map(|(_, results)| results);
         let has_faces = |photo| {
             faces
                 .and_then(|all| all.get(&photo))
@@ -113,10 +111,10 @@ fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {
         .chain(thing.words.iter().copied())
 }
 
-fn records(results: Option<&Results>) -> impl Iterator<Item = (PhotoId, &Found)> {
+fn records(results: Option<Results<'_>>) -> impl Iterator<Item = (PhotoId, &Found)> {
     results
         .into_iter()
-        .flat_map(|results| &results.by_photo)
+        .flat_map(Results::all)
         .map(|(photo, entry)| (*photo, &*entry.found))
 }
 

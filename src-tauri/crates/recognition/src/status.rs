@@ -8,6 +8,7 @@ use kinfolio_vision::{Job, ModelId, VisionError};
 
 use crate::Recognizer;
 use crate::download::{self, Download};
+use crate::store::Results;
 use crate::switches::jobs;
 
 /// Why this device leaves its photos to the others, or for later.
@@ -99,7 +100,7 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
             Ok(model) => contents.of(job, model),
             Err(_) => contents.current(job).map(|(_, results)| results),
         };
-        let done = results.into_iter().flat_map(|results| &results.by_photo);
+        let done = results.into_iter().flat_map(Results::all);
         all.push(JobStatus {
             job,
             is_on: on.contains(&job),

@@ -4,10 +4,12 @@
 //! them, so they stay on disk. The rest is kept in memory.
 
 use std::collections::{BTreeMap, HashSet};
+use std::num::NonZero;
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock};
+use std::{panic, thread};
 
-use indexmap::IndexMap;
+use indexmap::IndexSet;
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::files;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
@@ -17,6 +19,9 @@ use kinfolio_vision::{Embedding, Face, Findings, Job, ModelId};
 use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
+
+/// More threads would only wait for the memory.
+const SCAN_THREADS_MAX: usize = 4;
 
 /// The result of one model for one photo.
 #[derive(Debug, Serialize, Deserialize)]
@@ -35,21 +40,6 @@ pub(crate) struct Record {
     #[serde(skip)]
     pub(crate) portraits: Box<[Vec<u8>]>,
 }
-
-/// The start of an encoded [`Record`], up to its embedding.
-type Start<'a> = (
-    PhotoId,
-    (
-        Job,
-        ModelId,
-        u8,
-        u32,
-        (i64, [u8; 16]),
-        Vec<Face>,
-        Vec<&'a str>,
-    ),
-    Option<&'a [u8]>,
-);
 
 /// What is kept in memory of a [`Record`].
 #[derive(Debug)]
@@ -95,18 +85,39 @@ impl Found {
     }
 }
 
-/// The records of one model.
+/// The records of one model, at the positions that their photos have in [`Contents::photos`].
 #[derive(Debug, Default)]
-pub(crate) struct Results {
-    /// In the order of their arrival, which differs between devices.
-    pub(crate) by_photo: IndexMap<PhotoId, Entry>,
+struct Column {
+    entries: Vec<Option<Entry>>,
+    count: usize,
     first_ms: Option<i64>,
+}
+
+/// The records of one model, by photo.
+#[derive(Clone, Copy)]
+pub(crate) struct Results<'a> {
+    photos: &'a IndexSet<PhotoId>,
+    entries: &'a [Option<Entry>],
+}
+
+impl<'a> Results<'a> {
+    pub(crate) fn get(self, photo: &PhotoId) -> Option<&'a Entry> {
+        self.entries.get(self.photos.get_index_of(photo)?)?.as_ref()
+    }
+
+    /// Their order differs between devices.
+    pub(crate) fn all(self) -> impl Iterator<Item = (&'a PhotoId, &'a Entry)> {
+        let all = self.photos.iter().zip(self.entries);
+        all.filter_map(|(photo, entry)| Some((photo, entry.as_ref()?)))
+    }
 }
 
 /// All records on this device.
 #[derive(Debug, Default)]
 pub(crate) struct Contents {
-    results: BTreeMap<(Job, ModelId), Results>,
+    /// The photos that have any record.
+    photos: IndexSet<PhotoId>,
+    columns: BTreeMap<(Job, ModelId), Column>,
     /// The last record of the log, whether it is kept or not.
     last: Span,
     /// The jobs whose records are accepted; `None` until the household's switches are known.
@@ -118,30 +129,32 @@ pub(crate) struct Contents {
 }
 
 impl Contents {
-    pub(crate) fn of(&self, job: Job, model: ModelId) -> Option<&Results> {
-        self.results.get(&(job, model))
+    pub(crate) fn of(&self, job: Job, model: ModelId) -> Option<Results<'_>> {
+        Some(Results {
+            photos: &self.photos,
+            entries: &self.columns.get(&(job, model))?.entries,
+        })
     }
 
     pub(crate) fn get(&self, job: Job, model: ModelId, photo: &PhotoId) -> Option<&Entry> {
-        self.of(job, model)?.by_photo.get(photo)
+        self.of(job, model)?.get(photo)
     }
 
     /// The results that count: those of the newest model that has done nine tenths of what the best one has.
-    pub(crate) fn current(&self, job: Job) -> Option<(ModelId, &Results)> {
-        let all = || self.results.iter().filter(|(key, _)| key.0 == job);
-        let most = all().map(|(_, results)| results.by_photo.len()).max()?;
-        let complete = all().filter(|(_, results)| results.by_photo.len() * 10 >= most * 9);
-        complete
-            .max_by_key(|(_, results)| results.first_ms)
-            .map(|(key, results)| (key.1, results))
+    pub(crate) fn current(&self, job: Job) -> Option<(ModelId, Results<'_>)> {
+        let all = || self.columns.iter().filter(|(key, _)| key.0 == job);
+        let most = all().map(|(_, column)| column.count).max()?;
+        let complete = all().filter(|(_, column)| column.count * 10 >= most * 9);
+        let (&(_, model), _) = complete.max_by_key(|(_, column)| column.first_ms)?;
+        Some((model, self.of(job, model)?))
     }
 
     pub(crate) fn entry(&self, job: Job, photo: &PhotoId) -> Option<&Entry> {
-        self.current(job)?.1.by_photo.get(photo)
+        self.current(job)?.1.get(photo)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.results.is_empty()
+        self.columns.is_empty()
     }
 
     fn wants(&self, record: &Record) -> bool {
@@ -160,19 +173,19 @@ impl Contents {
             return;
         };
         self.faces_version += u64::from(record.job == Job::Faces);
-        let results = self.results.entry((record.job, record.model)).or_default();
-        results.first_ms = Some(record.made.0.min(results.first_ms.unwrap_or(i64::MAX)));
-        results.by_photo.insert(
-            record.photo,
-            Entry {
-                turns: record.turns,
-                attempt: record.attempt,
-                made: record.made,
-                has_embedding: record.findings.embedding.is_some(),
-                span: self.last,
-                found: Found::of(record),
-            },
-        );
+        let column = self.columns.entry((record.job, record.model)).or_default();
+        column.first_ms = Some(record.made.0.min(column.first_ms.unwrap_or(i64::MAX)));
+        let (at, _) = self.photos.insert_full(record.photo);
+        column.entries.resize_with(self.photos.len(), || None);
+        column.count += usize::from(column.entries[at].is_none());
+        column.entries[at] = Some(Entry {
+            turns: record.turns,
+            attempt: record.attempt,
+            made: record.made,
+            has_embedding: record.findings.embedding.is_some(),
+            span: self.last,
+            found: Found::of(record),
+        });
     }
 }
 
@@ -262,13 +275,9 @@ impl Store {
         let _writing = self.writing.lock();
         let mut contents = self.contents()?;
         contents.jobs = Some(jobs.to_vec());
-        let is_stale = |(key, results): (&(Job, ModelId), &Results)| {
-            !jobs.contains(&key.0)
-                || purged
-                    .iter()
-                    .any(|photo| results.by_photo.contains_key(photo))
-        };
-        if !contents.results.iter().any(is_stale) {
+        if contents.columns.keys().all(|key| jobs.contains(&key.0))
+            && !purged.iter().any(|photo| contents.photos.contains(photo))
+        {
             return Ok(());
         }
         let purged: HashSet<_> = purged.iter().collect();
@@ -308,14 +317,9 @@ impl Store {
         model: ModelId,
         photo: PhotoId,
     ) -> Result<Option<Embedding>> {
-        let mut found = None;
-        self.embeddings(
-            job,
-            model,
-            |one| *one == photo,
-            |_, values| found = Some(values.to_vec().into()),
-        )?;
-        Ok(found)
+        let copy = |values: &[i8]| Some(values.to_vec().into());
+        let mut found = self.embeddings(job, model, |one| *one == photo, copy)?;
+        Ok(found.pop().map(|one| one.1))
     }
 
     /// The photos whose embeddings have at least this score, the best first.
@@ -324,44 +328,57 @@ impl Store {
         job: Job,
         model: ModelId,
         least: f32,
-        score: impl Fn(&[i8]) -> f32,
+        score: impl Fn(&[i8]) -> f32 + Sync,
     ) -> Result<Vec<(PhotoId, f32)>> {
-        let mut found = Vec::new();
-        let take = |photo, values: &[i8]| {
-            found.extend(Some((photo, score(values))).filter(|one| one.1 >= least));
-        };
-        self.embeddings(job, model, |_| true, take)?;
+        let fitting = |values: &[i8]| Some(score(values)).filter(|&score| score >= least);
+        let mut found = self.embeddings(job, model, |_| true, fitting)?;
         found.sort_unstable_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
         Ok(found)
     }
 
-    fn embeddings(
+    /// What `map` makes of the embeddings of the wanted photos. Each core reads a part of the log.
+    fn embeddings<T: Send>(
         &self,
         job: Job,
         model: ModelId,
         is_wanted: impl Fn(&PhotoId) -> bool,
-        mut take: impl FnMut(PhotoId, &[i8]),
-    ) -> Result<()> {
+        map: impl Fn(&[i8]) -> Option<T> + Sync,
+    ) -> Result<Vec<(PhotoId, T)>> {
         let _writing = self.writing.lock();
         let contents = self.contents()?;
-        let entries = contents
-            .of(job, model)
-            .into_iter()
-            .flat_map(|results| &results.by_photo);
+        let entries = contents.of(job, model).into_iter().flat_map(Results::all);
         let mut spans: Vec<_> = entries
             .filter(|(photo, entry)| entry.has_embedding && is_wanted(photo))
             .map(|(_, entry)| entry.span)
             .collect();
         drop(contents);
-        spans.sort();
-        let take = |bytes: &[u8]| match postcard::from_bytes::<Start<'_>>(bytes) {
-            Ok((photo, rest, Some(values))) if (rest.0, rest.1) == (job, model) => {
-                take(photo, bytemuck::cast_slice(values));
-                true
-            }
-            _ => false,
+        spans.sort_unstable();
+        let read = |log: &AppendLog, spans| {
+            let mut found = Vec::new();
+            let mut take = |bytes: &[u8]| {
+                let (photo, values) = embedding_in(bytes, job, model)?;
+                found.extend(map(values).map(|one| (photo, one)));
+                Some(())
+            };
+            log.read_spans(spans, |bytes| take(bytes).is_some())
+                .map(|()| found)
         };
-        self.with_log(|log| log.read_spans(&spans, take))
+        let cores = thread::available_parallelism().map_or(1, NonZero::get);
+        let parts = spans.chunks(spans.len() / cores.min(SCAN_THREADS_MAX) + 1);
+        self.with_log(|log| {
+            thread::scope(|scope| {
+                let threads = parts.map(|part| scope.spawn(|| read(log, part)));
+                let mut found = Vec::new();
+                for thread in Vec::from_iter(threads) {
+                    found.extend(
+                        thread
+                            .join()
+                            .unwrap_or_else(|one| panic::resume_unwind(one))?,
+                    );
+                }
+                Ok(found)
+            })
+        })
     }
 
     /// See [`AppendLog::after`].
@@ -385,6 +402,20 @@ fn decode_one(bytes: &[u8]) -> Option<Record> {
     let (mut record, rest): (Record, _) = postcard::take_from_bytes(bytes).ok()?;
     record.portraits = postcard::from_bytes(rest).unwrap_or_default();
     Some(record)
+}
+
+/// The photo and the embedding of an encoded [`Record`] of this model. serde would read the ids byte by byte, which
+/// takes longer than comparing the embedding.
+fn embedding_in(bytes: &[u8], job: Job, model: ModelId) -> Option<(PhotoId, &[i8])> {
+    let (photo, rest) = bytes.split_first_chunk()?;
+    let (own_job, rest) = postcard::take_from_bytes::<Job>(rest).ok()?;
+    let rest = rest.strip_prefix(&model.0).filter(|_| own_job == job)?;
+    let ((_turns, _attempt, _made_ms), rest) =
+        postcard::take_from_bytes::<(u8, u32, i64)>(rest).ok()?;
+    let (_device, findings) = rest.split_first_chunk::<16>()?;
+    let (_faces, _things, values): (Vec<Face>, Vec<&str>, Option<&[u8]>) =
+        postcard::from_bytes(findings).ok()?;
+    Some((PhotoId(*photo), bytemuck::cast_slice(values?)))
 }
 
 /// The records in the intact frames at the start of `bytes`, and the length of these frames.

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use fearless_simd::{Level, dispatch};
+use fearless_simd::prelude::*;
+use fearless_simd::{Level, dispatch, i8x32, i16x16, i32x8};
 
 use crate::ModelId;
 
@@ -58,8 +59,8 @@ impl Description {
     pub fn score(&self, embedding: &[i8]) -> f32 {
         let mut best = f32::MIN;
         for frame in embedding.chunks_exact(self.values.len().max(1)) {
-            // The wider instructions of newer processors are more than twice as fast.
-            let (product, square) = dispatch!(Level::new(), _ => products(frame, &self.values));
+            let (product, square) =
+                dispatch!(Level::new(), simd => products(simd, frame, &self.values));
             best = best.max(product as f32 / (ONE * (square.max(1) as f32).sqrt()));
         }
         best
@@ -79,15 +80,27 @@ impl Description {
     }
 }
 
-/// The products of a frame with a description and with itself.
+/// The products of a frame with a description and with itself. The compiler does not find the instruction that
+/// multiplies and adds pairs, which is several times as fast.
 #[inline(always)]
 #[expect(
     clippy::inline_always,
     reason = "it is compiled once for each set of instructions"
 )]
-fn products(frame: &[i8], description: &[i16]) -> (i32, i32) {
-    let (mut product, mut square) = (0_i32, 0_i32);
-    for (&own, &other) in frame.iter().zip(description) {
+fn products<S: Simd>(simd: S, frame: &[i8], description: &[i16]) -> (i32, i32) {
+    let (frame, frame_rest) = frame.as_chunks::<32>();
+    let (description, description_rest) = description.as_chunks::<32>();
+    let mut sums = [i32x8::splat(simd, 0); 2];
+    for (own, other) in frame.iter().zip(description) {
+        let (low, high) = i8x32::from_slice(simd, own).widen();
+        for (own, other) in [(low, &other[..16]), (high, &other[16..])] {
+            sums[0] += own.pairwise_dot_product(i16x16::from_slice(simd, other));
+            sums[1] += own.pairwise_dot_product(own);
+        }
+    }
+    let [mut product, mut square] =
+        sums.map(|lanes| lanes.iter().copied().fold(0, i32::wrapping_add));
+    for (&own, &other) in frame_rest.iter().zip(description_rest) {
         product = product.wrapping_add(i32::from(own) * i32::from(other));
         square = square.wrapping_add(i32::from(own) * i32::from(own));
     }
@@ -117,6 +130,19 @@ mod tests {
     fn the_cut_off_follows_the_best_picture_within_its_limits() {
         let percent = |best| (description().cut_off(best) * 100.0).round() as u32;
         assert_eq!([0.3, 0.6, 1.0].map(percent), [20, 30, 40]);
+    }
+
+    #[test]
+    fn every_value_counts_at_any_length() {
+        for length in [31, 32, 75] {
+            for at in 0..length {
+                let text = (0..length).map(|one| (one as f32 - 40.0) / 64.0);
+                let description = Description::new(ModelId([0; 8]), text, CutOff::at(0.0));
+                let mut picture = vec![0; length];
+                picture[at] = i8::MIN;
+                assert_eq!(description.score(&picture), (40.0 - at as f32) / 64.0);
+            }
+        }
     }
 
     #[test]

@@ -107,14 +107,17 @@ impl AppendLog {
             return Ok(());
         }
         let mut read = || {
-            let mut file = BufReader::with_capacity(BUFFER_BYTES, File::open(&self.path)?);
-            let (mut at, mut record) = (0, Vec::new());
+            let file = File::open(&self.path)?;
+            let (mut held, mut buffer) = (0..0, Vec::new());
             for span in spans {
-                file.seek_relative(span.start as i64 - at as i64)?;
-                record.resize((span.end - span.start) as usize, 0);
-                file.read_exact(&mut record)?;
-                at = span.end;
-                if !take(&record) {
+                if span.start < held.start || held.end < span.end {
+                    let ahead = self.end.offset.min(span.start + BUFFER_BYTES as u64);
+                    held = span.start..ahead.max(span.end);
+                    buffer.resize((held.end - held.start) as usize, 0);
+                    platform::read_exact_at(&file, &mut buffer, held.start)?;
+                }
+                let [start, end] = [span.start, span.end].map(|at| (at - held.start) as usize);
+                if !take(&buffer[start..end]) {
                     return Err(InvalidData.into());
                 }
             }

@@ -25,7 +25,7 @@ fn texts(store: &Store) -> Vec<String> {
     let current = contents
         .current(Job::Text)
         .into_iter()
-        .flat_map(|(_, results)| results.by_photo.values());
+        .flat_map(|(_, results)| results.all().map(|(_, entry)| entry));
     current.map(|entry| entry.found.text.to_string()).collect()
 }
 
