@@ -134,6 +134,54 @@ fn guesses_stay_apart_from_matches_and_from_what_is_edited() {
 }
 
 #[test]
+fn a_minus_also_leaves_out_the_original_of_an_edited_photo() {
+    let home = Household::found();
+    let folder = home.folder("photos");
+    fs::create_dir_all(&folder).unwrap();
+    for (name, colour) in [
+        ("a1", [0, 0, 240]),
+        ("a1-edited", [0, 0, 255]),
+        ("b1", [255, 0, 0]),
+    ] {
+        RgbImage::from_pixel(64, 64, Rgb(colour))
+            .save(folder.join(format!("{name}.jpg")))
+            .unwrap();
+    }
+    home.json(["import".as_ref(), folder.as_os_str()]);
+    install_models(&home, &["scenes"]);
+    let node = home.serve();
+    let client = node.client();
+    assert_eq!(search(&client, "", "&group=true")["total"], 2);
+    wait_for_job(&client, "scenes", 2);
+
+    assert_eq!(search(&client, "-about:blue", "&group=false")["total"], 1);
+    home.run(["edit", "--add-tag", "kept", "--yes", "--", "-about:blue"])
+        .succeeded();
+    finds(&client, "tag:kept", &["b1"]);
+}
+
+#[test]
+fn a_minus_leaves_out_hidden_and_trashed_photos_that_were_never_analysed() {
+    let home = Household::found();
+    for (name, source, option) in [
+        ("a1.jpg", "things/cat.jpg", "--hide"),
+        ("b1.jpg", "things/coffee.jpg", "--trash"),
+    ] {
+        import(&home, &picture(source), name, &[]);
+        home.run(["edit", name, option, "on", "--yes"]).succeeded();
+    }
+    install_models(&home, &["siglip2"]);
+    for all in ["is:hidden", "is:trashed"] {
+        assert_eq!(home.json(["search", all])["total"], 1, "{all}");
+        assert_eq!(
+            home.json(["search", &format!("{all} -about:cat")])["total"],
+            0,
+            "{all}"
+        );
+    }
+}
+
+#[test]
 fn a_model_that_people_have_added_wins_and_a_damaged_built_in_one_is_offered_again() {
     let home = Household::found();
     RgbImage::from_pixel(64, 64, Rgb([0, 0, 255]))

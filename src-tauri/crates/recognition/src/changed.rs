@@ -1,6 +1,6 @@
 //! Lists the photos that have changed since the last look at the catalogue.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use kinfolio_catalog::people::ShownPicture;
 use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
@@ -51,6 +51,8 @@ impl Seen {
 #[derive(Default)]
 pub(crate) struct Pictures {
     pub(crate) all: HashMap<PhotoId, ShownPicture>,
+    /// The other photos, such as hidden ones and those in the trash.
+    pub(crate) skipped: HashSet<PhotoId>,
     seen: Seen,
 }
 
@@ -79,7 +81,12 @@ impl Pictures {
             return Ok(());
         }
         for photo in &self.seen.changed(view)? {
-            match view.shown_picture(photo)? {
+            let picture = view.shown_picture(photo)?;
+            match picture.is_none() && !view.is_part(photo)? {
+                true => self.skipped.insert(*photo),
+                false => self.skipped.remove(photo),
+            };
+            match picture {
                 Some(picture) => self.all.insert(*photo, picture),
                 None => self.all.remove(photo),
             };

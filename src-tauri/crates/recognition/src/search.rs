@@ -66,6 +66,7 @@ impl Findings for Recognizer {
                     about(&here, text, is_unlimited, filters)
                 }
                 Asked::Unanalysed => Ok([open_before.clone(), open()?].concat()),
+                Asked::Parts(photos) => parts(&here.view(), photos),
                 Asked::AboutAll
                     if state.store.contents()?.current(Job::Scenes).is_none()
                         || !state.models.has_own_scenes() =>
@@ -127,6 +128,14 @@ fn without_videos(view: &View, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
     Ok(kept)
 }
 
+fn parts(view: &View, photos: &[PhotoId]) -> Result<Vec<PhotoId>> {
+    let mut parts = Vec::new();
+    for photo in photos {
+        parts.extend(view.item(photo)?.into_iter().filter(|file| file != photo));
+    }
+    Ok(parts)
+}
+
 fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {
     // People with names come first.
     let people = groups
@@ -179,7 +188,8 @@ fn unanalysed(state: &State, view: &View) -> Result<Vec<PhotoId>> {
     pictures.follow(view)?;
     let (contents, model) = (state.store.contents()?, ModelId::built_in());
     let is_open = |photo: &PhotoId| contents.get(Job::Scenes, model, photo).is_none();
-    Ok(pictures.all.keys().copied().filter(is_open).collect())
+    let photos = pictures.all.keys().chain(&pictures.skipped);
+    Ok(photos.copied().filter(is_open).collect())
 }
 
 fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {

@@ -94,6 +94,8 @@ pub enum Asked<'a> {
     AboutAll,
     /// Pictures that could fit any description, because they are not analysed.
     Unanalysed,
+    /// The other files of these photos. Only the shown file is analysed, and what leaves it out must leave them out.
+    Parts(&'a [PhotoId]),
 }
 
 type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<PhotoId>, E>;
@@ -194,6 +196,13 @@ impl Node {
         let adds_forms = has_forms && !is_excluding;
         // Leaving a person out always leaves out their videos.
         let with_videos = has_forms || is_excluding;
+        let mut ask = |asked: Asked<'_>| -> Result<_, E> {
+            let mut photos = find(asked)?;
+            if is_excluding && !query.of_items {
+                photos.extend(find(Asked::Parts(&photos))?);
+            }
+            Ok(photos)
+        };
         match self {
             Node::And(nodes) if nodes.iter().any(describes) => {
                 let (described, plain): (Vec<_>, Vec<_>) =
@@ -227,28 +236,28 @@ impl Node {
                 let pattern = Pattern::new(words, context);
                 let mut name = words.clone();
                 name.prefix &= !known.iter().any(|one| words.tokens == [one.word.as_str()]);
-                let mut photos = find(Asked::Person(&Pattern::new(&name, context), with_videos))?;
-                photos.extend(find(Asked::Thing(&pattern, false))?);
-                photos.extend(find(Asked::Text(&pattern))?);
+                let mut photos = ask(Asked::Person(&Pattern::new(&name, context), with_videos))?;
+                photos.extend(ask(Asked::Thing(&pattern, false))?);
+                photos.extend(ask(Asked::Text(&pattern))?);
                 self.or(photos, Node::Photos);
             }
             Node::Within(TextField::Person, words) => {
-                let photos = find(Asked::Person(&Pattern::new(words, &[]), with_videos))?;
+                let photos = ask(Asked::Person(&Pattern::new(words, &[]), with_videos))?;
                 self.or(photos, Node::Photos);
             }
             Node::Thing(words) => {
-                *self = Node::Photos(find(Asked::Thing(&Pattern::new(words, &[]), adds_forms))?);
+                *self = Node::Photos(ask(Asked::Thing(&Pattern::new(words, &[]), adds_forms))?);
             }
             Node::Text(words) => {
-                *self = Node::Photos(find(Asked::Text(&Pattern::new(words, &[])))?);
+                *self = Node::Photos(ask(Asked::Text(&Pattern::new(words, &[])))?);
             }
-            Node::Like(photo) => *self = Node::Ranked(find(Asked::Like(*photo))?),
+            Node::Like(photo) => *self = Node::Ranked(ask(Asked::Like(*photo))?),
             Node::About(text) => {
                 let filters =
                     (query.is_guessing && !is_excluding).then(|| query.with_all(filters.to_vec()));
-                *self = Node::Ranked(find(Asked::About(text, adds_forms, filters.as_ref()))?);
+                *self = Node::Ranked(ask(Asked::About(text, adds_forms, filters.as_ref()))?);
                 if is_excluding {
-                    self.or(find(Asked::Unanalysed)?, Node::Photos);
+                    self.or(ask(Asked::Unanalysed)?, Node::Photos);
                 }
             }
             _ => {}
@@ -265,7 +274,7 @@ impl Node {
 
 #[cfg(test)]
 mod tests {
-    use super::{Asked, Query, Searchable};
+    use super::{Asked, PhotoId, Query, Searchable};
 
     /// Whether a query asks for a picture of a hot dog with the text "Bäckerei Müller".
     fn asks(text: &str) -> bool {
@@ -299,6 +308,23 @@ mod tests {
             wider(&format!("match:forms {text}")),
             [true, true, true, false]
         );
+    }
+
+    #[test]
+    fn every_finding_that_leaves_a_photo_out_asks_for_its_other_files() {
+        let asks_for_parts = |text: &str| {
+            let mut asks = false;
+            let found = Query::parse(text).unwrap().recognise::<()>(&mut |asked| {
+                asks |= matches!(asked, Asked::Parts([_]));
+                Ok(vec![PhotoId([1; 32])])
+            });
+            found.is_ok() && asks
+        };
+        let like = format!("like:{}", PhotoId([1; 32]));
+        for text in ["person:a", "thing:b", "text:c", "about:d", &like] {
+            assert!(asks_for_parts(&format!("-{text}")), "{text}");
+            assert!(!asks_for_parts(text), "{text}");
+        }
     }
 
     #[test]
