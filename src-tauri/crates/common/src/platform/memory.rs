@@ -40,7 +40,7 @@ pub fn limit_freed_memory() {
     // SAFETY: It takes no pointer, and only changes what happens to memory that is allocated or freed later.
     unsafe {
         libc::mallopt(libc::M_TRIM_THRESHOLD, 8 << 20);
-        // The first call also fixes the size from which each block is mapped anew, which starts at only 128 kB.
+        // The first call stops glibc from raising its mmap threshold, which starts at only 128 kB.
         libc::mallopt(libc::M_MMAP_THRESHOLD, 16 << 20);
     }
 }
