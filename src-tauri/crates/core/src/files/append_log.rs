@@ -1,12 +1,13 @@
 //! A file of records that only grows.
 //!
 //! It has eight random bytes, its generation, and then frames: the length and the CRC-32C of a record in four bytes
-//! each, little-endian, and the record. Whatever follows a damaged frame is dropped. Whenever records go, the file is
-//! written again with a new generation, so a reader never mistakes another record for one that it has.
+//! each, little-endian, and the record. A damaged frame is dropped and later ones are kept, so each record must make
+//! sense without the others. Whenever records go, the file is written again with a new generation, so a reader never
+//! mistakes another record for one that it has.
 
 use std::fs::File;
 use std::io::ErrorKind::{InvalidData, NotFound, UnexpectedEof};
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufReader, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::{platform, random};
@@ -81,10 +82,11 @@ impl AppendLog {
         if end.offset == 0 {
             on_loss()?;
         } else if end.offset < length {
-            tracing::warn!(path = %log.path.display(), "the end of the file cannot be read, so that work is done again");
+            tracing::warn!(path = %log.path.display(), "a part of the file is damaged, and only the rest is kept");
             on_loss()?;
-            let (_, frames, _) = log.after(Cursor::default(), u64::MAX)?;
-            log.replace(Self::records(&frames).0)?;
+            let mut records = Vec::new();
+            Self::read(&log.path, |record| records.push(record.to_vec()))?;
+            log.replace(records)?;
         }
         Ok(log)
     }
@@ -199,7 +201,8 @@ impl AppendLog {
     }
 }
 
-/// Passes each intact record to `take`, with one in memory at a time. Returns their end, and the length of the file.
+/// Passes each intact record to `take`. Up to the first damage, one is in memory at a time. Returns the end of that
+/// part, and the length of the file.
 fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
     let mut end = Cursor::default();
     let file = match File::open(path) {
@@ -229,8 +232,26 @@ fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
         }
     };
     match read() {
-        Err(error) if error.kind() != UnexpectedEof => Err(error),
-        _ => Ok((end, length)),
+        Err(error) if error.kind() != UnexpectedEof => return Err(error),
+        _ => {}
+    }
+    if end.offset < length {
+        let mut rest = Vec::new();
+        file.seek(SeekFrom::Start(end.offset))?;
+        file.read_to_end(&mut rest)?;
+        salvage(&rest, take);
+    }
+    Ok((end, length))
+}
+
+/// Passes the records of the intact frames among damaged ones to `take`.
+fn salvage(mut frames: &[u8], mut take: impl FnMut(&[u8])) {
+    // Damaged bytes can claim any length, so only a short frame can end the search.
+    let begins_frame = |rest: &[u8]| first_record(&rest[..rest.len().min(BUFFER_BYTES)]).is_some();
+    while let Some(start) = (0..frames.len()).find(|start| begins_frame(&frames[*start..])) {
+        let (records, length) = AppendLog::records(&frames[start..]);
+        records.into_iter().for_each(&mut take);
+        frames = &frames[start + length..];
     }
 }
 

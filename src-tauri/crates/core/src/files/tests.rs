@@ -72,7 +72,7 @@ fn text_and_binary_files_that_cannot_be_decoded_are_reported_too() {
 }
 
 #[test]
-fn a_damaged_or_truncated_log_keeps_earlier_records_and_stays_writable() {
+fn a_damaged_or_truncated_log_keeps_its_intact_records_and_stays_writable() {
     let folder = TempDir::new().unwrap();
     let (path, all) = (folder.path().join("log"), ["one", "two", "six"]);
     open(&path).0.append(all).unwrap();
@@ -81,19 +81,32 @@ fn a_damaged_or_truncated_log_keeps_earlier_records_and_stays_writable() {
         let mut flipped = whole.clone();
         flipped[at] ^= 1;
         let before = at.saturating_sub(8) / 11;
+        let mut others = all.to_vec();
         // Any generation is as good as another.
-        for (bytes, kept) in [
-            (&whole[..at], before),
-            (&flipped, if at < 8 { 3 } else { before }),
-        ] {
+        if at >= 8 {
+            others.remove(before);
+        }
+        for (bytes, kept) in [(&whole[..at], &all[..before]), (&flipped[..], &others[..])] {
             fs::write(&path, bytes).unwrap();
             let (mut log, records, is_lost) = open(&path);
-            assert_eq!(records, all[..kept], "at {at}");
-            assert_eq!(is_lost, bytes.len() != 8 + 11 * kept, "at {at}");
+            assert_eq!(records, kept, "at {at}");
+            assert_eq!(is_lost, bytes.len() != 8 + 11 * kept.len(), "at {at}");
             log.append(["new"]).unwrap();
-            assert_eq!(open(&path).1, [&all[..kept], &["new"]].concat());
+            assert_eq!(open(&path).1, [kept, &["new"]].concat());
         }
     }
+}
+
+#[test]
+fn a_log_that_is_cut_while_it_is_open_keeps_later_records() {
+    let folder = TempDir::new().unwrap();
+    let path = folder.path().join("log");
+    let mut log = open(&path).0;
+    log.append(["one", "two"]).unwrap();
+    fs::write(&path, "").unwrap();
+    log.append(["six"]).unwrap();
+    let (_, records, is_lost) = open(&path);
+    assert!(records == ["six"] && is_lost, "{records:?}");
 }
 
 #[test]
