@@ -327,7 +327,7 @@ fn a_new_version_of_a_hidden_photo_is_hidden_whichever_import_brings_it() {
 fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     let home = Household::found();
     let (folder, out) = (home.folder("own/Photos"), home.folder("out"));
-    let [hidden, purged, _] = leave(&home, &folder);
+    let [hidden, purged, duplicate] = leave(&home, &folder);
     let update = || {
         let options = [
             "export",
@@ -349,7 +349,10 @@ fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     home.json(["edit", &purged.id, "--trash", "on"]);
     home.json(["purge", &purged.id, "--yes", "--last-copy", &purged.id]);
     home.serve().client().wait_for_worker("Purging");
+    // Its original is still read from the first folder.
+    home.json(["edit", &duplicate.id, "--trash", "on"]);
     update();
+    assert_eq!(fs::read(out.join("Crete/3.png")).unwrap(), duplicate.bytes);
     assert_eq!(fs::read(out.join("Crete/2.png")).unwrap(), purged.bytes);
 }
 

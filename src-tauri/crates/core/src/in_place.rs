@@ -163,6 +163,13 @@ impl InPlace {
         Ok(())
     }
 
+    /// Notes durably that these are a person's files too, although their originals are read from elsewhere.
+    pub fn add_duplicates(&self, files: &[(PhotoId, FileInPlace)]) -> Result<()> {
+        let keys = files.iter().map(|(id, file)| (*id, key_of(&file.path)));
+        let new = keys.filter(|(_, key)| !self.table.lock().by_path.contains_key(key));
+        self.write(new.map(|(id, key)| Record::Duplicate(id, key)).collect())
+    }
+
     /// Has an original with this length looked for, if its path is unknown because the list was damaged.
     pub fn expect(&self, id: PhotoId, size: u64) {
         let mut state = FileState::default();
@@ -287,6 +294,9 @@ impl Table {
             }
             Record::Released(id, key) => {
                 self.files.remove(&id);
+                self.by_path.entry(key).or_insert(id);
+            }
+            Record::Duplicate(id, key) => {
                 self.by_path.entry(key).or_insert(id);
             }
         }

@@ -105,6 +105,8 @@ pub(crate) struct Admission {
     batch: Batch,
     /// The files that stay in place, until that is written with the batch.
     in_place: Vec<(PhotoId, FileInPlace)>,
+    /// The same for files whose original this device has already.
+    duplicates_in_place: Vec<(PhotoId, FileInPlace)>,
     merger: MetadataMerger,
     arrangements: Arrangements,
     folders: Folders,
@@ -137,6 +139,7 @@ impl Admission {
             },
             batch: Batch::default(),
             in_place: Vec::new(),
+            duplicates_in_place: Vec::new(),
             merger: MetadataMerger::default(),
             arrangements: Arrangements::default(),
             folders: Folders::default(),
@@ -276,8 +279,12 @@ impl Admission {
 
     /// Uses the file of a known photo as its original, unless this device has one.
     fn leave_in_place(&mut self, id: PhotoId, file: Option<FileInPlace>) {
-        let file = file.filter(|_| !self.ingest.originals().can_read(&id));
-        self.in_place.extend(file.map(|file| (id, file)));
+        match file {
+            Some(file) if self.ingest.originals().can_read(&id) => {
+                self.duplicates_in_place.push((id, file));
+            }
+            file => self.in_place.extend(file.map(|file| (id, file))),
+        }
     }
 
     async fn duplicate(
@@ -338,7 +345,8 @@ impl Admission {
 
     /// Writes the edits that have waited long enough. `is_idle` says that no further file is ready.
     pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<()> {
-        if self.batch.is_due(Instant::now(), is_idle) || self.in_place.len() >= IN_PLACE_MAX {
+        let paths = self.in_place.len() + self.duplicates_in_place.len();
+        if self.batch.is_due(Instant::now(), is_idle) || paths >= IN_PLACE_MAX {
             self.write_records().await?;
         }
         if self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD {
@@ -401,6 +409,12 @@ impl Admission {
     /// Saves where the files in place are, and returns the edits about them. These must be in one batch with the
     /// records, because the device that adds a photo counts as having a copy.
     async fn write_paths(&mut self) -> Result<Vec<Bytes>> {
+        if !self.duplicates_in_place.is_empty() {
+            let files = std::mem::take(&mut self.duplicates_in_place);
+            let here = self.ingest.clone();
+            let note = move || here.in_place().add_duplicates(&files);
+            self.ingest.blocking(note).await?;
+        }
         if self.in_place.is_empty() {
             return Ok(Vec::new());
         }

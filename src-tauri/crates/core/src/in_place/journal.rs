@@ -19,6 +19,7 @@ pub(super) enum Record {
     File(PhotoId, Entry),
     Forgotten(PhotoId),
     Released(PhotoId, PathKey),
+    Duplicate(PhotoId, PathKey),
 }
 
 /// Its saved form. Paths need not be Unicode.
@@ -35,6 +36,7 @@ enum Written<'a> {
     },
     Forgotten([u8; 32]),
     Released([u8; 32], PathKey),
+    Duplicate([u8; 32], PathKey),
 }
 
 impl Record {
@@ -54,6 +56,7 @@ impl Record {
             },
             Self::Forgotten(id) => Written::Forgotten(id.0),
             Self::Released(id, key) => Written::Released(id.0, *key),
+            Self::Duplicate(id, key) => Written::Duplicate(id.0, *key),
         };
         postcard::to_stdvec(&written).expect("plain values can be written to memory")
     }
@@ -81,6 +84,7 @@ impl Record {
             }
             Written::Forgotten(id) => Self::Forgotten(PhotoId(id)),
             Written::Released(id, key) => Self::Released(PhotoId(id), key),
+            Written::Duplicate(id, key) => Self::Duplicate(PhotoId(id), key),
         })
     }
 }
@@ -101,7 +105,7 @@ pub(super) fn open(layout: &Layout) -> Result<(AppendLog, Table)> {
         let released = table
             .by_path
             .iter()
-            .filter(|(_, id)| !table.files.contains_key(id));
+            .filter(|(key, id)| table.files.get(*id).is_none_or(|entry| entry.key != **key));
         let released = released.map(|(key, id)| Record::Released(*id, *key));
         // Of several versions at one path, the latest comes last.
         let mut files = Vec::from_iter(&table.files);
