@@ -2,7 +2,6 @@
 //! it on a machine that has nothing.
 
 use std::path::Path;
-use std::time::Duration;
 
 use harness::desktop::{App, Desktop, Failure, Page, run};
 use harness::disk::Slow;
@@ -87,7 +86,7 @@ fn settings_changed_in_the_app_apply_on_the_other_device() -> Result<(), Failure
     assert_eq!(page.attribute(&shown, "data-key")?, key.trim());
     page.click(&page.wait("[data-testid=key-save]")?)?;
     let chooser = "Save the recovery key";
-    desktop.wait_for_window(chooser, Duration::from_secs(20))?;
+    desktop.wait_for_window(chooser, harness::library::TIMEOUT)?;
     desktop.press(chooser, "Return")?;
     let saved = page.wait("[data-testid=key-saved]")?;
     page.picture("settings-7-key-saved")?;

@@ -2,7 +2,6 @@
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use harness::desktop::{App, Desktop, ENTER, ESCAPE, Failure, Page, run, wait_for};
 use serde_json::Value;
@@ -170,7 +169,7 @@ fn find(page: &Page, tagged: &str, picture: &str) -> Result<(), Failure> {
 fn end(desktop: &Desktop, app: App, library: &Path) -> Result<(), Failure> {
     desktop.close_window(WINDOW)?;
     let lock = File::open(library.join("lock"))?;
-    wait_for("the end of the app", Duration::from_secs(20), || {
+    wait_for("the end of the app", harness::library::TIMEOUT, || {
         Ok(lock.try_lock().is_ok().then_some(()))
     })?;
     drop(app);

@@ -211,6 +211,16 @@ impl Client {
         })
     }
 
+    /// Waits until an edit of this device is committed. Its receipt says "pending" if the votes took over a second.
+    pub fn wait_for_commit(&self, receipt: &Value) {
+        if receipt["state"] != "committed" {
+            assert_eq!(receipt["state"], "pending", "{receipt}");
+            eventually("the edit is committed", || {
+                (self.get("/api/v1/ledger").json()["pending"] == 0).then_some(())
+            });
+        }
+    }
+
     /// The value of a metric, by its name without `kinfolio_` and with its labels.
     pub fn metric(&self, name: &str) -> Option<u64> {
         let (all, start) = (

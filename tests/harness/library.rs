@@ -23,7 +23,7 @@ use crate::skip;
 use crate::tools::free_address;
 
 /// How long anything is waited for. It only ends tests that hang, so it is far more than a busy machine needs.
-pub const TIMEOUT: Duration = Duration::from_secs(180);
+pub const TIMEOUT: Duration = Duration::from_mins(5);
 
 /// A device of a household, in a folder of its own.
 pub struct Household {

@@ -3,12 +3,11 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
 use crate::http::Client;
-use crate::library::Household;
+use crate::library::{Household, TIMEOUT};
 use crate::tools::installed;
 
 /// A public picture, such as `things/cat.jpg`.
@@ -76,19 +75,14 @@ pub fn job(client: &Client, name: &str) -> Value {
 /// Waits until a device has the findings of a job for at least `count` photos.
 ///
 /// # Panics
-/// It makes no progress for two minutes.
+/// It makes no progress.
 pub fn wait_for_job(client: &Client, name: &str, count: u64) {
-    let mut progress = (0, Instant::now());
-    loop {
-        let status = job(client, name);
-        match status["done"].as_u64().unwrap_or(0) {
-            done if done >= count => return,
-            done if done > progress.0 => progress = (done, Instant::now()),
-            _ => assert!(
-                progress.1.elapsed() < Duration::from_secs(120),
-                "no progress: {status}"
-            ),
-        }
-        std::thread::sleep(Duration::from_millis(100));
+    let mut done = 0;
+    while done < count {
+        let more = crate::poll(TIMEOUT, || {
+            job(client, name)["done"].as_u64().filter(|now| *now > done)
+        });
+        assert!(more.is_some(), "no progress: {}", job(client, name));
+        done = more.unwrap_or(done);
     }
 }

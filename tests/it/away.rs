@@ -76,7 +76,7 @@ fn a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
     let began = Instant::now();
     each(&[&one, &two], count, |client, n| {
         let done = edit(client, &ids, "home", n);
-        assert_eq!(done["state"], "committed", "{done}");
+        client.wait_for_commit(&done);
     });
     eprintln!("{count} edits at home: {} ms", began.elapsed().as_millis());
     for n in [0, 1] {

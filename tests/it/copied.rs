@@ -99,7 +99,7 @@ fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     });
     three.kill(1);
     let voted = write(three.node(0), "with-its-vote");
-    assert_eq!(voted["state"], "committed", "{voted}");
+    three.client(0).wait_for_commit(&voted);
     three.start(1);
     well(&three);
     for home in &three.homes {
@@ -191,7 +191,7 @@ fn a_device_and_its_copy_cannot_both_continue() {
     // The others go on, and so does the original once the copy is gone.
     let edit = json!({ "query": "", "change": { "rating": 2 } });
     let edited = three.client(0).send("POST", "/api/v1/edits", &edit);
-    assert_eq!(edited.is(200).json()["state"], "committed");
+    three.client(0).wait_for_commit(&edited.is(200).json());
     copied.kill();
     three.kill(2);
     three.start(2);
@@ -228,7 +228,7 @@ fn a_running_device_is_warned_when_its_copy_starts() {
         (ledger(&copied)["standing"] == "good").then_some(())
     });
     let written = write(&here, "after");
-    assert_eq!(written["state"], "committed", "{written}");
+    here.client().wait_for_commit(&written);
     // The other way round: the copy ends, and the first one goes on after its next start.
     copied.kill();
     attic.kill();
@@ -237,7 +237,7 @@ fn a_running_device_is_warned_when_its_copy_starts() {
         (ledger(&attic)["standing"] == "good").then_some(())
     });
     let written = write(&attic, "again");
-    assert_eq!(written["state"], "committed", "{written}");
+    attic.client().wait_for_commit(&written);
     eventually("it has what was done meanwhile", || {
         (ledger(&attic)["tip"] == ledger(&here)["tip"]).then_some(())
     });

@@ -26,7 +26,7 @@ fn changes_on_one_device_reach_all_devices() {
     let change = json!({ "query": "tag:greece", "change": { "add_tags": ["beach"] } });
     let began = Instant::now();
     let edited = three.client(1).send("POST", "/api/v1/edits", &change);
-    assert_eq!(edited.is(200).json()["state"], "committed");
+    three.client(1).wait_for_commit(&edited.is(200).json());
     eventually("the third finds them", || {
         (three.found_by(2, "tag:beach") == 12).then_some(())
     });

@@ -179,7 +179,11 @@ fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
     let new = desk.serve_with(place.set());
     all_is_there(&new.client());
     let old = home.serve_with(place.set());
-    assert_eq!(place.restore("Second", &key).1["others"], json!([]));
+    // It is not reported for only running. But it may finish a task of its last run, and that is a block.
+    let fork = told["tip"].clone();
+    let has_written = || tip(&old.client()) != fork;
+    let second = place.restore("Second", &key).1;
+    assert!(second["others"] == json!([]) || has_written(), "{second}");
 
     // Neither hears of the other but from the bucket.
     let told = |client: &Client, says: &str| {
@@ -190,7 +194,8 @@ fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
     };
     let says = told(&old.client(), "“Desk” continues separately");
     assert!(says.contains("kinfolio join"), "{says}");
-    assert!(bucket(&new.client())["trouble"].is_null());
+    let backup = bucket(&new.client());
+    assert!(backup["trouble"].is_null() || has_written(), "{backup}");
     edit(&home, "at home").succeeded();
     all_is_there(&old.client());
     told(

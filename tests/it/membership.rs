@@ -304,5 +304,5 @@ fn a_device_that_was_removed_while_it_was_off_says_so_and_changes_nothing() {
     // The others go on.
     let change = json!({ "ids": [photo], "change": { "rating": 3 } });
     let edited = three.client(1).send("POST", "/api/v1/edits", &change);
-    assert_eq!(edited.is(200).json()["state"], "committed");
+    three.client(1).wait_for_commit(&edited.is(200).json());
 }

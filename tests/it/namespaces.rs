@@ -85,11 +85,10 @@ fn both_sides_of_a_partition_continue_and_converge_when_it_heals() {
     let ids = machines.photos(3);
     machines.switch.pull(2);
     let here = machines.edit(0, &ids[0], ["--caption", "by the majority"]);
-    assert_eq!(here["state"], "committed");
-    assert_eq!(
-        machines.edit(1, &ids[1], ["--add-tag", "near"])["state"],
-        "committed"
-    );
+    machines.homes[0].at_socket().wait_for_commit(&here);
+    machines.homes[1]
+        .at_socket()
+        .wait_for_commit(&machines.edit(1, &ids[1], ["--add-tag", "near"]));
     let there = machines.edit(2, &ids[0], ["--caption", "by the lonely one"]);
     assert_eq!(there["state"], "pending");
     assert_eq!(

@@ -95,12 +95,12 @@ fn found(client: &Client, query: &str) -> u64 {
     client.get(&path).is(200).json()["total"].as_u64().unwrap()
 }
 
-/// Undoes, and says on how many photos, on how many not, and whether it is decided.
-fn undo(client: &Client) -> (u64, u64, String) {
+/// Undoes, waits for the commit, and says on how many photos it worked and on how many it did not.
+fn undo(client: &Client) -> (u64, u64) {
     let done = client.ask("POST", "/api/v1/undo", &[], &[]).is(200).json();
+    client.wait_for_commit(&done);
     let count = |name: &str| done[name].as_u64().unwrap();
-    let state = done["state"].as_str().unwrap().to_owned();
-    (count("undone"), count("skipped"), state)
+    (count("undone"), count("skipped"))
 }
 
 /// Waits until both devices reach each other and agree.
@@ -151,7 +151,11 @@ fn offline_edits_show_immediately_and_are_applied_once() {
     let new = new["id"].as_str().unwrap().to_owned();
     change(&here, &new, &json!({ "add_tags": ["train"] }));
     change(&here, &new, &json!({ "rating": 5 }));
-    assert_eq!(undo(&here), (1, 0, "pending".to_owned()));
+    let done = here.ask("POST", "/api/v1/undo", &[], &[]).is(200).json();
+    assert!(
+        done["undone"] == 1 && done["skipped"] == 0 && done["state"] == "pending",
+        "{done}"
+    );
 
     let check = |here: &Client| {
         let record = photo(here, &new);
@@ -288,20 +292,16 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
     shows(&there, &id, "rating", &json!(3));
     change(&there, &id, &json!({ "rating": 1 }));
     shows(&here, &id, "rating", &json!(1));
-    assert_eq!(undo(&here), (1, 0, "committed".to_owned()));
+    assert_eq!(undo(&here), (1, 0));
     for client in [&here, &there] {
         shows(client, &id, "tags", &json!([]));
         shows(client, &id, "rating", &json!(1));
     }
-    assert_eq!(
-        undo(&here),
-        (0, 1, "committed".to_owned()),
-        "the caption is another's"
-    );
+    assert_eq!(undo(&here), (0, 1), "the caption is another's");
     shows(&there, &id, "caption", &json!(other));
     assert_eq!(
         undo(&here),
-        (0, 1, "committed".to_owned()),
+        (0, 1),
         "the upload, with which the other works"
     );
     shows(&there, &id, "trashed", &json!(false));

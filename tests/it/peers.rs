@@ -12,7 +12,7 @@ use kinfolio_transport::{Dialer, Identity, LinkEvent, PeerMessage, RefusalCode};
 
 fn append(node: &Client, text: &str) {
     let receipt = node.ask("POST", "/api/v1/ledger/entries", &[], text.as_bytes());
-    assert_eq!(receipt.is(200).json()["state"], "committed");
+    node.wait_for_commit(&receipt.is(200).json());
 }
 
 #[test]

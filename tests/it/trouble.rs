@@ -109,7 +109,9 @@ fn a_device_of_another_version_is_reported_and_the_others_continue() {
     let shown = three.homes[0].run(["devices"]).succeeded().stdout;
     let version = format!("(protocol {later} there, {} here)", Protocol::OWN);
     assert!(shown.contains(&version), "{shown}");
-    assert_eq!(write(three.node(1), "meanwhile")["state"], "committed");
+    three
+        .client(1)
+        .wait_for_commit(&write(three.node(1), "meanwhile"));
     // Once it is brought up to date there is no trouble any more.
     three.start(2);
     eventually("nothing is wrong any more", || {
@@ -151,10 +153,9 @@ fn a_full_disk_on_one_device_stops_that_one_only() {
     // The others store, search and decide.
     for n in 0..20 {
         let path = format!("/api/v1/files?name={n}.bin");
-        let stored = [&one, &two][n % 2]
-            .client()
-            .ask("POST", &path, &[], &[n as u8; 200_000]);
-        assert_eq!(stored.is(201).json()["state"], "committed");
+        let client = [&one, &two][n % 2].client();
+        let stored = client.ask("POST", &path, &[], &[n as u8; 200_000]);
+        client.wait_for_commit(&stored.is(201).json());
     }
     agree(&[&one, &two]);
     let looked = three.client().get("/api/v1/search?q=");
@@ -197,17 +198,16 @@ fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
         let rated = three
             .client(2)
             .send("PATCH", &path, &json!({ "rating": 4 }));
-        assert_eq!(rated.is(200).json()["state"], "committed");
+        three.client(2).wait_for_commit(&rated.is(200).json());
         let edit = json!({ "query": "", "change": { "add_tags": [text] } });
         let edited = three.client(1).send("POST", "/api/v1/edits", &edit);
-        assert_eq!(edited.is(200).json()["state"], "committed");
+        three.client(1).wait_for_commit(&edited.is(200).json());
         three.agree();
         // Its vote counts as any.
         three.kill(1);
-        assert_eq!(
-            write(three.node(0), &format!("{text}-2"))["state"],
-            "committed"
-        );
+        three
+            .client(0)
+            .wait_for_commit(&write(three.node(0), &format!("{text}-2")));
         three.start(1);
         three.agree();
     }

@@ -23,7 +23,7 @@ fn library() -> Household {
 }
 
 #[test]
-fn it_follows_changes_and_touches_only_its_own_unchanged_files() {
+fn the_folder_follows_changes_and_touches_only_its_own_unchanged_files() {
     let home = library();
     let (node, out) = (home.serve(), home.folder("out"));
     put(&out.join("Zoo/a.png"), b"somebody else's");
@@ -98,7 +98,7 @@ fn a_damaged_file_on_either_side_never_costs_the_good_one() {
 }
 
 #[test]
-fn it_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
+fn the_folder_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
     let home = library();
     let (out, away) = (home.folder("out"), home.folder("away"));
     let keep = || home.json(["export", "--keep-updated", "--to", &out.to_string_lossy()]);

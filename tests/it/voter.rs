@@ -206,12 +206,12 @@ fn a_bucket_that_cannot_vote_is_rejected_and_a_voting_bucket_cannot_be_replaced(
     let change = |body: Value| client.send("PATCH", "/api/v1/household", &body);
     let url = emulator.url("home");
     let on = change(json!({ "bucket": url, "bucket_voter": true })).is(200);
-    assert_eq!(on.json()["state"], "committed");
+    client.wait_for_commit(&on.json());
     has_bucket(&client);
-    assert_eq!(append(&client, "by both")["state"], "committed");
+    client.wait_for_commit(&append(&client, "by both"));
     // Its card and its line among the members count what is stored there.
     let stored = client.ask("POST", "/api/v1/files?name=a.txt", &[], b"a file");
-    assert_eq!(stored.is(201).json()["state"], "committed");
+    client.wait_for_commit(&stored.is(201).json());
     eventually("what it holds is told of it as a member, too", || {
         let ledger = ledger(&client);
         let mut members = ledger["members"].as_array().unwrap().iter();
@@ -258,7 +258,7 @@ fn a_block_held_only_in_the_bucket_vote_is_restored() {
     let mut said = commits(&client, "entry");
     for n in 0..3 {
         let text = format!("last {n}");
-        assert_eq!(append(&client, &text)["state"], "committed");
+        client.wait_for_commit(&append(&client, &text));
         said.push(text);
     }
     node.kill();

@@ -59,6 +59,7 @@ fn one_click_in_the_window_brings_the_model_and_the_laptop_gets_it_from_there()
     until_said(page, "model-download-problem", "continues by itself")?;
     session.picture("describing-interrupted")?;
     hub.set(None);
+    wait_for_job(&session.household.at_socket(), "scenes", 3);
     until_counted(page, "0", "1")?;
     until_said(page, "guesses-heading", "These may fit")?;
     session.picture("describing-found")?;

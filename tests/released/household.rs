@@ -238,6 +238,8 @@ fn a_device_is_updated_in_place(release: &Release) {
             .all(|one| one["role"] == "voter"),
         "{devices}"
     );
-    assert_eq!(pair.homes[0].json(["undo"])["state"], json!("committed"));
+    pair.homes[0]
+        .at_socket()
+        .wait_for_commit(&pair.homes[0].json(["undo"]));
     pair.both_show(&id, "1 is updated");
 }

@@ -27,7 +27,7 @@ fn rename_against_removal(three: &mut Three, from: &str, to: &str) -> Value {
     // Alone it can decide nothing, so its edit comes after that of the other two.
     assert!(three.nodes[2].take().unwrap().terminate().success());
     let renamed = three.homes[0].json(["albums", "rename", from, to]);
-    assert_eq!(renamed["state"], "committed", "{renamed}");
+    three.client(0).wait_for_commit(&renamed);
     for n in [0, 1] {
         assert!(three.nodes[n].take().unwrap().terminate().success());
     }

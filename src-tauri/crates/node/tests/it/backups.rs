@@ -8,7 +8,7 @@ use bytes::Bytes;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{EditState, Node};
 
-use crate::household::{Household, write};
+use crate::household::{Household, commit, until, write};
 
 fn copy(from: &Path, to: &Path) {
     let status = Command::new("cp")
@@ -25,9 +25,7 @@ async fn say(node: &Node, text: String) -> EditState {
 }
 
 async fn has_quorum(node: &Node) {
-    while !node.status().quorum {
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
+    until("a quorum", || node.status().quorum).await;
 }
 
 /// Three devices, of which the last was closed early. The first gets its own folder from that time
@@ -44,8 +42,7 @@ async fn put_back(household: &mut Household) -> usize {
     copy(&household.roots[0], backup.path());
     has_quorum(&household.node(0)).await;
     for n in 0..20 {
-        let said = say(&household.node(n % 2), format!("since the backup {n}")).await;
-        assert_eq!(said, EditState::Committed);
+        commit(&household.node(n % 2), &format!("since the backup {n}")).await;
     }
     household.close(1).await;
     household.close(0).await;
@@ -78,8 +75,7 @@ async fn edits_of_superseded_blocks_are_committed_again() {
         household.start(2);
         has_quorum(&household.node(2)).await;
         for n in 0..more {
-            let said = say(&household.node(2), format!("instead {n}")).await;
-            assert_eq!(said, EditState::Committed);
+            commit(&household.node(2), &format!("instead {n}")).await;
         }
         household.start(1);
         tokio::select! {

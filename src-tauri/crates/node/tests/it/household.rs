@@ -179,13 +179,28 @@ pub(crate) async fn write(household: &Household, count: usize, clients: usize) -
         }
     }
     writers.join_all().await;
-    // On a busy machine some are decided later.
     for n in 0..size {
-        let deadline = Instant::now() + Duration::from_secs(60);
-        while household.node(n).status().pending > 0 {
-            assert!(Instant::now() < deadline, "device {n} is still waiting");
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
+        wait_for_commits(&household.node(n)).await;
     }
     size * count
+}
+
+/// Writes a string, and waits until it is committed.
+pub(crate) async fn commit(node: &Node, text: &str) {
+    let receipt = node.submit(vec![Bytes::from(text.to_owned())]).await;
+    receipt.expect("acknowledged");
+    wait_for_commits(node).await;
+}
+
+/// A receipt says "pending" if the votes took over a second, as they can on a busy machine.
+pub(crate) async fn wait_for_commits(node: &Node) {
+    until("nothing is pending", || node.status().pending == 0).await;
+}
+
+pub(crate) async fn until(what: &str, mut holds: impl FnMut() -> bool) {
+    let deadline = Instant::now() + Duration::from_secs(60);
+    while !holds() {
+        assert!(Instant::now() < deadline, "never: {what}");
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
 }

@@ -1,26 +1,16 @@
 //! Households that lose their majority. The tests check which device continues and which ones join
 //! it, and that no acknowledged edit of either side is lost or duplicated.
 
-use std::time::{Duration, Instant};
-
 use bytes::Bytes;
 use kinfolio_node::{Change, EditState, Node, Recovered, Role, SubmitError};
 
-use crate::household::{Household, texts};
+use crate::household::{Household, commit, texts, until, wait_for_commits};
 
 /// Writes one text and returns its state.
 async fn write(node: &Node, text: &str) -> EditState {
     let bytes = Bytes::copy_from_slice(text.as_bytes());
     let receipt = node.submit(vec![bytes]).await.expect("acknowledged");
     receipt.state
-}
-
-async fn until(what: &str, mut holds: impl FnMut() -> bool) {
-    let deadline = Instant::now() + Duration::from_secs(60);
-    while !holds() {
-        assert!(Instant::now() < deadline, "never: {what}");
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
 }
 
 /// Recovers a device whose household is gone.
@@ -49,10 +39,7 @@ async fn is_one_again(household: &Household, expect: &[&str]) {
     for n in 0..size {
         let status = household.node(n).status();
         assert!(status.quorum, "{status:?}");
-        assert_eq!(
-            write(&household.node(n), &format!("after {n}")).await,
-            EditState::Committed
-        );
+        commit(&household.node(n), &format!("after {n}")).await;
     }
     household.agree(expect.len() + size).await;
 }
@@ -63,14 +50,8 @@ async fn a_survivor_continues_and_a_returning_device_delivers_its_edits() {
     write(&household.node(0), "of all").await;
     household.agree(1).await;
     household.close(0).await;
-    assert_eq!(
-        write(&household.node(1), "without 0").await,
-        EditState::Committed
-    );
-    assert_eq!(
-        write(&household.node(2), "of 2, without 0").await,
-        EditState::Committed
-    );
+    commit(&household.node(1), "without 0").await;
+    commit(&household.node(2), "of 2, without 0").await;
     household.close(1).await;
     assert_eq!(
         write(&household.node(2), "pending on 2").await,
@@ -169,10 +150,7 @@ async fn an_intact_majority_stays_on_its_branch_until_a_user_switches_it() {
     household.close(0).await;
     household.start(1);
     household.start(2);
-    assert_eq!(
-        write(&household.node(1), "of two").await,
-        EditState::Committed
-    );
+    commit(&household.node(1), "of two").await;
     household.start(0);
     let troubled = |n: usize, by: usize| {
         let device = household.devices[by];
@@ -185,10 +163,7 @@ async fn an_intact_majority_stays_on_its_branch_until_a_user_switches_it() {
         troubled(0, 1) && troubled(1, 0)
     })
     .await;
-    assert_eq!(
-        write(&household.node(2), "of two again").await,
-        EditState::Committed
-    );
+    commit(&household.node(2), "of two again").await;
     assert_eq!(texts(&household.node(0)), ["alone"]);
 
     let (zero, one) = (household.devices[0], household.node(1));
@@ -238,8 +213,8 @@ async fn a_device_stays_removed_though_the_one_that_removed_it_is_lost() {
     let device = household.devices[3];
     let is_member = |node: &Node| node.status().members.iter().any(|one| one.id == device);
     let change = Change::Remove { device };
-    let removed = household.node(2).change_members(change).await.unwrap();
-    assert_eq!(removed.state, EditState::Committed);
+    household.node(2).change_members(change).await.unwrap();
+    wait_for_commits(&household.node(2)).await;
     until("another one knows", || !is_member(&household.node(1))).await;
     for n in 1..4 {
         household.close(n).await;

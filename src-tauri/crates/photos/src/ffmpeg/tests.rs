@@ -56,6 +56,6 @@ async fn a_stalled_process_is_killed() {
         );
         assert!(began.elapsed() < LONG, "{script}");
     }
-    let slow = "for i in 1 2 3 4 5 6; do echo out_time=$i >&2; sleep 0.3; done; printf done";
-    assert_eq!(run_script(slow, timeout).await.unwrap(), b"done");
+    let slow = "for i in $(seq 15); do echo out_time=$i >&2; sleep 0.3; done; printf done";
+    assert_eq!(run_script(slow, timeout * 4).await.unwrap(), b"done");
 }

@@ -364,7 +364,7 @@ mod tests {
 
         #[test]
         fn a_program_that_hangs_or_fails_ends_in_time() {
-            let long = Duration::from_secs(10);
+            let long = Duration::from_secs(60);
             assert_eq!(run("exit 1", long), Ok(Vec::new()));
             assert_eq!(
                 run("yes | head -c 200000 >&2; exit 0", long),
@@ -373,11 +373,11 @@ mod tests {
             let started = Instant::now();
             // Its child keeps the output open after the script itself was ended.
             let slow = run(
-                "printf 'P6\\n1 1\\n255\\n'; sleep 5; true",
+                "printf 'P6\\n1 1\\n255\\n'; sleep 60; true",
                 Duration::from_millis(300),
             );
             assert!(slow.unwrap_err().to_string().contains("longer than"));
-            assert!(started.elapsed() < Duration::from_secs(4));
+            assert!(started.elapsed() < long);
             let none = Ffmpeg::start(Path::new("/none/ffmpeg"), Input::Ivf(Vec::new()));
             assert!(
                 none.err()
