@@ -328,6 +328,8 @@ fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     let home = Household::found();
     let (folder, out) = (home.folder("own/Photos"), home.folder("out"));
     let [hidden, purged, duplicate] = leave(&home, &folder);
+    let stored = picture(home.folder("4.png"), 4);
+    home.json([Path::new("import"), &stored.path]);
     let update = || {
         let options = [
             "export",
@@ -349,10 +351,13 @@ fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     home.json(["edit", &purged.id, "--trash", "on"]);
     home.json(["purge", &purged.id, "--yes", "--last-copy", &purged.id]);
     home.serve().client().wait_for_worker("Purging");
-    // Its original is still read from the first folder.
-    home.json(["edit", &duplicate.id, "--trash", "on"]);
+    // The library reads these two originals from elsewhere.
+    for one in [&duplicate, &stored] {
+        home.json(["edit", &one.id, "--trash", "on"]);
+    }
     update();
     assert_eq!(fs::read(out.join("Crete/3.png")).unwrap(), duplicate.bytes);
+    assert_eq!(fs::read(out.join("Crete/4.png")).unwrap(), stored.bytes);
     assert_eq!(fs::read(out.join("Crete/2.png")).unwrap(), purged.bytes);
 }
 

@@ -45,7 +45,7 @@ pub(crate) enum File {
         described: Box<Described>,
         /// Whether this device's copy was damaged, and is good again.
         repaired: bool,
-        /// The file, if its bytes are not stored.
+        /// The file, if the import leaves files in place.
         in_place: Option<FileInPlace>,
     },
 }

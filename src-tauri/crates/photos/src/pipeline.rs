@@ -190,7 +190,7 @@ pub enum Outcome {
         described: Option<Box<Described>>,
         /// Whether the stored original was damaged and is now repaired.
         repaired: bool,
-        /// The file, if its original is not stored and this import leaves files in place.
+        /// The file, if this import leaves files in place.
         in_place: Option<FileInPlace>,
     },
     /// Not imported.

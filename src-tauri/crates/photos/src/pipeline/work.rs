@@ -43,6 +43,8 @@ struct Finished {
     fresh: Option<(String, Metadata, Option<Message>)>,
     /// Details from the file and its sidecars; for known files, as in [`Outcome::Duplicate`].
     described: Described,
+    /// As in [`Outcome::Duplicate`].
+    in_place: Option<FileInPlace>,
 }
 
 /// State shared by all threads of an import.
@@ -264,11 +266,12 @@ impl Job<'_> {
                 finished.folder,
                 finished.fresh,
                 finished.described,
+                finished.in_place,
             ));
             files.push(finished.staged);
         }
         let stored = self.pipeline.originals.publish(files)?;
-        for ((path, folder, fresh, described), stored) in about.into_iter().zip(stored) {
+        for ((path, folder, fresh, described, in_place), stored) in about.into_iter().zip(stored) {
             let (id, size, new) = (stored.id, stored.size, stored.new);
             if let Some((name, metadata, advice)) = fresh {
                 self.ready(Prepared {
@@ -293,7 +296,7 @@ impl Job<'_> {
                     (id, size),
                     described,
                     stored.repaired,
-                    None,
+                    in_place,
                 );
             }
         }

@@ -86,14 +86,22 @@ impl Job<'_> {
             match Hashed::read(source, self.pipeline.options.keep_max, &self.stop) {
                 Err(error) => return self.not_read(path, error),
                 // A copy that the store has is checked, and repaired if necessary.
-                Ok(hashed) if self.pipeline.originals.holds(&hashed.id) => {}
+                Ok(hashed) if self.pipeline.originals.holds(&hashed.id) => {
+                    return self.copy(file, Some(hashed), publisher);
+                }
                 Ok(hashed) => return self.leave_in_place(file, hashed),
             }
         }
-        self.copy(file, publisher)
+        self.copy(file, None, publisher)
     }
 
-    fn copy(&self, file: Wanted<'_>, publisher: &SyncSender<Finished>) -> Result<(), ImportError> {
+    /// `in_place` is the same file, if the import leaves files in place.
+    fn copy(
+        &self,
+        file: Wanted<'_>,
+        in_place: Option<Hashed>,
+        publisher: &SyncSender<Finished>,
+    ) -> Result<(), ImportError> {
         let (originals, keep_max) = (&self.pipeline.originals, self.pipeline.options.keep_max);
         let mut staged = match originals.stage_file(file.source, keep_max, &self.stop) {
             Ok(staged) => staged,
@@ -103,6 +111,9 @@ impl Job<'_> {
         if !self.takes(&file, id, size) {
             return Ok(());
         }
+        let in_place = in_place
+            .filter(|hashed| hashed.id == id)
+            .map(|hashed| hashed.file);
         let is_known = (self.pipeline.known)(&id);
         let (fresh, described) = if !is_known && self.met.lock().insert(id) {
             let copy = staged.write_copy(originals)?.to_owned();
@@ -117,7 +128,7 @@ impl Job<'_> {
                     (id, size),
                     described,
                     false,
-                    None,
+                    in_place,
                 );
                 return Ok(());
             }
@@ -131,6 +142,7 @@ impl Job<'_> {
                 staged,
                 fresh,
                 described,
+                in_place,
             })
             .map_err(|_| ImportError::Broken)
     }
