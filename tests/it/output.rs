@@ -77,7 +77,7 @@ fn a_slow_reader_of_the_output_does_not_keep_the_library_open() {
 }
 
 /// `text` without what differs from run to run: ids, hashes, seconds, today, and how many blocks
-/// the import happened to need.
+/// and edits there are. A worker adds its own if a command runs long enough.
 fn masked(text: &str) -> String {
     let mut masked = String::new();
     for line in text.split_inclusive('\n') {
@@ -110,16 +110,11 @@ fn masked(text: &str) -> String {
             before = bare;
         }
     }
-    if let Some(end) = masked.find(" GB free") {
-        let begin = masked[..end].rfind(' ').map_or(0, |at| at + 1);
-        masked.replace_range(begin..end, "<n>");
-    }
-    let counted = masked.find(" blocks, ").map(|end| {
-        let begin = masked[..end].rfind(['\n', ' ']).map_or(0, |at| at + 1);
-        (begin, end)
-    });
-    if let Some((begin, end)) = counted {
-        masked.replace_range(begin..end, "<n>");
+    for unit in [" GB free", " blocks, ", " edits: "] {
+        if let Some(end) = masked.find(unit) {
+            let begin = masked[..end].rfind(['\n', ' ']).map_or(0, |at| at + 1);
+            masked.replace_range(begin..end, "<n>");
+        }
     }
     masked
 }
