@@ -9,10 +9,11 @@ use harness::library::{Household, eventually};
 use harness::three::Three;
 use serde_json::Value;
 
-/// Writes other bytes in the place of a stored original.
+/// Replaces a stored original in one step, because its device may read or repair it at any time.
 fn spoil(path: &Path, bytes: &[u8]) {
-    fs::remove_file(path).unwrap();
-    fs::write(path, bytes).unwrap();
+    let other = path.with_extension("spoilt");
+    fs::write(&other, bytes).unwrap();
+    fs::rename(other, path).unwrap();
 }
 
 fn flipped(bytes: &[u8]) -> Vec<u8> {
@@ -59,9 +60,13 @@ fn a_damaged_original_is_detected_on_read_and_restored_from_peers() {
     fs::remove_file(&here).unwrap();
     assert!(client.get(&path).is(200).body == bytes);
 
-    // Nobody has a good one: that is said, and nothing wrong is given out.
+    // If nobody has a good one, the answer says so. This needs another file: the first device repairs the earlier one
+    // in the background, and a download that has begun would bring back a good copy.
+    let bytes = &bytes[1..];
+    let id = everywhere(&three, bytes);
+    let path = format!("/api/v1/photos/{id}/original");
     for home in &three.homes {
-        spoil(&home.blob(&id), &flipped(&bytes));
+        spoil(&home.blob(&id), &flipped(bytes));
     }
     for range in [None, Some(("range", "bytes=0-9"))] {
         let answer = client.ask("GET", &path, range.as_slice(), &[]);
@@ -69,7 +74,7 @@ fn a_damaged_original_is_detected_on_read_and_restored_from_peers() {
         assert_eq!(problem["code"], "original_damaged", "{problem}");
     }
     // As soon as there is one again, all have it.
-    spoil(&three.homes[1].blob(&id), &bytes);
+    spoil(&three.homes[1].blob(&id), bytes);
     assert!(client.get(&path).is(200).body == bytes);
 }
 
