@@ -1,10 +1,11 @@
 //! People are told before a link shows more photos.
 
 use harness::library::Household;
+use harness::pictures::put;
 use serde_json::json;
 
 use super::{Visitor, add_to, link};
-use crate::adjustments::change;
+use crate::adjustments::{change, gradient, upload};
 
 #[test]
 fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
@@ -97,5 +98,56 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
             "{ran:?}"
         );
         assert_eq!((ran.code, visitor.ids().len()), (Some(code), shown));
+    }
+}
+
+#[test]
+fn people_are_asked_before_a_link_shows_another_file_of_a_photo() {
+    let home = Household::found();
+    let node = home.serve();
+    let (client, folder) = (node.client(), home.folder("Trip"));
+    // Each photo has an edited version, which is the one that visitors see.
+    let files = [
+        ("a-edited.jpg", 10),
+        ("a.jpg", 60),
+        ("b.jpg", 110),
+        (".picasaoriginals/b.jpg", 160),
+    ];
+    for (name, blue) in files {
+        put(&folder.join(name), &gradient(blue));
+    }
+    home.json(["import", "--album", "Lake", folder.to_str().unwrap()]);
+    let [edited, original, copy, _] =
+        files.map(|(_, blue)| upload(&client, "again.jpg", &gradient(blue)));
+    let best = add_to(&client, "Lake", 210);
+    let visitor = Visitor::of(&node, &link(&home, &node, json!({})).0, None);
+    assert_eq!(visitor.ids().len(), 3);
+
+    let edit = |ids: &[&String], change| ("edits", json!({ "ids": ids, "change": change }));
+    #[rustfmt::skip]
+    let steps = [
+        (edit(&[&edited], json!({ "separate": true })), true),
+        (edit(&[&edited], json!({ "separate": false })), false),
+        (edit(&[&edited, &original], json!({ "trash": true })), false),
+        (edit(&[&original], json!({ "trash": false })), true),
+        (edit(&[&edited], json!({ "trash": false })), true),
+        (edit(&[&edited], json!({ "hidden": true })), false),
+        (edit(&[&original], json!({ "hidden": false })), true),
+        (edit(&[&edited], json!({ "trash": true })), true),
+        (("alike/keep", json!({ "keep": best, "others": [copy], "group": true })), true),
+    ];
+    let client = client.with_hidden();
+    for ((route, body), shows_more) in steps {
+        let before = visitor.ids();
+        let send = |share| client.send("POST", &format!("/api/v1/{route}?share={share}"), &body);
+        let mut answer = send("ask");
+        if shows_more {
+            assert_eq!(answer.json()["code"], "shown_through_link", "{body}");
+            assert_eq!(visitor.ids(), before);
+            answer = send("yes");
+        }
+        assert_eq!(answer.status, 200, "{body}");
+        let has_new = visitor.ids().iter().any(|id| !before.contains(id));
+        assert_eq!(has_new, shows_more, "{body}");
     }
 }

@@ -5,7 +5,7 @@
 //! different photos of a group without knowing of each other, both photos stay. All of this is one
 //! action and can be undone in one step. The index decides which photos look alike.
 
-pub(crate) mod gains;
+mod gains;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
@@ -118,14 +118,12 @@ pub async fn keep(
     if others.is_empty() {
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
-    let (count, places) = (1 + others.len() as u64, Places::of(library));
-    let originals = library.originals().clone();
-    let merged = library.read(move |view| merge(view, &places, &originals, kept, others, of_items));
+    let count = 1 + others.len() as u64;
     let Merged {
         gains,
         replaced,
         stayed,
-    } = merged.await?;
+    } = plan(library, kept, others, of_items).await?;
     let (trash, context) = (
         Change {
             trash: Some(true),
@@ -152,6 +150,18 @@ pub(crate) struct Merged {
 }
 
 /// Works that out, and changes nothing.
+pub(crate) async fn plan(
+    library: &Library,
+    kept: PhotoId,
+    others: Vec<PhotoId>,
+    of_items: bool,
+) -> Result<Merged> {
+    let (places, originals) = (Places::of(library), library.originals().clone());
+    let merged = library.read(move |view| merge(view, &places, &originals, kept, others, of_items));
+    merged.await
+}
+
+/// As [`plan`], within one view.
 pub(crate) fn merge(
     view: &View,
     places: &Places,

@@ -25,17 +25,7 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
     let change = fields::checked(library, change)?;
     let change = as_known(library, change).await?;
     features::need(library, change.level()).await?;
-    let Items { files, count } = match change.adjustments {
-        Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
-        None => selected(library.searcher(), selection).await?,
-    };
-    let files = match change.sets_visibility() {
-        true => {
-            let files = kinfolio_core::items::of(library, files).await?.files;
-            kinfolio_ingest::with_takeout_jsons(library.ingest(), files).await?
-        }
-        false => files,
-    };
+    let Items { files, count } = affected(library, selection, &change).await?;
     let files = library
         .read(move |view| Ok(view.in_import_order(files)?))
         .await?;
@@ -50,6 +40,26 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
         return Ok(done);
     }
     parts::write_to_the_end(library, parts, files, count).await
+}
+
+/// The files that get a change. Hiding and archiving apply to all files of a photo.
+pub(crate) async fn affected(
+    library: &Library,
+    selection: Selection,
+    change: &Change,
+) -> Result<Items> {
+    let Items { files, count } = match change.adjustments {
+        Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
+        None => selected(library.searcher(), selection).await?,
+    };
+    let files = match change.sets_visibility() {
+        true => {
+            let files = kinfolio_core::items::of(library, files).await?.files;
+            kinfolio_ingest::with_takeout_jsons(library.ingest(), files).await?
+        }
+        false => files,
+    };
+    Ok(Items { files, count })
 }
 
 /// The change with its labels in the household's spelling.

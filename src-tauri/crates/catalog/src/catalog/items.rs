@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::CatalogError;
 use super::listing::{Counts, Listing};
 use super::replay::Working;
-use super::row::PhotoRow;
+use super::row::{PhotoRow, Standing};
 use crate::item::{self, ALIKE_MAX, Clues, Keys, Role};
 use crate::photo::Part;
 use crate::photo_id::PhotoId;
@@ -62,6 +62,38 @@ pub(super) trait ReadItems {
         }
         parts.sort_by_key(|part| (part.role, part.id));
         Ok(parts)
+    }
+
+    /// The file to which this one belongs by the rules, after `change` is applied to each file that is compared.
+    fn head_by_clues(
+        &self,
+        id: &PhotoId,
+        change: impl Fn(&PhotoId, &mut Standing<'_>),
+    ) -> Result<Option<PhotoId>, CatalogError> {
+        let row = self.file(id)?;
+        let Some(mut file) = row.as_ref().and_then(PhotoRow::standing) else {
+            return Ok(None);
+        };
+        change(id, &mut file);
+        let is_never_shown = file.clues.role == Role::Notes;
+        let mut others = Vec::new();
+        if !file.is_separate {
+            for other in self.alike(file.clues)? {
+                if other != *id
+                    && let Some(row) = self.file(&other)?
+                {
+                    others.push((other, row));
+                }
+            }
+        }
+        let heads = others.iter().filter_map(|(id, row)| {
+            let mut head = row.standing()?;
+            change(id, &mut head);
+            let fits = !head.is_separate && head.is_trashed == file.is_trashed;
+            fits.then_some((*id, head.clues))
+        });
+        let head = item::head_of(file.clues, heads);
+        Ok(head.or_else(|| is_never_shown.then_some(*id)))
     }
 
     /// The files that have something in common with this one.
@@ -152,7 +184,7 @@ pub(super) trait WriteItems: ReadItems {
         for id in all {
             let before = self.head(&id)?;
             let now = match touched.contains(&id) {
-                true => self.head_by_clues(&id)?,
+                true => self.head_by_clues(&id, |_, _| {})?,
                 false => before,
             };
             if before != now {
@@ -192,31 +224,5 @@ pub(super) trait WriteItems: ReadItems {
             self.add_comparable(near, &mut affected)?;
         }
         Ok(affected)
-    }
-
-    /// The file to which this one belongs now.
-    fn head_by_clues(&self, id: &PhotoId) -> Result<Option<PhotoId>, CatalogError> {
-        let row = self.file(id)?;
-        let Some(file) = row.as_ref().and_then(PhotoRow::standing) else {
-            return Ok(None);
-        };
-        let is_never_shown = file.clues.role == Role::Notes;
-        let mut others = Vec::new();
-        if !file.is_separate {
-            for other in self.alike(file.clues)? {
-                if other != *id
-                    && let Some(row) = self.file(&other)?
-                {
-                    others.push((other, row));
-                }
-            }
-        }
-        let heads = others.iter().filter_map(|(id, row)| {
-            let head = row.standing()?;
-            let fits = !head.is_separate && head.is_trashed == file.is_trashed;
-            fits.then_some((*id, head.clues))
-        });
-        let head = item::head_of(file.clues, heads);
-        Ok(head.or_else(|| is_never_shown.then_some(*id)))
     }
 }

@@ -6,7 +6,6 @@ use kinfolio_library::Library;
 use kinfolio_library::alike::{self, GROUPS_MAX};
 use kinfolio_library::links::exposure::Planned;
 
-use super::edits::selected;
 use super::search::bounded;
 use super::sharing::ShareParams;
 use crate::dto::alike::{AlikeBody, AlikeParams, GroupBody, KeepBody};
@@ -54,8 +53,7 @@ pub(crate) async fn keep_best(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let others = selected(Some(body.others.clone()), None, None, body.group)?;
-    let planned = Planned::Keep(body.keep, others);
+    let planned = Planned::Keep(body.keep, body.others.clone(), body.group);
     share.check(&library, planned).await?;
     let (done, stayed) = alike::keep(&library, body.keep, body.others, body.group).await?;
     Ok(Json(EditsDone {

@@ -30,8 +30,8 @@ pub enum Planned {
     Rename(LabelKind, String, Option<String>),
     /// [`albums::change`]
     Settings(String, Vec<AlbumSetting>),
-    /// [`alike::keep`]: the kept photo, and the others.
-    Keep(PhotoId, Selection),
+    /// [`alike::keep`]: the kept photo, the others, and whether all their files are meant.
+    Keep(PhotoId, Vec<PhotoId>, bool),
     /// [`crate::tidy::carry_out`]
     Proposed(Vec<LibraryEdit>),
 }
@@ -59,27 +59,33 @@ pub async fn warning(library: &Library, planned: Planned) -> Result<Option<Messa
     if targets.is_empty() {
         return Ok(None);
     }
-    let files = async |selection| selected(library.searcher(), selection).await;
     match planned {
         Planned::Edit(selection, change) => {
             let change = edit::as_known(library, change.checked()?).await?;
-            let separates = change.separate == Some(true);
-            if !separates && change.trash != Some(false) && change.hidden != Some(false) {
+            if change.separate.is_none() && change.trash.is_none() && change.hidden != Some(false) {
                 targets
                     .retain(|name, it| !it.searches.is_empty() || change.add_albums.contains(name));
             }
-            let files = files(selection).await?.files;
-            of_files(library, targets, &files, separates, |photo| {
-                apply(&change, photo);
-            })
+            let photos = edit::affected(library, selection, &change).await?.files;
+            of_edits(
+                library,
+                targets,
+                vec![LibraryEdit::Change { photos, change }],
+            )
             .await
         }
         Planned::Shift(selection, ms) => {
             targets.retain(|_, target| !target.searches.is_empty());
-            let files = files(selection).await?.files;
-            of_files(library, targets, &files, false, |photo| {
-                photo.taken_at.wall_ms += ms;
-            })
+            let files = selected(library.searcher(), selection).await?.files;
+            of_files(
+                library,
+                targets,
+                &files,
+                |_| false,
+                |photo| {
+                    photo.taken_at.wall_ms += ms;
+                },
+            )
             .await
         }
         Planned::Rename(list, from, to) => {
@@ -97,37 +103,53 @@ pub async fn warning(library: &Library, planned: Planned) -> Result<Option<Messa
                     found = query::all(library.searcher(), &search, true).await?;
                 }
             }
-            of_files(library, targets, &found, false, |photo| {
-                photo.albums.push(name.clone());
-            })
+            of_files(
+                library,
+                targets,
+                &found,
+                |_| false,
+                |photo| {
+                    photo.albums.push(name.clone());
+                },
+            )
             .await
         }
-        Planned::Keep(kept, others) => {
-            let others = files(others).await?.files;
-            let plan = move |view: &View| {
-                alike::gains::edits(view, kept, vec![kept], &view.photos(&others)?)
+        Planned::Keep(kept, others, of_items) => {
+            let merged = alike::plan(library, kept, others, of_items).await?;
+            let (mut edits, photos) = (merged.gains, merged.replaced);
+            let change = Change {
+                trash: Some(true),
+                ..Change::default()
             };
-            of_edits(library, targets, &library.read(plan).await?).await
+            edits.push(LibraryEdit::Change { photos, change });
+            of_edits(library, targets, edits).await
         }
-        Planned::Proposed(edits) => of_edits(library, targets, &edits).await,
+        Planned::Proposed(edits) => of_edits(library, targets, edits).await,
     }
 }
 
 async fn of_edits(
     library: &Library,
     targets: Targets,
-    edits: &[LibraryEdit],
+    edits: Vec<LibraryEdit>,
 ) -> Result<Option<Message>> {
-    let mut by_file = BTreeMap::<PhotoId, Vec<&LibraryEdit>>::new();
-    for edit in edits {
+    let read = move |view: &View| Ok((view.detached_by(&edits)?, edits));
+    let (detached, edits) = library.with_hidden().read(read).await?;
+    let mut by_file = BTreeMap::from_iter(detached.keys().map(|id| (*id, Vec::new())));
+    for edit in &edits {
         if let LibraryEdit::Change { photos, .. } | LibraryEdit::FoundIn { photos, .. } = edit {
             for id in photos {
                 by_file.entry(*id).or_default().push(edit);
             }
         }
     }
+    // No link shows the trash, so a large selection that goes there need not be read.
+    by_file.retain(|_, edits| {
+        !matches!(edits.last(), Some(LibraryEdit::Change { change, .. }) if change.trash == Some(true))
+    });
     let files: Vec<_> = by_file.keys().copied().collect();
     let change = |photo: &mut Photo| {
+        photo.hidden = *detached.get(&photo.id).unwrap_or(&photo.hidden);
         for edit in &by_file[&photo.id] {
             match edit {
                 LibraryEdit::Change { change, .. } => apply(change, photo),
@@ -136,7 +158,8 @@ async fn of_edits(
             }
         }
     };
-    of_files(library, targets, &files, false, change).await
+    let is_detached = |id: &PhotoId| detached.contains_key(id);
+    of_files(library, targets, &files, is_detached, change).await
 }
 
 async fn of_rename(
@@ -171,15 +194,15 @@ async fn of_rename(
             .collect();
         labels.extend(old.iter().filter_map(|label| rename.renamed(label)));
     };
-    of_files(library, targets, &Vec::from_iter(files), false, relabel).await
+    of_files(library, targets, &Vec::from_iter(files), |_| false, relabel).await
 }
 
-/// The warning for a change of these files. Those that belong to others count only if it `separates` them.
+/// The warning for a change of these files. Those that belong to others count only if it detaches them.
 async fn of_files(
     library: &Library,
     targets: Targets,
     files: &[PhotoId],
-    separates: bool,
+    is_detached: impl Fn(&PhotoId) -> bool,
     change: impl Fn(&mut Photo),
 ) -> Result<Option<Message>> {
     if targets.is_empty() {
@@ -188,11 +211,11 @@ async fn of_files(
     let (mut names, mut exposed) = (BTreeSet::new(), HashSet::new());
     let everything = library.with_hidden();
     for some in files.chunks(PHOTOS_PER_STEP) {
-        let some = some.to_vec();
+        let some = Vec::from_iter(some.iter().map(|id| (*id, is_detached(id))));
         let read = everything.read(move |view| {
             let mut shown = Vec::new();
-            for id in some {
-                shown.extend((separates || !view.is_part(&id)?).then_some(id));
+            for (id, is_detached) in some {
+                shown.extend((is_detached || !view.is_part(&id)?).then_some(id));
             }
             Ok((view.photos(&shown)?, view.own_places()?))
         });

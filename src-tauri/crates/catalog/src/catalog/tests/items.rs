@@ -1,6 +1,6 @@
 //! Tests of files that belong together, on real blocks.
 
-use proptest::prelude::{Just, Strategy};
+use proptest::prelude::{Just, Strategy, any, prop};
 use proptest::{prop_assert_eq, proptest};
 
 use super::chain::{Chain, photo, undo};
@@ -291,5 +291,30 @@ proptest! {
             catalog.apply(std::slice::from_ref(block)).unwrap();
         }
         prop_assert_eq!(items(&catalog), [vec![1, 2, 3, 4, 5], vec![6]]);
+    }
+
+    #[test]
+    fn detached_files_are_known_before_an_edit_is_made(
+        steps in prop::collection::vec((prop::collection::btree_set(1..6u8, 1..4), any::<[Option<bool>; 2]>()), 6),
+    ) {
+        let dir = tempfile::tempdir().unwrap();
+        let (catalog, mut chain) = (open(&dir), Chain::founded());
+        let names = ["IMG_E1.JPG", "IMG_1.JPG", "IMG_1.DNG", "IMG_1.MOV", "IMG_1.AAE"];
+        chain.block(1, 0, &Vec::from_iter(names.iter().zip(1..).map(|(name, n)| file(n, name, DAY))));
+        for device in 1..=3 {
+            chain.block(device, 1, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+        }
+        catalog.apply(chain.blocks()).unwrap();
+        for (files, [trash, separate]) in steps {
+            let files = Vec::from_iter(files.into_iter().map(id));
+            let edits = [change(&files, Change { trash, separate, ..Change::default() })];
+            let (before, next) = (catalog.view().unwrap(), chain.blocks().len());
+            let expected = Vec::from_iter(before.detached_by(&edits).unwrap().into_keys());
+            let mut parts = Vec::from_iter((1..6).map(id).filter(|id| before.is_part(id).unwrap()));
+            chain.block(1, next as u64 - 1, &edits);
+            catalog.apply(&chain.blocks()[next..]).unwrap();
+            parts.retain(|id| !catalog.view().unwrap().is_part(id).unwrap());
+            prop_assert_eq!(parts, expected);
+        }
     }
 }

@@ -1,16 +1,17 @@
 //! Lists and counts of items, in which files that belong together are one.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::View;
 use crate::catalog::items::ReadItems;
 use crate::catalog::layers::ReadableTable;
-use crate::catalog::row::PhotoRow;
+use crate::catalog::row::{PhotoRow, Standing};
 use crate::catalog::snapshot::Snapshot;
 use crate::catalog::writing::{found, parts};
 use crate::catalog::{CatalogError, tables};
 use crate::item::{ALIKE_MAX, Keys};
 use crate::label::LabelKind;
+use crate::payload::LibraryEdit;
 use crate::photo::{LabelCount, Part};
 use crate::photo_id::PhotoId;
 
@@ -44,6 +45,45 @@ impl View {
     /// Whether the file belongs to another one, or is never shown on its own.
     pub fn is_part(&self, id: &PhotoId) -> Result<bool, CatalogError> {
         Ok(self.shown.head(id)?.is_some())
+    }
+
+    /// The files that belong to others now, and would stand alone after these edits, as an original does when its edited
+    /// version goes to the trash. The value says whether the file itself is hidden, and not only through the others.
+    pub fn detached_by(
+        &self,
+        edits: &[LibraryEdit],
+    ) -> Result<BTreeMap<PhotoId, bool>, CatalogError> {
+        let mut changed = BTreeMap::new();
+        for edit in edits {
+            if let LibraryEdit::Change { photos, change } = edit
+                && (change.trash.is_some() || change.separate.is_some())
+            {
+                for id in photos {
+                    let (trash, separate) = changed.entry(*id).or_insert((None, None));
+                    (*trash, *separate) = (change.trash.or(*trash), change.separate.or(*separate));
+                }
+            }
+        }
+        let change = |id: &PhotoId, file: &mut Standing<'_>| {
+            if let Some((trash, separate)) = changed.get(id) {
+                file.is_trashed = trash.unwrap_or(file.is_trashed);
+                file.is_separate = separate.unwrap_or(file.is_separate);
+            }
+        };
+        let mut parts = BTreeSet::new();
+        for id in changed.keys() {
+            parts.extend(self.is_part(id)?.then_some(*id));
+            parts.extend(self.shown.parts(id)?);
+        }
+        let mut detached = BTreeMap::new();
+        for id in parts {
+            if self.shown.head_by_clues(&id, change)?.is_none()
+                && let Some(row) = self.shown.file(&id)?
+            {
+                detached.insert(id, row.annotations.visibility().hidden);
+            }
+        }
+        Ok(detached)
     }
 
     /// The files that may have come to belong elsewhere when these changed.
