@@ -86,6 +86,15 @@ fn a_takeout_imported_after_the_phone_adds_all_its_details() {
 }
 
 #[test]
+fn the_first_photo_of_a_new_library_is_not_read_again() {
+    let home = Household::found();
+    import(&home, &home.sample("photos", 1));
+    let before = home.json(["verify"])["edits"].clone();
+    home.serve().client().wait_for_worker("Rereading");
+    assert_eq!(home.json(["verify"])["edits"], before);
+}
+
+#[test]
 fn user_entered_values_are_kept_and_the_receipt_lists_the_differences() {
     let home = Household::found();
     let (phone, takeout) = phone_and_takeout(&home);

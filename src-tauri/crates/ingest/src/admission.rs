@@ -199,10 +199,7 @@ impl Admission {
             File::Read(prepared) => *prepared,
         };
         let (ingest, id) = (self.ingest.clone(), prepared.id);
-        if record::folder_date(&prepared.metadata, &prepared.folder).is_some() {
-            // A new library may not have announced its level yet. With older devices, the file's time is recorded.
-            let _ = features::need(&ingest, FeatureLevel::FOLDERS).await;
-        }
+        record::announce_level(&ingest, &prepared).await?;
         while !ingest.claims().take(id) {
             // Our own claims are released first, so that two imports cannot deadlock.
             self.write_records().await?;

@@ -6,7 +6,9 @@ use kinfolio_catalog::{
     Change, FeatureLevel, FieldType, ImportId, Kind, LabelKind, LibraryEdit, Metadata, PhotoAdded,
     PhotoId, Position, Taken, TakenSource, WallTime,
 };
-use kinfolio_photos::{Described, folder_name};
+use kinfolio_core::error::Result;
+use kinfolio_core::{Core, features};
+use kinfolio_photos::{Described, Prepared, folder_name};
 use kinfolio_search::folded;
 
 /// What is recorded about an original in addition to the file's own metadata.
@@ -27,6 +29,21 @@ pub(crate) struct ImportSource<'a> {
     pub(crate) fields: &'a BTreeMap<String, FieldType>,
     /// The household's feature level.
     pub(crate) level: FeatureLevel,
+}
+
+/// Announces this device's feature level if the record of a file depends on it. A new library has not done so yet.
+pub(crate) async fn announce_level(core: &Core, file: &Prepared) -> Result<()> {
+    // Without a quorum this waits. A date is worth that, but everything else is read again later.
+    let needed = match folder_date(&file.metadata, &file.folder) {
+        Some(_) => FeatureLevel::FOLDERS,
+        None if core.node().status().quorum => FeatureLevel::READ_AGAIN,
+        None => return Ok(()),
+    };
+    if features::level(core)? < needed {
+        // With older devices, the file is recorded as they would record it.
+        let _ = features::need(core, needed).await;
+    }
+    Ok(())
 }
 
 /// The edit that adds an original to the library.
@@ -93,7 +110,7 @@ fn taken(metadata: &Metadata, origin: &ImportSource<'_>) -> Taken {
 }
 
 /// The date in the name of its folder, for a photo or video that has only a file time.
-pub(crate) fn folder_date(metadata: &Metadata, folder: &str) -> Option<WallTime> {
+fn folder_date(metadata: &Metadata, folder: &str) -> Option<WallTime> {
     let is_undated = metadata.taken.source == TakenSource::FileTime && metadata.kind != Kind::File;
     is_undated.then(|| folder_name::date(folder, kinfolio_common::now_ms()))?
 }
