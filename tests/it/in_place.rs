@@ -324,6 +324,16 @@ fn a_new_version_of_a_hidden_photo_is_hidden_whichever_import_brings_it() {
 }
 
 #[test]
+fn a_new_version_of_a_duplicate_stays_in_its_own_folder() {
+    let (home, import) = (Household::found(), Path::new("import"));
+    leave(&home, &home.folder("own/Shared"));
+    let [duplicate, ..] = leave(&home, &home.folder("own/Private"));
+    let version = picture(duplicate.path, 4);
+    home.json([import, &home.folder("own/Private")]);
+    assert_eq!(home.json(["show", &version.id])["folder"], "Private/Crete");
+}
+
+#[test]
 fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     let home = Household::found();
     let (folder, out) = (home.folder("own/Photos"), home.folder("out"));

@@ -244,7 +244,10 @@ impl Admission {
         {
             described.hidden |= earlier.hidden;
             described.archived |= earlier.archived;
-            prepared.folder = earlier.folder;
+            // The first folder of a duplicate is that of another file.
+            if !earlier.other_folders.contains(&prepared.folder) {
+                prepared.folder = earlier.folder;
+            }
         }
         self.note_undefined(&described);
         self.arrangements.note(id, true, &described.album_places);
