@@ -133,7 +133,12 @@ fn people_are_asked_before_a_link_shows_another_file_of_a_photo() {
         (edit(&[&edited], json!({ "trash": false })), true),
         (edit(&[&edited], json!({ "hidden": true })), false),
         (edit(&[&original], json!({ "hidden": false })), true),
+        (edit(&[&original], json!({ "trash": true })), false),
+        (edit(&[&original], json!({ "trash": false })), false),
         (edit(&[&edited], json!({ "trash": true })), true),
+        (edit(&[&original], json!({ "hidden": true })), false),
+        (edit(&[&edited], json!({ "trash": false })), false),
+        (edit(&[&original], json!({ "trash": true })), true),
         (("alike/keep", json!({ "keep": best, "others": [copy], "group": true })), true),
     ];
     let client = client.with_hidden();

@@ -35,7 +35,7 @@ pub use catalog::{
 };
 pub use field::{FieldError, FieldType};
 pub use guess::{Answer, Guess, GuessSource};
-pub use item::Role;
+pub use item::{Regrouped, Role};
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
 pub use own_place::{OwnPlace, PlaceChange};

@@ -15,7 +15,7 @@ use crate::photo_id::PhotoId;
 use kinfolio_metadata::Variant;
 
 /// Each file belongs to one with an earlier role or variant, or that is not put aside, so no chain is longer.
-const CHAIN_MAX: usize = (Role::File as usize + 1) * (Variant::Notes as usize + 1) * 2;
+pub(super) const CHAIN_MAX: usize = (Role::File as usize + 1) * (Variant::Notes as usize + 1) * 2;
 
 /// Reads which files belong together.
 pub(super) trait ReadItems {

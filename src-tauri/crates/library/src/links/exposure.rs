@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kinfolio_catalog::{
-    Change, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, Photo, PhotoId, View,
+    Change, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, Photo, PhotoId, Regrouped, View,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::selection::{Selection, selected};
@@ -77,15 +77,9 @@ pub async fn warning(library: &Library, planned: Planned) -> Result<Option<Messa
         Planned::Shift(selection, ms) => {
             targets.retain(|_, target| !target.searches.is_empty());
             let files = selected(library.searcher(), selection).await?.files;
-            of_files(
-                library,
-                targets,
-                &files,
-                |_| false,
-                |photo| {
-                    photo.taken_at.wall_ms += ms;
-                },
-            )
+            of_files(library, targets, &files, &BTreeMap::new(), |photo| {
+                photo.taken_at.wall_ms += ms;
+            })
             .await
         }
         Planned::Rename(list, from, to) => {
@@ -103,15 +97,9 @@ pub async fn warning(library: &Library, planned: Planned) -> Result<Option<Messa
                     found = query::all(library.searcher(), &search, true).await?;
                 }
             }
-            of_files(
-                library,
-                targets,
-                &found,
-                |_| false,
-                |photo| {
-                    photo.albums.push(name.clone());
-                },
-            )
+            of_files(library, targets, &found, &BTreeMap::new(), |photo| {
+                photo.albums.push(name.clone());
+            })
             .await
         }
         Planned::Keep(kept, others, of_items) => {
@@ -133,9 +121,9 @@ async fn of_edits(
     targets: Targets,
     edits: Vec<LibraryEdit>,
 ) -> Result<Option<Message>> {
-    let read = move |view: &View| Ok((view.detached_by(&edits)?, edits));
-    let (detached, edits) = library.with_hidden().read(read).await?;
-    let mut by_file = BTreeMap::from_iter(detached.keys().map(|id| (*id, Vec::new())));
+    let read = move |view: &View| Ok((view.regrouped_by(&edits)?, edits));
+    let (regrouped, edits) = library.with_hidden().read(read).await?;
+    let mut by_file = BTreeMap::from_iter(regrouped.keys().map(|id| (*id, Vec::new())));
     for edit in &edits {
         if let LibraryEdit::Change { photos, .. } | LibraryEdit::FoundIn { photos, .. } = edit {
             for id in photos {
@@ -149,7 +137,6 @@ async fn of_edits(
     });
     let files: Vec<_> = by_file.keys().copied().collect();
     let change = |photo: &mut Photo| {
-        photo.hidden = *detached.get(&photo.id).unwrap_or(&photo.hidden);
         for edit in &by_file[&photo.id] {
             match edit {
                 LibraryEdit::Change { change, .. } => apply(change, photo),
@@ -158,8 +145,7 @@ async fn of_edits(
             }
         }
     };
-    let is_detached = |id: &PhotoId| detached.contains_key(id);
-    of_files(library, targets, &files, is_detached, change).await
+    of_files(library, targets, &files, &regrouped, change).await
 }
 
 async fn of_rename(
@@ -194,15 +180,22 @@ async fn of_rename(
             .collect();
         labels.extend(old.iter().filter_map(|label| rename.renamed(label)));
     };
-    of_files(library, targets, &Vec::from_iter(files), |_| false, relabel).await
+    of_files(
+        library,
+        targets,
+        &Vec::from_iter(files),
+        &BTreeMap::new(),
+        relabel,
+    )
+    .await
 }
 
-/// The warning for a change of these files. Those that belong to others count only if it detaches them.
+/// The warning for a change of these files. Those that belong to others afterwards do not count.
 async fn of_files(
     library: &Library,
     targets: Targets,
     files: &[PhotoId],
-    is_detached: impl Fn(&PhotoId) -> bool,
+    regrouped: &BTreeMap<PhotoId, Regrouped>,
     change: impl Fn(&mut Photo),
 ) -> Result<Option<Message>> {
     if targets.is_empty() {
@@ -211,17 +204,23 @@ async fn of_files(
     let (mut names, mut exposed) = (BTreeSet::new(), HashSet::new());
     let everything = library.with_hidden();
     for some in files.chunks(PHOTOS_PER_STEP) {
-        let some = Vec::from_iter(some.iter().map(|id| (*id, is_detached(id))));
+        let some = Vec::from_iter(some.iter().map(|id| (*id, regrouped.get(id).copied())));
         let read = everything.read(move |view| {
             let mut shown = Vec::new();
-            for (id, is_detached) in some {
-                shown.extend((is_detached || !view.is_part(&id)?).then_some(id));
+            for (id, after) in some {
+                let is_shown = match after {
+                    Some(after) => after == Regrouped::Shown,
+                    None => !view.is_part(&id)?,
+                };
+                shown.extend(is_shown.then_some(id));
             }
             Ok((view.photos(&shown)?, view.own_places()?))
         });
         let (mut photos, places) = read.await?;
         for photo in &mut photos {
             change(photo);
+            // It may have been hidden only through a file that leaves it.
+            photo.hidden &= !regrouped.contains_key(&photo.id);
             photo.own_places = OwnPlace::around(&places, photo.position);
         }
         photos.retain(is_shown);

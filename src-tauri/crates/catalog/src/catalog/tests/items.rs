@@ -5,8 +5,8 @@ use proptest::{prop_assert_eq, proptest};
 
 use super::chain::{Chain, photo, undo};
 use super::{add_tag, change, id, open, trash};
-use crate::catalog::Catalog;
-use crate::item::Role;
+use crate::catalog::{Catalog, View};
+use crate::item::{Regrouped, Role};
 use crate::label::LabelKind;
 use crate::level::FeatureLevel;
 use crate::payload::{Change, LibraryEdit};
@@ -294,8 +294,8 @@ proptest! {
     }
 
     #[test]
-    fn detached_files_are_known_before_an_edit_is_made(
-        steps in prop::collection::vec((prop::collection::btree_set(1..6u8, 1..4), any::<[Option<bool>; 2]>()), 6),
+    fn items_are_known_before_an_edit_is_made(
+        steps in prop::collection::vec((prop::collection::btree_set(1..6u8, 1..4), any::<[Option<bool>; 3]>()), 10),
     ) {
         let dir = tempfile::tempdir().unwrap();
         let (catalog, mut chain) = (open(&dir), Chain::founded());
@@ -305,16 +305,27 @@ proptest! {
             chain.block(device, 1, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
         }
         catalog.apply(chain.blocks()).unwrap();
-        for (files, [trash, separate]) in steps {
+        for (files, [trash, separate, hidden]) in steps {
             let files = Vec::from_iter(files.into_iter().map(id));
-            let edits = [change(&files, Change { trash, separate, ..Change::default() })];
+            let trash = trash.or(separate.is_none().then_some(false));
+            let edits = [change(&files, Change { trash, hidden, separate, ..Change::default() })];
             let (before, next) = (catalog.view().unwrap(), chain.blocks().len());
-            let expected = Vec::from_iter(before.detached_by(&edits).unwrap().into_keys());
-            let mut parts = Vec::from_iter((1..6).map(id).filter(|id| before.is_part(id).unwrap()));
+            let of = |view: &View, id| match (view.is_part(&id).unwrap(), view.is_hidden(&id).unwrap()) {
+                (true, _) => Regrouped::Part,
+                (false, true) => Regrouped::Hidden,
+                (false, false) => Regrouped::Shown,
+            };
+            let mut expected = before.regrouped_by(&edits).unwrap();
+            for id in (1..6).map(id) {
+                expected.entry(id).or_insert_with(|| of(&before, id));
+            }
             chain.block(1, next as u64 - 1, &edits);
             catalog.apply(&chain.blocks()[next..]).unwrap();
-            parts.retain(|id| !catalog.view().unwrap().is_part(id).unwrap());
-            prop_assert_eq!(parts, expected);
+            let after = catalog.view().unwrap();
+            expected.retain(|id, _| !after.photo(id).unwrap().unwrap().trashed);
+            for (id, expected) in expected {
+                prop_assert_eq!(of(&after, id), expected);
+            }
         }
     }
 }

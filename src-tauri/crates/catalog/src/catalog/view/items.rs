@@ -1,19 +1,43 @@
 //! Lists and counts of items, in which files that belong together are one.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter::successors;
 
 use super::View;
-use crate::catalog::items::ReadItems;
+use crate::catalog::items::{CHAIN_MAX, ReadItems};
 use crate::catalog::layers::ReadableTable;
 use crate::catalog::row::{PhotoRow, Standing};
 use crate::catalog::snapshot::Snapshot;
 use crate::catalog::writing::{found, parts};
 use crate::catalog::{CatalogError, tables};
-use crate::item::{ALIKE_MAX, Keys};
+use crate::item::{ALIKE_MAX, Keys, Regrouped};
 use crate::label::LabelKind;
 use crate::payload::LibraryEdit;
 use crate::photo::{LabelCount, Part};
 use crate::photo_id::PhotoId;
+
+/// What some edits set for a file, as far as it matters for its item.
+#[derive(Clone, Copy, Default)]
+struct Marks {
+    trash: Option<bool>,
+    separate: Option<bool>,
+    hidden: Option<bool>,
+}
+
+fn marks(edits: &[LibraryEdit]) -> BTreeMap<PhotoId, Marks> {
+    let mut all = BTreeMap::<_, Marks>::new();
+    for edit in edits {
+        if let LibraryEdit::Change { photos, change } = edit {
+            for id in photos {
+                let marks = all.entry(*id).or_default();
+                marks.trash = change.trash.or(marks.trash);
+                marks.separate = change.separate.or(marks.separate);
+                marks.hidden = change.hidden.or(marks.hidden);
+            }
+        }
+    }
+    all
+}
 
 /// Methods fail only if the file cannot be read.
 impl View {
@@ -47,43 +71,47 @@ impl View {
         Ok(self.shown.head(id)?.is_some())
     }
 
-    /// The files that belong to others now, and would stand alone after these edits, as an original does when its edited
-    /// version goes to the trash. The value says whether the file itself is hidden, and not only through the others.
-    pub fn detached_by(
+    /// The files of the items that these edits may split or join, without those that go to the trash. For example, an
+    /// original is shown once its edited version is in the trash.
+    pub fn regrouped_by(
         &self,
         edits: &[LibraryEdit],
-    ) -> Result<BTreeMap<PhotoId, bool>, CatalogError> {
-        let mut changed = BTreeMap::new();
-        for edit in edits {
-            if let LibraryEdit::Change { photos, change } = edit
-                && (change.trash.is_some() || change.separate.is_some())
-            {
-                for id in photos {
-                    let (trash, separate) = changed.entry(*id).or_insert((None, None));
-                    (*trash, *separate) = (change.trash.or(*trash), change.separate.or(*separate));
-                }
-            }
-        }
+    ) -> Result<BTreeMap<PhotoId, Regrouped>, CatalogError> {
+        let all = marks(edits);
+        let marks = |id: &PhotoId| all.get(id).copied().unwrap_or_default();
         let change = |id: &PhotoId, file: &mut Standing<'_>| {
-            if let Some((trash, separate)) = changed.get(id) {
-                file.is_trashed = trash.unwrap_or(file.is_trashed);
-                file.is_separate = separate.unwrap_or(file.is_separate);
-            }
+            file.is_trashed = marks(id).trash.unwrap_or(file.is_trashed);
+            file.is_separate = marks(id).separate.unwrap_or(file.is_separate);
         };
-        let mut parts = BTreeSet::new();
-        for id in changed.keys() {
-            parts.extend(self.is_part(id)?.then_some(*id));
-            parts.extend(self.shown.parts(id)?);
-        }
-        let mut detached = BTreeMap::new();
-        for id in parts {
-            if self.shown.head_by_clues(&id, change)?.is_none()
-                && let Some(row) = self.shown.file(&id)?
-            {
-                detached.insert(id, row.annotations.visibility().hidden);
+        let mut open = Vec::from_iter(all.keys().copied());
+        open.retain(|id| marks(id).trash.or(marks(id).separate).is_some());
+        open.extend(self.alike_files(&open)?);
+        let mut heads = BTreeMap::new();
+        while let Some(id) = open.pop() {
+            if marks(&id).trash != Some(true) && !heads.contains_key(&id) {
+                let head = self.shown.head_by_clues(&id, change)?;
+                heads.insert(id, head);
+                open.extend(self.item(&id)?.into_iter().chain(head));
             }
         }
-        Ok(detached)
+        let mut files = BTreeMap::new();
+        for (id, head) in &heads {
+            files
+                .entry(*id)
+                .or_insert(head.map_or(Regrouped::Shown, |_| Regrouped::Part));
+            let is_hidden = self
+                .shown
+                .file(id)?
+                .is_some_and(|row| row.annotations.visibility().hidden);
+            if marks(id).hidden.unwrap_or(is_hidden) {
+                let chain = successors(Some(*id), |id| *heads.get(id)?);
+                let shown = chain
+                    .take(CHAIN_MAX)
+                    .find(|id| heads.get(id) == Some(&None));
+                files.extend(shown.map(|id| (id, Regrouped::Hidden)));
+            }
+        }
+        Ok(files)
     }
 
     /// The files that may have come to belong elsewhere when these changed.
