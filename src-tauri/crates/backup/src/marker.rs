@@ -178,23 +178,35 @@ impl KnownHousehold {
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
         let unmarked = bucket.clone().guarded(&address, false);
-        // Also before the marker is read, because the placeholder is removed once there is a marker.
-        let has_placeholder = placeholder(&bucket)
-            .is_some_and(|file| kinfolio_bucket::off_async_thread(|| file.exists()));
-        if let Some(mark) = mark_of(&bucket).await? {
+        let (mut mark, mut is_taken) = (mark_of(&bucket).await?, false);
+        if mark.is_none() {
+            is_taken = self.is_taken(&bucket, is_claimed).await?;
+            // Other work may have begun the backup and recorded that meanwhile, so the folder is read last.
+            mark = mark_of(&bucket).await?;
+        }
+        if let Some(mark) = mark {
             return match mark.household == household.to_string() {
                 true => Ok(bucket.guarded(&mark.name(&address), true)),
                 false => Err(DiskError::OtherHousehold { bucket: address }.into()),
             };
         }
-        let is_other = !has_placeholder && (is_claimed || self.is_found(&address)?);
-        if holds_ledger(&bucket, household).await? || !(is_other || self.is_used(&address).await?) {
+        if holds_ledger(&bucket, household).await? || !is_taken {
             return Ok(unmarked);
         }
         Err(match is_empty(&bucket) {
             true => DiskError::Empty { bucket: address }.into(),
             false => DiskError::Foreign { bucket: address }.into(),
         })
+    }
+
+    /// Whether the records expect a backup at the address of this folder, so that it must not become a new one.
+    async fn is_taken(&self, bucket: &Bucket, is_claimed: bool) -> Result<bool> {
+        let address = bucket.to_string();
+        let is_claimed = is_claimed || self.is_found(&address)?;
+        // It is written before those records, and removed once there is a marker.
+        let has_placeholder = placeholder(bucket)
+            .is_some_and(|file| kinfolio_bucket::off_async_thread(|| file.exists()));
+        Ok(is_claimed && !has_placeholder || self.is_used(&address).await?)
     }
 
     /// Whether a device has recorded a backup folder at this address.
