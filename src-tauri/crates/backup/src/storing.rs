@@ -53,8 +53,6 @@ const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
 /// Stores missing originals in the bucket.
 pub(crate) struct Storing {
     files: Arc<dyn PhotoFiles>,
-    /// The bucket that they wait for.
-    address: Option<String>,
     waiting: UploadQueue,
     /// How many originals had been downloaded or had come back at the last look.
     downloaded: u64,
@@ -64,7 +62,6 @@ impl Storing {
     pub(crate) fn new(files: Arc<dyn PhotoFiles>) -> Self {
         Self {
             files,
-            address: None,
             waiting: UploadQueue::default(),
             downloaded: 0,
         }
@@ -84,11 +81,7 @@ impl Worker<Backup> for Storing {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
-        let address = link.name();
-        let is_new = self.address != address;
-        if is_new {
-            (self.address, self.waiting) = (address, UploadQueue::default());
-        }
+        let is_new = self.waiting.switch_to(link.name().as_deref());
         let downloaded = link.status().map_or(0, |status| status.arrived)
             + backup.download_progress().borrow().here
             + *backup.in_place().arrivals().borrow();

@@ -17,6 +17,8 @@ const LOOK_MAX: usize = 1024;
 /// Originals that are here but not known to be in the bucket.
 #[derive(Debug, Default)]
 pub(crate) struct UploadQueue {
+    /// The name of the bucket that they wait for.
+    bucket: Option<String>,
     /// How far the catalogue was checked.
     seen: Cursor,
     /// From where on originals were left out because they were not here.
@@ -36,6 +38,18 @@ struct Original {
 }
 
 impl UploadQueue {
+    /// Starts again if this is another bucket than before, and returns whether it is.
+    pub(crate) fn switch_to(&mut self, bucket: Option<&str>) -> bool {
+        let is_other = self.bucket.as_deref() != bucket;
+        if is_other {
+            *self = Self {
+                bucket: bucket.map(str::to_owned),
+                ..Self::default()
+            };
+        }
+        is_other
+    }
+
     /// Searches for more originals, and removes those that were stored in the meantime.
     pub(crate) fn look(
         &mut self,
@@ -43,6 +57,7 @@ impl UploadQueue {
         originals: &OriginalStore,
         bucket: &str,
     ) -> Result<()> {
+        self.switch_to(Some(bucket));
         let known: Vec<_> = self.originals.keys().copied().collect();
         let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
         let is_missing = |id: &PhotoId, one: &Original| missing.contains(&(*id, one.generation));
