@@ -67,7 +67,10 @@ pub async fn joined(by: &Node, name: &str) -> (TempDir, Node, Joined) {
     let invitation = by.invite(Role::Voter, Admission::AtOnce, HOUR).unwrap();
     let joined = join(root.path(), &invitation, name).await.unwrap();
     let node = Node::open_with(root.path(), options()).unwrap();
-    until("a newcomer votes", || role(by, &node) == Some(Role::Voter)).await;
+    // It must know that too, because a test may close the other device next.
+    for one in [by, &node] {
+        until("a newcomer votes", || role(one, &node) == Some(Role::Voter)).await;
+    }
     (root, node, joined)
 }
 

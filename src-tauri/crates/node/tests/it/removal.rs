@@ -7,7 +7,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use ed25519_dalek::SigningKey;
 use kinfolio_node::engine::VotingStatus;
-use kinfolio_node::{Change, NetworkOptions, Node, SubmitError};
+use kinfolio_node::{Change, NetworkOptions, Node, Role, SubmitError};
 use kinfolio_transport::{DialError, Identity, LinkEvent, MemberState, RejectReason, Server};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
@@ -82,7 +82,13 @@ async fn a_single_lying_peer_cannot_remove_a_device() {
     let study_id = study.status().device.id;
     let laptop_at = vec![laptop.reachable_at().unwrap()[0].socket().unwrap()];
     until("all vote", || {
-        laptop.status().members.iter().all(|one| one.reachable)
+        [laptop.status(), nas.status()].iter().all(|status| {
+            let voters = status
+                .members
+                .iter()
+                .filter(|one| one.reachable && one.role == Role::Voter);
+            voters.count() == 3 && status.standing == VotingStatus::Good
+        })
     })
     .await;
     nas.close().await.unwrap();
