@@ -2,7 +2,7 @@
 //! there. It may also be an empty mount point or another household's backup.
 //!
 //! Each backup has a marker file with an id. In the ledger, the first backup at an address has just
-//! the address as its name, as released versions expect. Each further one has the address, `#` and
+//! the address as its name, as versions before bbfd3aa expect. Each further one has the address, `#` and
 //! its id. So the household knows what each disk holds. The user adds a disk explicitly. A disk
 //! that already holds this household's ledger is added automatically.
 

@@ -14,7 +14,7 @@ use crate::Request;
 use crate::copy::{Content, PhotoCopy};
 use crate::purpose::Purpose;
 
-/// Words in the mark of an original with details in it. Those of the released versions have no mark.
+/// Words in the mark of an original with details in it. Those of versions before bbfd3aa have no mark.
 const SHOWN: &str = "shown";
 const CORRECTED: &str = "corrected";
 

@@ -29,7 +29,7 @@ pub struct Choices {
     pub place: bool,
     /// Whether pictures have the names of people.
     pub people: bool,
-    /// Whether all videos get a new container. Otherwise, as in the released versions, one with a known position is
+    /// Whether all videos get a new container. Otherwise, as in versions before bbfd3aa, one with a known position is
     /// left out without `place`, and is sent as it is with it.
     pub clean_videos: bool,
 }

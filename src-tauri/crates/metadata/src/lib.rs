@@ -85,7 +85,7 @@ pub struct Metadata {
     pub content_id: String,
     /// The video inside the file of a motion photo.
     pub motion: Option<EmbeddedVideo>,
-    /// The length of a video in milliseconds. The released versions did not record it.
+    /// The length of a video in milliseconds. Versions before bbfd3aa did not record it.
     pub duration_ms: Option<u64>,
     /// The title, or empty.
     pub title: String,

@@ -57,7 +57,7 @@ pub struct Described {
     pub people: Vec<String>,
     /// A caption of at most `limits::CAPTION_CHARS_MAX` characters.
     pub caption: Option<String>,
-    /// The title. One that comes without a caption becomes the caption, as in the released versions.
+    /// The title. One that comes without a caption becomes the caption, as in versions before bbfd3aa.
     pub title: Option<String>,
     /// The names of the place that a person typed, from the smallest to the largest.
     pub typed_place: Option<String>,

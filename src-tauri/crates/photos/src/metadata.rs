@@ -302,7 +302,7 @@ pub(crate) fn whole_picture(
     renderer.whole(&mut source, sniffed, how)
 }
 
-/// Whether a file has a larger picture than the one that the released versions drew.
+/// Whether a file has a larger picture than the one that versions before bbfd3aa drew.
 fn has_better_picture(mime: &str, source: &mut Source) -> bool {
     let mut bytes = || source.load().ok().flatten();
     match mime {

@@ -26,7 +26,7 @@ pub struct Area {
     pub id: u32,
     /// What it is.
     pub kind: Kind,
-    /// Whether released versions knew this town.
+    /// Whether versions before bbfd3aa knew this town.
     pub(crate) was_known: bool,
     /// It ends at this country's border.
     pub(crate) country: Option<u32>,
@@ -101,7 +101,7 @@ impl Area {
         self.text(3).split('|')
     }
 
-    /// What released versions called it. A town also has the names of its region and county here.
+    /// What versions before bbfd3aa called it. A town also has the names of its region and county here.
     pub fn former_names(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.text(2).split('|').filter(|name| !name.is_empty())
     }

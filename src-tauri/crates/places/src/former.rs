@@ -1,4 +1,4 @@
-//! The names that released versions gave to a position. A link that was made then may show what they found.
+//! The names that versions before bbfd3aa gave to a position. A link that was made then may show what they found.
 
 use std::f32::consts::FRAC_PI_4;
 

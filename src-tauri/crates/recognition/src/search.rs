@@ -206,7 +206,7 @@ fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
     Ok(found.iter().take(SIMILAR_MAX).map(|one| one.0).collect())
 }
 
-/// Without `is_unlimited`, a model that people have added finds as many photos as in released versions.
+/// Without `is_unlimited`, a model that people have added finds as many photos as in versions before bbfd3aa.
 fn about(
     recognizer: &Recognizer,
     text: &str,

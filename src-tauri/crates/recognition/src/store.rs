@@ -36,7 +36,7 @@ pub(crate) struct Record {
     /// When and where it was computed. Of two records of one attempt, the lesser one stays.
     pub(crate) made: (i64, [u8; 16]),
     pub(crate) findings: Findings,
-    /// For a video, a JPEG of each face. They follow the record in the log, where released versions ignore them.
+    /// For a video, a JPEG of each face. They follow the record in the log, where versions before bbfd3aa ignore them.
     #[serde(skip)]
     pub(crate) portraits: Box<[Vec<u8>]>,
 }

@@ -25,7 +25,7 @@ use tokio::task::spawn_blocking;
 /// Bytes that are read at once.
 const PIECE_BYTES: u64 = 512 << 10;
 
-/// The folders that released versions left open. The first write closes them.
+/// The folders that versions before bbfd3aa left open. The first write closes them.
 const RELEASED: [&str; 7] = [
     "catalogues",
     "checkpoints",

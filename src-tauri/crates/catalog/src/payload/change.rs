@@ -198,7 +198,7 @@ impl Change {
         self.checked_as_stored()
     }
 
-    /// The same for a change in the ledger, where released versions stored any number of labels.
+    /// The same for a change in the ledger, where versions before bbfd3aa stored any number of labels.
     pub(super) fn checked_as_stored(mut self) -> Result<Change, ChangeError> {
         if self == Change::default() {
             return Err(ChangeError::Nothing);

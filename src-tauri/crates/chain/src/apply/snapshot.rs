@@ -50,7 +50,7 @@ impl ChainState {
             }
         }
         self.tasks.encode(to);
-        // Without one, the form and its hash are those of the released versions.
+        // Without one, the form and its hash are those of versions before bbfd3aa.
         if let Some(replacement) = &self.key_replacement {
             to.raw(&replacement.to_bytes());
         }

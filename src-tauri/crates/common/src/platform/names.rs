@@ -53,7 +53,7 @@ impl System {
     }
 
     /// A path in the form that follows `file://`: `E:\a` is `/E:/a`, and `\\nas\a` is `/UNC/nas/a`. To other systems
-    /// and to released versions, these are folders that are not connected.
+    /// and to versions before bbfd3aa, these are folders that are not connected.
     pub fn portable_path(self, path: &str) -> String {
         if self != Self::Windows {
             return path.to_owned();

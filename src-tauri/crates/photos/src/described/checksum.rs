@@ -12,7 +12,7 @@ pub fn with_checksum(mut packet: String) -> String {
     packet
 }
 
-/// Whether Kinfolio wrote a packet, and nobody has changed it. Those of the released versions have no checksum.
+/// Whether Kinfolio wrote a packet, and nobody has changed it. Those of versions before bbfd3aa have no checksum.
 pub fn is_unchanged(packet: &str) -> bool {
     super::is_own_sidecar(packet)
         && packet

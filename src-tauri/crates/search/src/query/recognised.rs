@@ -73,8 +73,8 @@ impl<'a> Pattern<'a> {
     }
 }
 
-/// What a query asks about pictures. What released versions did not find counts only where forms do, so that a stored
-/// search keeps its meaning, and an edit never takes more than a search shows.
+/// What a query asks about pictures. What versions before bbfd3aa did not find counts only where forms do, so that a
+/// stored search keeps its meaning, and an edit never takes more than a search shows.
 #[derive(Debug)]
 pub enum Asked<'a> {
     /// Photos with faces that resemble a person whose name has these words, and whether videos count too.

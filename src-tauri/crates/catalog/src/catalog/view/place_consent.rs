@@ -16,7 +16,7 @@ use crate::photo::Photo;
 pub enum Naming {
     /// The areas that it lies in.
     Current,
-    /// The nearest town, as in the released versions.
+    /// The nearest town, as in versions before bbfd3aa.
     Former,
 }
 
@@ -50,7 +50,7 @@ impl PlaceConsent {
         self.is_agreed(|by| self.was_updated(by) && by.stamp.has_seen(&by.seen, edit))
     }
 
-    /// Whether the album's search was set with a released version.
+    /// Whether the album's search was set with a version before bbfd3aa.
     pub fn is_from_before_update(&self) -> bool {
         !self.was_updated(&self.search)
     }
