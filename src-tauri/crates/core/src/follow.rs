@@ -1,6 +1,7 @@
 //! Follows the chain: the catalogue pulls blocks, and the index pulls changes from the catalogue.
 //! Nothing is pushed, so a slow follower does not delay the others.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use kinfolio_catalog::Span;
@@ -104,8 +105,13 @@ impl Worker for IndexFollower {
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let here = core.clone();
         let followed = core.blocking(move || {
-            let view = here.shown().view();
+            let shown = here.shown();
+            let _indexing = shown.indexing.lock();
+            let view = shown.view();
             here.index().follow(&view)?;
+            if view.height() >= Some(here.node().tip().height) {
+                shown.is_reindexing.store(false, Ordering::Release);
+            }
             Ok(Followed::at(&view))
         });
         let followed = followed.await.inspect_err(|error| {

@@ -320,6 +320,8 @@ pub async fn matching(
     photos: Vec<Photo>,
     naming: Naming,
 ) -> Result<Vec<PhotoId>> {
+    // The places in the index decide what a sentence means.
+    searcher.wait_for_initial_index().await?;
     let (query, index) = (
         prepare(searcher, text, true, naming).await?,
         searcher.index().clone(),

@@ -1,6 +1,8 @@
 //! What the library currently shows, and how to wait for changes to appear. Does not know what
 //! causes the changes.
 
+use std::sync::atomic::Ordering;
+
 use kinfolio_catalog::{Photo, PhotoId, Revision, View};
 use tokio::sync::watch;
 
@@ -106,8 +108,12 @@ impl Core {
             .await
     }
 
-    /// Waits until searches include what was shown when the library was opened.
+    /// Waits until searches include what was shown when the library was opened. While the index is rebuilt for another
+    /// history, they wait for what is shown now.
     pub async fn wait_for_initial_index(&self) -> Result<()> {
+        if self.shown().is_reindexing.load(Ordering::Acquire) {
+            return self.wait_until_indexed().await;
+        }
         let opened_at = self.inner.opened_at.get().copied();
         self.wait_until_indexed_from(opened_at.unwrap_or(0)).await
     }

@@ -19,6 +19,10 @@ pub struct Shown {
     /// Held while the next revision is made.
     updating: Mutex<()>,
     lacks_pending: AtomicBool,
+    /// Held while the index follows a view, so that it gets none of the former history after it was cleared.
+    pub(crate) indexing: Mutex<()>,
+    /// Whether the index was cleared for another history, and has not reached the chain's tip yet.
+    pub(crate) is_reindexing: AtomicBool,
 }
 
 impl Shown {
@@ -27,6 +31,8 @@ impl Shown {
             view: RwLock::new(view),
             updating: Mutex::new(()),
             lacks_pending: AtomicBool::new(false),
+            indexing: Mutex::new(()),
+            is_reindexing: AtomicBool::new(false),
         }
     }
 
@@ -80,9 +86,12 @@ fn advance(core: &Core) -> Result<Vec<PhotoId>> {
             "rebuilding the catalogue and the index, because this device now follows another epoch"
         );
         shown.lacks_pending.store(true, Ordering::Release);
+        let _indexing = shown.indexing.lock();
+        shown.is_reindexing.store(true, Ordering::Release);
         catalog.begin_again()?;
-        core.index().begin_again()?;
+        // Searches wait for the new revision, so it comes before the index is cleared.
         publish(core)?;
+        core.index().begin_again()?;
         node.acknowledge_new_history().map_err(LibraryError::Node)?;
     }
     let view = shown.view();

@@ -68,6 +68,7 @@ impl EarlierParts for TakeoutParts {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn with_takeout_jsons(ingest: &Ingest, mut files: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
+    wait_for_index(ingest).await;
     let parts = TakeoutParts::new(ingest.clone());
     let read = move |view: &View| {
         for id in files.clone() {
@@ -81,6 +82,13 @@ pub async fn with_takeout_jsons(ingest: &Ingest, mut files: Vec<PhotoId>) -> Res
         Ok(files)
     };
     ingest.read(read).await
+}
+
+/// Earlier parts are found by searches, and an index that is being rebuilt lacks some.
+pub(crate) async fn wait_for_index(ingest: &Ingest) {
+    if let Err(error) = ingest.wait_for_initial_index().await {
+        tracing::warn!(%error, "earlier parts of a Takeout may not be found");
+    }
 }
 
 fn described(photo: Photo) -> DescribedPhoto {

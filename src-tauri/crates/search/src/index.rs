@@ -9,6 +9,7 @@ mod follow;
 mod naming;
 mod spelling;
 mod trial;
+mod writer;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -16,6 +17,7 @@ use std::io;
 use std::panic::{self, AssertUnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 
 use kinfolio_catalog::{CatalogError, Cursor, Height, OwnPlace, View};
 use kinfolio_common::files::{self, is_disk_full};
@@ -23,7 +25,7 @@ use parking_lot::Mutex;
 use tantivy::collector::Collector;
 use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenWriteError};
-use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
+use tantivy::indexer::IndexWriterOptions;
 use tantivy::{IndexReader, IndexWriter, ReloadPolicy, Searcher, TantivyError};
 
 use crate::alike::{Alike, LikenessCollector};
@@ -43,8 +45,6 @@ use crate::vocabulary::Vocabulary;
 
 /// Memory for documents that are not written to a segment yet.
 const WRITER_BYTES: usize = 24 << 20;
-/// Segments with more photos are not merged further. Each is searched by one thread, and merging takes time and memory.
-const MERGED_PHOTOS_MAX: usize = 50_000;
 /// Prefix of the payload in every commit.
 const PAYLOAD: &str = "kinfolio-search";
 
@@ -61,6 +61,8 @@ struct Inner {
     writer: Mutex<IndexWriter>,
     /// How far the catalogue is indexed.
     cursor: Mutex<Cursor>,
+    /// Whether the number of documents was compared with the catalogue since the index was opened.
+    is_counted: AtomicBool,
     /// The photos that the running update has done, and has to do.
     progress: Mutex<Option<(u64, u64)>>,
     /// For files, and for items.
@@ -161,14 +163,8 @@ impl Index {
                 },
                 error => error.into(),
             })?;
-        // Delete incomplete files of a killed process or a full disk, because new files can get the same names.
-        writer.garbage_collect_files().wait()?;
+        writer::prepare(&writer)?;
         let briefs = SegmentRows::default();
-
-        let mut merging = LogMergePolicy::default();
-        merging.set_max_docs_before_merge(MERGED_PHOTOS_MAX);
-        merging.set_del_docs_ratio_before_merge(0.3);
-        writer.set_merge_policy(Box::new(merging));
         Ok(Index {
             inner: Arc::new(Inner {
                 fields,
@@ -176,6 +172,7 @@ impl Index {
                 briefs,
                 writer: Mutex::new(writer),
                 cursor: Mutex::new(cursor),
+                is_counted: AtomicBool::new(false),
                 progress: Mutex::default(),
                 alike: Mutex::default(),
                 vocabulary: Mutex::default(),
@@ -364,6 +361,7 @@ fn open_sound(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
 fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
     let directory = MmapDirectory::open(dir)?;
     let mut index = tantivy::Index::open_or_create(directory, fields.schema.clone())?;
+    expect_checksums(&index)?;
     // The segments of a large library are searched in parallel.
     index.set_default_multithread_executor()?;
     index
@@ -388,6 +386,17 @@ fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
         reader,
         cursor,
     })
+}
+
+/// Searches do not check what they read, so a changed byte would give wrong results.
+fn expect_checksums(index: &tantivy::Index) -> Result<(), TantivyError> {
+    match index.validate_checksum()?.iter().min() {
+        None => Ok(()),
+        Some(file) => Err(TantivyError::InternalError(format!(
+            "{} differs from its checksum",
+            file.display()
+        ))),
+    }
 }
 
 /// What a commit says about itself: the height plus one, and the position of the last pending batch if there is one.

@@ -17,7 +17,7 @@ use crate::words::{self, WordCache, Words};
 use crate::{calendar, cameras, fold, geo, own, place_terms};
 
 /// Version of the schema, of [`fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 17 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 18 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;

@@ -66,6 +66,7 @@ pub(super) async fn run(
         begun,
         told: begun,
     };
+    crate::takeout_parts::wait_for_index(&ingest).await;
     let ended = loop {
         let ended = import.work().await;
         if ingest.closing().is_cancelled() {

@@ -2,12 +2,14 @@
 //! changes, not on the size of the library.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
 
 use kinfolio_catalog::{Cursor, Height, Naming, OwnPlace, Photo, PhotoId, View};
 use parking_lot::MutexGuard;
 use tantivy::query::TermSetQuery;
 use tantivy::{IndexWriter, TantivyError};
 
+use super::writer::{delete_all, roll_back};
 use super::{Index, IndexError, payload};
 use crate::compile::{token, within};
 use crate::filter::Filter;
@@ -74,21 +76,41 @@ impl Index {
             false => self.all(&Filter::Any(wrong)),
         }
     }
+
     /// Indexes all changes since the last call; returns the new height. Later searches include them. If the index is
-    /// ahead of its catalogue, it belongs to another history and is rebuilt.
+    /// ahead of its catalogue, it belongs to another history and is rebuilt. The first call also rebuilds an index that
+    /// has more or fewer photos than the catalogue.
     ///
     /// # Errors
     /// If the index or the catalogue cannot be read, or the disk is full; the index is then unchanged.
     pub fn follow(&self, view: &View) -> Result<Option<Height>, IndexError> {
         let mut writer = self.writer();
-        let followed = self.take_over(&mut writer, view);
+        let followed = self
+            .take_over(&mut writer, view)
+            .and_then(|()| self.rebuild_if_stale(&mut writer, view));
         *self.inner.progress.lock() = None;
         if followed.is_err() {
             // Ignore errors of the rollback, and report the original one.
-            let _ = writer.rollback();
-            let _ = writer.garbage_collect_files().wait();
+            let _ = roll_back(&mut writer);
         }
-        followed
+        followed.map(|()| self.height())
+    }
+
+    /// The folder may be from another copy of the library, which its height does not show. It is checked only once,
+    /// while searches still wait for the index.
+    fn rebuild_if_stale(&self, writer: &mut IndexWriter, view: &View) -> Result<(), IndexError> {
+        if self.inner.is_counted.load(Ordering::Relaxed) {
+            return Ok(());
+        }
+        let documents = self.inner.reader.searcher().num_docs();
+        let photos = view.count()? + view.count_trashed()?;
+        if documents != photos {
+            tracing::warn!(documents, photos, "the search index is being rebuilt");
+            self.clear(writer)?;
+            self.take_over(writer, view)?;
+        }
+        self.inner.is_counted.store(true, Ordering::Relaxed);
+        Ok(())
     }
 
     /// How many photos are done, and how many there are to do, if the index is far behind the view.
@@ -110,8 +132,15 @@ impl Index {
     /// If the disk fails; the index is then unchanged.
     pub fn begin_again(&self) -> Result<(), IndexError> {
         let mut writer = self.writer();
-        writer.delete_all_documents()?;
-        self.commit(&mut writer, Cursor::default())
+        self.clear(&mut writer).inspect_err(|_| {
+            // Ignore errors of the rollback, and report the original one.
+            let _ = roll_back(&mut writer);
+        })
+    }
+
+    fn clear(&self, writer: &mut IndexWriter) -> Result<(), IndexError> {
+        delete_all(writer)?;
+        self.commit(writer, Cursor::default())
     }
 
     fn writer(&self) -> MutexGuard<'_, IndexWriter> {
@@ -120,15 +149,11 @@ impl Index {
         self.inner.writer.lock()
     }
 
-    fn take_over(
-        &self,
-        writer: &mut IndexWriter,
-        view: &View,
-    ) -> Result<Option<Height>, IndexError> {
+    fn take_over(&self, writer: &mut IndexWriter, view: &View) -> Result<(), IndexError> {
         let mut cursor = self.cursor();
         let mut uncommitted = 0;
         if cursor.height > view.height() {
-            writer.delete_all_documents()?;
+            delete_all(writer)?;
             (cursor, uncommitted) = (Cursor::default(), 1);
         }
         if !view.continues(cursor)? {
@@ -172,7 +197,7 @@ impl Index {
         }
         *self.inner.cursor.lock() = cursor;
         *self.inner.own_places.lock() = Some(places);
-        Ok(cursor.height)
+        Ok(())
     }
 
     /// Writes the photos again whose pending edits are gone without a trace above `height`. Returns their number.

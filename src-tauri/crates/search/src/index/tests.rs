@@ -7,6 +7,7 @@ mod pending;
 mod places;
 mod random;
 mod sentences;
+mod stale;
 mod typed;
 mod words;
 
