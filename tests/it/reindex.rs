@@ -116,6 +116,47 @@ fn an_index_that_is_cut_in_half_or_of_another_version_is_built_again() {
     });
 }
 
+#[test]
+fn a_deep_verification_reports_a_wrong_index_but_not_one_that_is_behind() {
+    let home = Household::found();
+    let folder = home.sample("sample", 5);
+    home.run(["import", folder.to_str().unwrap(), "--tag", "beach"])
+        .succeeded();
+    let ids = all(&home);
+    home.run(["verify", "--deep"]).succeeded();
+
+    // Keep the index as it is now, and put it back after an edit.
+    let index = home.root().join("index");
+    let earlier = home.folder("earlier");
+    fs::create_dir_all(&earlier).unwrap();
+    for file in fs::read_dir(&index).unwrap().map(Result::unwrap) {
+        fs::copy(file.path(), earlier.join(file.file_name())).unwrap();
+    }
+    home.run(["edit", &ids[0], "--trash", "on"]).succeeded();
+    assert_eq!(total(&home, "tag:beach"), 4);
+    let meta_path = index.join("meta.json");
+    let read_meta = || serde_json::from_slice::<Value>(&fs::read(&meta_path).unwrap()).unwrap();
+    let current = read_meta()["payload"].clone();
+    fs::remove_dir_all(&index).unwrap();
+    fs::rename(&earlier, &index).unwrap();
+    home.run(["verify", "--deep"]).succeeded();
+
+    let claim = |payload: Value| {
+        let mut meta = read_meta();
+        meta["payload"] = payload;
+        fs::write(&meta_path, meta.to_string()).unwrap();
+    };
+    claim(json!("kinfolio-search 1 1"));
+    home.run(["verify", "--deep"]).succeeded();
+
+    claim(current);
+    let report = home.run(["verify", "--deep"]).exited(1).stdout;
+    let expected = format!("photos with outdated details: 1, such as {}", ids[0]);
+    assert!(report.contains(&expected), "{report}");
+    home.run(["reindex"]).succeeded();
+    home.run(["verify", "--deep"]).succeeded();
+}
+
 /// Killed with -9 while it indexes, twenty times.
 #[test]
 fn a_node_that_is_killed_while_it_indexes_catches_up() {

@@ -39,6 +39,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use kinfolio_chain::{Block, Height};
+use redb::backends::InMemoryBackend;
 use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 
 use crate::level::FeatureLevel;
@@ -180,7 +181,25 @@ impl Catalog {
             drop(database);
             database = open_sound(&path)?;
         }
-        Ok(Catalog {
+        Ok(Self::of(database, path, supports, next))
+    }
+
+    /// An empty catalogue that writes nothing to disk. Its [`Catalog::path`] is empty.
+    ///
+    /// # Errors
+    /// If its tables cannot be created.
+    pub fn in_memory() -> Result<Catalog, CatalogError> {
+        let path = PathBuf::new();
+        let database = Database::builder()
+            .set_cache_size(CACHE_BYTES)
+            .create_with_backend(InMemoryBackend::new())
+            .map_err(|error| open_error(&path, error))?;
+        let next = Self::prepare(&database, &path, FeatureLevel::NEWEST)?;
+        Ok(Self::of(database, path, FeatureLevel::NEWEST, next))
+    }
+
+    fn of(database: Database, path: PathBuf, supports: FeatureLevel, next: Height) -> Catalog {
+        Catalog {
             inner: Arc::new(Inner {
                 database,
                 path,
@@ -190,7 +209,7 @@ impl Catalog {
                 calls_unsynced: AtomicU64::new(0),
                 photos_changed: AtomicU64::new(0),
             }),
-        })
+        }
     }
 
     /// Creates the tables of a new file, or checks the version of an existing one; returns the next height.

@@ -1,6 +1,8 @@
 //! Checks that a library is complete and undamaged. It only reads files: it writes nothing, takes
 //! no lock, and works while a node is running. It does not rely on the catalogue or the index.
 
+mod index;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
@@ -12,6 +14,8 @@ use kinfolio_node::{Block, DeviceId, Payload};
 use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::original_check::{self, Expected, OriginalFault};
 use kinfolio_photos::preview_store;
+
+use index::IndexCheck;
 
 /// The result of a verification.
 #[derive(Clone, Debug, Default)]
@@ -38,14 +42,23 @@ pub struct Fault {
 }
 
 /// Hashes the whole chain again and checks every signature. Checks that every original in the
-/// ledger is here with the right length. With `deep`, also hashes the originals again and checks
-/// the previews that are here.
+/// ledger is here with the right length. With `deep`, also hashes the originals again, checks
+/// the previews that are here, and compares the search index with the catalogue.
 ///
 /// # Errors
 /// `root` holds no library. Everything else that is wrong is a fault in the report.
 pub fn verify(root: &Path, deep: bool) -> Result<Report> {
     let mut spoken_of = SpokenOf::by(kinfolio_node::device(root));
-    let mut report = ledger(root, |block| spoken_of.collect(block))?;
+    let mut index = deep.then(|| IndexCheck::begin(&Layout::new(root)));
+    let mut report = ledger(root, |block| {
+        spoken_of.collect(block);
+        if let Some(index) = &mut index {
+            index.add(block);
+        }
+    })?;
+    report
+        .faults
+        .extend(index.into_iter().flat_map(IndexCheck::faults));
     let SpokenOf { expected, .. } = &spoken_of;
     report.originals = expected.len() as u64;
     if deep {

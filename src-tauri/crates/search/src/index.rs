@@ -8,6 +8,7 @@
 mod follow;
 mod naming;
 mod spelling;
+pub mod stored;
 mod trial;
 mod writer;
 

@@ -25,6 +25,7 @@ const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
 pub(crate) const ID_PARTS: [&str; 4] = ["id_0", "id_1", "id_2", "id_3"];
+pub(crate) const RATING: &str = "rating";
 pub(crate) const LIKENESS: &str = "likeness";
 pub(crate) const LAT: &str = "lat";
 pub(crate) const LON: &str = "lon";
@@ -157,7 +158,7 @@ impl Fields {
             height: schema.add_u64_field("height", FAST),
             year: schema.add_i64_field(YEAR, FAST),
             iso: schema.add_u64_field("iso", FAST),
-            rating: schema.add_u64_field("rating", FAST),
+            rating: schema.add_u64_field(RATING, FAST),
             lat: schema.add_f64_field(LAT, FAST),
             lon: schema.add_f64_field(LON, FAST),
             likeness: schema.add_u64_field(LIKENESS, FAST),
@@ -196,7 +197,8 @@ impl Fields {
         document
     }
 
-    fn document(&self, photo: &Photo, cache: &mut WordCache) -> TantivyDocument {
+    /// The document of a file, without its place and its item.
+    pub(crate) fn document(&self, photo: &Photo, cache: &mut WordCache) -> TantivyDocument {
         let mut document = TantivyDocument::default();
         document.add_bytes(self.id, short_id(&photo.id));
         for (field, part) in self.id_parts.into_iter().zip(photo.id.0.chunks_exact(8)) {

@@ -11,7 +11,8 @@ use super::replay::WORKING_MAX;
 
 /// Requests a compaction if one transaction has changed a large share of many photos.
 pub(super) fn consider(catalog: &Path, changed: usize, photos: u64) {
-    if changed > WORKING_MAX && changed as u64 > photos / 4 {
+    let is_on_disk = !catalog.as_os_str().is_empty();
+    if is_on_disk && changed > WORKING_MAX && changed as u64 > photos / 4 {
         // If this fails, later edits reuse the space.
         let _ = File::create(marker(catalog));
     }

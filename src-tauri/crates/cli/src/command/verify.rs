@@ -108,7 +108,7 @@ fn describe(verified: &Verified, deep: bool) -> String {
 
 impl FaultBody {
     fn is_of_ledger(&self) -> bool {
-        !["original", "preview"].contains(&self.what.as_str())
+        !["original", "preview", "index"].contains(&self.what.as_str())
     }
 
     fn advice(&self) -> &'static str {
@@ -116,6 +116,8 @@ impl FaultBody {
         let is_denied = cfg!(windows) && self.detail.contains("(os error 5)");
         if is_denied || self.detail.to_lowercase().contains("permission denied") {
             "Files that this account may not read were not checked: correct their permissions, and verify again."
+        } else if self.what == "index" {
+            "Searches may be wrong: close Kinfolio, and run `kinfolio reindex`."
         } else if self.is_of_ledger() {
             "The other devices repair a damaged ledger while Kinfolio runs. Without any, use `kinfolio restore`."
         } else {
@@ -164,6 +166,7 @@ mod tests {
             "found. The other devices repair",
         );
         check("block", "its hash is wrong", "checked as far as possible");
+        check("index", "it is damaged", "run `kinfolio reindex`");
         check(
             "original",
             "it is missing",
