@@ -259,6 +259,53 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     assert_eq!(sync(&App::sign_in(&one, &token)).len(), 3);
 }
 
+/// Expects that the app is told to clear its list and nothing else, and confirms that.
+fn expect_reset(app: &App) {
+    let wanted = json!({ "types": TYPES.split(' ').collect::<Vec<_>>() });
+    let body = app.send("POST", "/api/sync/stream", &wanted).is(200).body;
+    let line: Value = serde_json::from_slice(&body).unwrap();
+    assert_eq!(line["type"], "SyncResetV1");
+    let acks = json!({ "acks": [line["ack"]] });
+    assert_eq!(app.send("POST", "/api/sync/ack", &acks).status, 204);
+}
+
+#[test]
+fn the_app_is_reset_once_for_each_loss_and_never_told_to_delete_the_last_copy() {
+    let home = Household::found();
+    let mut node = home.serve();
+    let session = login(&node, &connect(&home, "Phone")).is(201);
+    let lost = hex::encode(<sha2::Sha256 as sha2::Digest>::digest(gradient(10)));
+    let names = |app: &App| {
+        let assets = sync(app);
+        assert!(assets.iter().all(|asset| asset["deletedAt"].is_null()));
+        Vec::from_iter(assets.iter().map(|asset| asset["originalFileName"].clone()))
+    };
+    send(&App::at(&node, &session), "kept.jpg", &gradient(60)).is(201);
+    for _ in 0..2 {
+        let app = App::at(&node, &session);
+        assert!(send(&app, "lost.jpg", &gradient(10)).status < 300);
+        assert!(names(&app).contains(&json!("lost.jpg")));
+
+        fs::remove_file(home.blob(&lost)).unwrap();
+        // Reading it makes the device notice the loss.
+        node.client()
+            .get(&format!("/api/v1/photos/{lost}/original"));
+        harness::house::settle();
+        expect_reset(&app);
+        assert_eq!(names(&app), ["kept.jpg"]);
+
+        // The reset is in the ledger, not in the memory of one device.
+        assert!(node.terminate().success());
+        node = home.serve();
+        assert!(!names(&App::at(&node, &session)).contains(&json!("lost.jpg")));
+    }
+
+    home.run(["edit", &lost, "--trash", "on"]).succeeded();
+    home.run(["purge", &lost, "--yes", "--last-copy", &lost])
+        .succeeded();
+    assert!(!names(&App::at(&node, &session)).contains(&json!("lost.jpg")));
+}
+
 #[test]
 fn the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
     let home = Household::found();

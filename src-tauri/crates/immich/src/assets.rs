@@ -40,7 +40,8 @@ pub(crate) fn about(owner: SenderId, (photo, sha1): &Hashed) -> Value {
         "originalFileName": photo.name, "originalPath": photo.name, "type": kind, "visibility": "timeline",
         "fileCreatedAt": created, "fileModifiedAt": created, "localDateTime": ids::time(taken.wall_ms),
         "createdAt": added, "updatedAt": added,
-        // An asset that is removed from the list would be uploaded again.
+        // An asset that is removed from the list would be uploaded again. The app may move its own file to the trash
+        // for this, so lost photos never get here.
         "deletedAt": is_deleted.then_some(&added), "isTrashed": is_deleted,
         "width": photo.metadata.width, "height": photo.metadata.height, "duration": null,
         "thumbhash": (!photo.metadata.thumbhash.is_empty()).then(|| BASE64_STANDARD.encode(&photo.metadata.thumbhash)),

@@ -8,6 +8,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt, stream};
 use kinfolio_library::catalog::SenderId;
+use kinfolio_library::phones::losses::AppSession;
 use kinfolio_library::phones::uploads::{self, Changes};
 use kinfolio_library::{Library, LibraryError};
 use serde::Deserialize;
@@ -27,6 +28,8 @@ const ALBUMS: [(&str, &str); 2] = [("AlbumsV2", "AlbumV2"), ("AlbumsV1", "AlbumV
 /// The app shows no album without an owner.
 const OWNERS: (&str, &str) = ("AlbumUsersV1", "AlbumUserV1");
 const MEMBERS: (&str, &str) = ("AlbumToAssetsV1", "AlbumToAssetV1");
+/// The app clears its list, confirms that and asks again. Unlike `AssetDeleteV1`, this touches none of its files.
+const RESET: &str = "SyncResetV1";
 
 #[derive(Deserialize)]
 pub(crate) struct Wanted {
@@ -51,6 +54,13 @@ pub(crate) async fn stream(
         uploads::set_synced(&library, sender.id, session, 0).await?;
     }
     let is_wanted = |(name, _): &(&str, &str)| wanted.types.iter().any(|one| one == name);
+    let app = AppSession {
+        sender: sender.id,
+        number: session,
+    };
+    if ASSETS.iter().any(is_wanted) && app.needs_reset(&library).await? {
+        return Ok(answer(line(RESET, 0, &json!({})).into()));
+    }
     let user = account::about(&library, sender);
     let mut first: String = USERS
         .into_iter()
@@ -86,6 +96,7 @@ pub(crate) async fn stream(
                     return Ok::<_, LibraryError>(None);
                 };
                 let page = uploads::changes(&library, sender.id, since).await?;
+                let page = app.prepare(&library, page).await?;
                 Ok(Some((
                     asset_lines(kind, sender.id, since, &page) + &member_lines(&albums, &page),
                     page.more.then_some((kind, page.height)),
@@ -96,19 +107,15 @@ pub(crate) async fn stream(
     let all = stream::iter([Ok(first)])
         .chain(pages)
         .chain(stream::iter([Ok(line("SyncCompleteV1", 0, &json!({})))]));
-    Ok((
-        [(header::CONTENT_TYPE, "application/jsonlines+json")],
-        Body::from_stream(all),
-    )
-        .into_response())
+    Ok(answer(Body::from_stream(all)))
+}
+
+fn answer(lines: Body) -> Response {
+    let headers = [(header::CONTENT_TYPE, "application/jsonlines+json")];
+    (headers, lines).into_response()
 }
 
 fn asset_lines(kind: &str, owner: SenderId, since: u64, page: &Changes) -> String {
-    // The app forgets these, and then backs them up again.
-    let lost = page.lost.iter().map(|sha1| {
-        let asset = json!({ "assetId": ids::of_asset(sha1) });
-        line("AssetDeleteV1", since, &asset)
-    });
     let lines = page.photos.iter().enumerate().map(|(at, photo)| {
         let mut asset = assets::about(owner, photo);
         if kind == "AssetV2" {
@@ -121,7 +128,7 @@ fn asset_lines(kind: &str, owner: SenderId, since: u64, page: &Changes) -> Strin
         let is_last = at + 1 == page.photos.len();
         line(kind, if is_last { page.height } else { since }, &asset)
     });
-    lost.chain(lines).collect()
+    lines.collect()
 }
 
 /// The app is not told when a photo leaves an album, because it would put it back.
@@ -147,6 +154,14 @@ pub(crate) async fn confirm(
     Json(confirmed): Json<Confirmed>,
 ) -> Result<StatusCode, Refusal> {
     let positions = confirmed.acks.iter().filter_map(|ack| ack.split_once('|'));
+    if positions.clone().any(|(kind, _)| kind == RESET) {
+        let app = AppSession {
+            sender: user.sender.id,
+            number: user.session,
+        };
+        app.confirm_reset(&library).await?;
+        return Ok(StatusCode::NO_CONTENT);
+    }
     let of_assets = positions.filter(|(kind, _)| ASSETS.iter().any(|(_, known)| kind == known));
     if let Some(height) = of_assets
         .filter_map(|(_, height)| height.parse().ok())

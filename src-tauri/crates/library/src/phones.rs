@@ -2,6 +2,7 @@
 //! reach the devices, and what they may ask. It knows none of their protocols.
 
 pub mod inbox;
+pub mod losses;
 pub mod uploads;
 
 use std::net::SocketAddr;

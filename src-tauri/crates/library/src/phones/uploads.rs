@@ -10,7 +10,7 @@ use kinfolio_catalog::{
 use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::{edit_context, payloads, send};
-use kinfolio_core::{changes, copy_counts, features, labels, photo, settings};
+use kinfolio_core::{changes, features, labels, photo, settings};
 use kinfolio_ingest::Origin;
 use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
@@ -133,8 +133,6 @@ pub struct Changes {
     pub photos: Vec<Hashed>,
     /// Those of the photos that are the video of a Live Photo.
     pub live_videos: BTreeSet<PhotoId>,
-    /// On the last page: the uploads of which no copy is left. A loss is no edit, so they come every time.
-    pub lost: Vec<Sha1>,
     /// The height up to which the list is complete.
     pub height: u64,
     /// Whether there are blocks after that height.
@@ -147,12 +145,6 @@ pub struct Changes {
 /// The catalogue cannot be read.
 pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<Changes> {
     const PAGE: usize = 1000;
-    copy_counts::refresh(library).await?;
-    let has_losses = library
-        .copy_counts()
-        .borrow()
-        .as_ref()
-        .is_none_or(|counts| counts.without_copy() > 0);
     let page = changes::since(library, since, PAGE).await?;
     let places = Places::of(library);
     let read = move |view: &View| {
@@ -178,17 +170,7 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
         // A video comes again when its photo has followed it.
         own.retain(|id| !live_videos.contains(id));
         own.extend(&live_videos);
-        let mut lost = Vec::new();
-        if has_losses && !page.more {
-            // Hidden photos too, because the phone may have the last copy.
-            for id in view.uploads(sender)? {
-                if places.lacks_copy(view, &id)? {
-                    lost.extend(view.sha1(&id)?);
-                }
-            }
-        }
         Ok(Changes {
-            lost,
             live_videos,
             photos: hashed(view, &places, &own)?,
             height: page.height,
