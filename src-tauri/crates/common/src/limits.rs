@@ -94,6 +94,12 @@ limits! {
 
     /// A JSON file of a Takeout.
     TAKEOUT_JSON_BYTES_MAX: u64 = 1 << 20;
+    /// The memory for parsing one text file of an export or of Picasa, as estimated from its brackets and lines.
+    EXPORT_PARSING_BYTES_MAX: usize = 128 << 20;
+    /// The details from one such file. A text counts once for each photo that gets it.
+    EXPORT_FILE_DETAILS_BYTES_MAX: usize = 64 << 20;
+    /// The details from all exports in one import.
+    EXPORT_DETAILS_BYTES_MAX: usize = 256 << 20;
     /// The unpacked size of an archive, as a multiple of its own.
     ARCHIVE_GROWTH_MAX: u64 = 100;
     /// What any archive may unpack to on top of that.

@@ -10,7 +10,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::Offset;
-use kinfolio_common::limits::IMMICH_ANSWER_BYTES_MAX;
+use kinfolio_common::limits::{IMMICH_ANSWER_BYTES_MAX, LABEL_CHARS_MAX, TAG_PARTS_MAX};
 use kinfolio_library::catalog::Sha1;
 use kinfolio_library::import::{Download, Job};
 use kinfolio_library::messages::of_imports;
@@ -189,6 +189,11 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
+/// As much of a name as a label can hold. Many photos get a copy, so a long one would fill the memory.
+fn label(name: &str) -> String {
+    name.trim().chars().take(LABEL_CHARS_MAX).collect()
+}
+
 async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Result<(), String> {
     let me = server.json("users/me", None).await?["id"].clone();
     let (mut assets, mut checksums) = (HashMap::new(), HashMap::new());
@@ -231,17 +236,19 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
         .collect();
     albums = list(&albums).cloned().chain(others).collect();
     for album in list(&albums) {
+        let name = label(&text(&album["albumName"]));
         let add = |asset: &Value| {
             assets
                 .entry(text(&asset["id"]))
-                .and_modify(|(_, entry)| entry.albums.push(text(&album["albumName"])));
+                .and_modify(|(_, entry)| entry.albums.push(name.clone()));
         };
         server
             .search(json!({ "albumIds": [album["id"]] }), download, add)
             .await?;
     }
     for tag in list(&server.details("tags", "tag.read", download).await?) {
-        let parts: Vec<_> = text(&tag["value"]).split('/').map(str::to_owned).collect();
+        let path = text(&tag["value"]);
+        let parts: Vec<_> = path.split('/').take(TAG_PARTS_MAX).map(label).collect();
         let add = |asset: &Value| {
             assets.entry(text(&asset["id"])).and_modify(|(_, entry)| {
                 // The search for a tag also finds the photos of the tags below it.
@@ -263,11 +270,11 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
         let id: String = text(&stack["id"]).chars().take(4).collect();
         let tag = vec![
             "Stacks".to_owned(),
-            format!(
+            label(&format!(
                 "{} {id}",
                 name.rsplit_once('.')
                     .map_or(name.as_str(), |(stem, _)| stem)
-            ),
+            )),
         ];
         for asset in list(&stack["assets"]) {
             assets

@@ -93,6 +93,18 @@ impl LibraryEntry {
         self.is_deleted |= other.is_deleted;
     }
 
+    /// About how much memory it takes.
+    pub(crate) fn bytes(&self) -> usize {
+        let labels = self.tags.iter().flatten();
+        let labels = labels.chain(&self.albums).chain(&self.people);
+        let texts = [&self.name, &self.caption, &self.title, &self.taken];
+        size_of::<Self>()
+            + labels
+                .map(|label| size_of::<String>() + label.len())
+                .sum::<usize>()
+            + texts.into_iter().flatten().map(String::len).sum::<usize>()
+    }
+
     pub(crate) fn account(&self) -> Account {
         let names = |names: &[String]| names.iter().filter_map(|name| words::name(name)).collect();
         let tag = |parts: &Vec<String>| {
@@ -318,6 +330,18 @@ pub(crate) fn is_of_digikam(path: &Path) -> bool {
 /// Whether the photos around this file need it to be imported correctly.
 pub(crate) fn is_any_database(path: &Path) -> bool {
     is_database(path) || path.ends_with(apple::FILE)
+}
+
+/// Some files of each collection, given all files with their collections.
+fn samples<'a>(files: impl Iterator<Item = (i64, &'a Path)>) -> HashMap<i64, Vec<&'a Path>> {
+    let mut samples = HashMap::<_, Vec<_>>::new();
+    for (collection, file) in files {
+        let some = samples.entry(collection).or_default();
+        if some.len() < SAMPLES {
+            some.push(file);
+        }
+    }
+    samples
 }
 
 /// The first of the candidates that has the most of these files.

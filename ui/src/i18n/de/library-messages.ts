@@ -122,6 +122,10 @@ export const libraryMessages: Record<MessageText, string> = {
     'dieses Archiv wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie es und importieren Sie den Ordner',
   'not all details in this file of an export could be used ({error}): download the export again, and import it unchanged':
     'nicht alle Angaben in dieser Datei eines Exports ließen sich verwenden ({error}): laden Sie den Export erneut herunter und importieren Sie ihn unverändert',
+  'this file of an export has too many details for the memory, so some albums, captions and dates are missing, and hidden photos may be shown. If the export has several parts, import fewer at a time':
+    'diese Datei eines Exports hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen einige Alben, Beschreibungen und Aufnahmedaten, und ausgeblendete Fotos sind vielleicht sichtbar. Wenn der Export mehrere Teile hat, importieren Sie weniger auf einmal',
+  "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing":
+    'die Datei von Picasa in diesem Ordner hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen ihre Alben, Personen und Beschreibungen',
   'the photo that it describes has not arrived. If the Takeout has another part, import that too':
     'das Foto, das sie beschreibt, ist nicht angekommen. Wenn das Takeout einen weiteren Teil hat, importieren Sie auch diesen',
   'it is only in OneDrive or iCloud, and was not downloaded':

@@ -6,6 +6,9 @@ use std::cell::LazyCell;
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use kinfolio_common::limits::{
+    EXPORT_FILE_DETAILS_BYTES_MAX, EXPORT_PARSING_BYTES_MAX, FILE_LABELS_MAX,
+};
 use kinfolio_metadata::Adjustments;
 use quick_xml::events::Event;
 
@@ -23,29 +26,40 @@ pub(super) const CONTACTS: [&str; 4] = [
     "Library/Application Support/Google/Picasa3/contacts/contacts.xml",
 ];
 
+/// A parsed line takes about 256 bytes, however short it is.
+const LINES_MAX: usize = EXPORT_PARSING_BYTES_MAX / 256;
+
 /// The names of people by their ids.
 pub(super) type Contacts = HashMap<String, String>;
 type Section = HashMap<String, String>;
 
 /// The details of each photo, by its normalised name. Photos without details are left out. `elsewhere` is asked for
-/// people that the file itself does not name.
+/// people that the file itself does not name. `None` if they take too much memory: a short id can stand for a long name.
 pub(super) fn read(
     bytes: &[u8],
     elsewhere: impl FnOnce() -> Contacts,
-) -> HashMap<String, Arc<Account>> {
-    let (sections, own, elsewhere) = (
-        sections(&text(bytes)),
-        contacts(bytes),
-        LazyCell::new(elsewhere),
-    );
+) -> Option<HashMap<String, Arc<Account>>> {
+    let text = text(bytes);
+    if lines(&text).count() > LINES_MAX {
+        return None;
+    }
+    let own = contacts(bytes);
+    let sections = sections(&text);
+    let elsewhere = LazyCell::new(elsewhere);
     let person = |id: &str| own.get(id).or_else(|| (*elsewhere).get(id)).cloned();
-    let photos = sections.iter().map(|(name, photo)| {
+    let mut photos = HashMap::new();
+    let mut bytes_left = EXPORT_FILE_DETAILS_BYTES_MAX;
+    for (name, photo) in &sections {
         let account = account(photo, &sections, person);
-        (names::folded(name), Arc::new(account))
-    });
-    photos
-        .filter(|(_, account)| **account != Account::default())
-        .collect()
+        if account != Account::default() {
+            let labels = [&account.keywords, &account.albums, &account.people];
+            let labels = labels.into_iter().flatten();
+            let bytes: usize = labels.map(|label| size_of::<String>() + label.len()).sum();
+            bytes_left = bytes_left.checked_sub(size_of::<Account>() + bytes)?;
+            photos.insert(names::folded(name), Arc::new(account));
+        }
+    }
+    Some(photos)
 }
 
 /// The people in one of [`FILES`], as `8e62398ebda8c1a5=Anna;;`, or in one of [`CONTACTS`].
@@ -79,10 +93,15 @@ fn text(bytes: &[u8]) -> String {
     words::decoded(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes), false)
 }
 
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    let all = text.split(['\r', '\n']).map(str::trim);
+    all.filter(|line| !line.is_empty())
+}
+
 fn sections(text: &str) -> HashMap<String, Section> {
     let mut sections: HashMap<String, Section> = HashMap::new();
     let mut current = None;
-    for line in text.split(['\r', '\n']).map(str::trim) {
+    for line in lines(text).take(LINES_MAX) {
         if let Some(name) = line
             .strip_prefix('[')
             .and_then(|rest| rest.strip_suffix(']'))
@@ -112,9 +131,9 @@ fn account(
     let faces = text("faces").unwrap_or_default().split(';');
     let people = faces.filter_map(|face| person(&face.split_once(',')?.1.trim().to_lowercase()));
     Account {
-        keywords: words::distinct(keywords.collect()),
-        albums: words::distinct(albums.collect()),
-        people: words::distinct(people.collect()),
+        keywords: words::distinct(keywords.take(FILE_LABELS_MAX).collect()),
+        albums: words::distinct(albums.take(FILE_LABELS_MAX).collect()),
+        people: words::distinct(people.take(FILE_LABELS_MAX).collect()),
         caption: text("caption").and_then(words::caption),
         favorite: text("star").is_some_and(|star| star.eq_ignore_ascii_case("yes")),
         // `rotate(1)` is a quarter turn clockwise.
@@ -153,7 +172,7 @@ mod tests {
         };
         assert_eq!(
             notes,
-            HashMap::from([("img_1.jpg".to_owned(), Arc::new(expect))])
+            Some(HashMap::from([("img_1.jpg".to_owned(), Arc::new(expect))]))
         );
     }
 
@@ -167,7 +186,17 @@ mod tests {
             "[a.jpg]\nstar=no\ncaption= \n",
             "\0\u{1}",
         ] {
-            assert!(read(text.as_bytes(), Contacts::new).is_empty(), "{text:?}");
+            let notes = read(text.as_bytes(), Contacts::new);
+            assert_eq!(notes, Some(HashMap::new()), "{text:?}");
         }
+    }
+
+    #[test]
+    fn long_names_for_many_photos_are_refused() {
+        let people = (0..200).map(|id| format!("{id}={id:x<200};\n"));
+        let faces = String::from_iter((0..200).map(|id| format!(",{id};")));
+        let photos = (0..2000).map(|number| format!("[{number}.jpg]\nfaces={faces}\n"));
+        let text = format!("[Contacts2]\n{}", String::from_iter(people.chain(photos)));
+        assert!(read(text.as_bytes(), Contacts::new).is_none());
     }
 }

@@ -200,6 +200,8 @@ pub(crate) struct Listing {
     album: Option<Arc<str>>,
     /// Picasa's notes about each photo, by its normalised name.
     picasa: HashMap<String, Arc<Account>>,
+    /// Whether they were left out for their size.
+    is_picasa_too_large: bool,
     /// Files that cameras write for themselves, with the film or photo that each belongs to.
     helpers: HashMap<PathBuf, PathBuf>,
     /// The MOI file of each video that has one.
@@ -254,8 +256,11 @@ impl Listing {
             }
         }
         for name in picasa::FILES {
-            let notes = read_bounded(&dir.join(name), SIDECAR_BYTES_MAX as u64);
-            let notes = notes.map(|bytes| picasa::read(&bytes, || picasa_contacts(dir)));
+            let Ok(bytes) = read_bounded(&dir.join(name), SIDECAR_BYTES_MAX as u64) else {
+                continue;
+            };
+            let notes = picasa::read(&bytes, || picasa_contacts(dir));
+            listing.is_picasa_too_large |= notes.is_none();
             listing.picasa.extend(notes.unwrap_or_default());
         }
         if !files.photos.is_empty()
@@ -301,7 +306,8 @@ impl Listing {
         let is_photo = Photo::at(Path::new(name)).is_some();
         DescribingFiles {
             entry: None,
-            advice: None,
+            advice: (self.is_picasa_too_large && is_photo)
+                .then(|| crate::pipeline::messages::PICASA_TOO_LARGE.into()),
             xmp: sidecars.xmp,
             json: sidecars.json,
             moi: self.mois.get(&self.path(name)).cloned(),

@@ -75,17 +75,13 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
         Ok(json) => json,
         Err(error) => return is_about_photo(&name(path)).then(|| Descriptions::failed(error)),
     };
-    let by_key = if json["date_taken"].is_string() {
-        vec![(id(&json["id"])?, photo(&json))]
+    if json["date_taken"].is_string() {
+        Some(Descriptions::of([(id(&json["id"])?, photo(&json))]))
     } else if name(path) == ALBUMS && json["albums"].is_array() {
-        list(&json["albums"]).flat_map(album).collect()
+        Some(Descriptions::of(list(&json["albums"]).flat_map(album)))
     } else {
-        is_about_account(path).then(Vec::new)?
-    };
-    Some(Descriptions {
-        by_key,
-        fault: None,
-    })
+        is_about_account(path).then(Descriptions::default)
+    }
 }
 
 fn id(value: &Value) -> Option<String> {

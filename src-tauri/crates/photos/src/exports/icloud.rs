@@ -109,10 +109,8 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
                 .iter()
                 .filter(|_| is_album)
                 .filter_map(|row| row.get(0));
-            Some(Descriptions {
-                by_key: names.map(|name| (folded(name), entry.clone())).collect(),
-                fault: None,
-            })
+            let entries = names.map(|name| (folded(name), entry.clone()));
+            Some(Descriptions::of(entries))
         }
 
         _ if name(path).starts_with("photo details")
@@ -156,23 +154,24 @@ fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Description
             ..LibraryEntry::default()
         }
     };
-    let (mut by_key, mut counts) = (Vec::new(), HashMap::<String, usize>::new());
+    let mut found = Descriptions::default();
+    let mut counts = HashMap::<String, usize>::new();
     for (at, name) in names.iter().map(|name| folded(name)).enumerate() {
         *counts.entry(name.clone()).or_default() += 1;
-        by_key.push((beside(path, &name), entry(at)));
+        found.push(beside(path, &name), entry(at));
     }
     // Files with the same name get numbers, and the list does not say which of them is the hidden one.
     for at in (0..rows.len()).filter(|at| entry(*at).hidden) {
         let name = folded(names[at]);
         let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
         for number in 1..counts.remove(&name).unwrap_or(0) {
-            by_key.push((
+            found.push(
                 beside(path, &format!("{stem}-{number}.{extension}")),
                 LibraryEntry {
                     hidden: true,
                     ..LibraryEntry::default()
                 },
-            ));
+            );
         }
     }
     let unknown = favorite
@@ -183,10 +182,8 @@ fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Description
         .find(|word| !YES.contains(&&**word) && !NO.contains(&&**word));
     let fault = unknown
         .map(|word| format!("{word:.40} is neither yes nor no, so hidden photos may be shown"));
-    Descriptions {
-        by_key,
-        fault: fault.or(dates.clone().err()),
-    }
+    found.fault = fault.or(dates.clone().err());
+    found
 }
 
 /// The times in Unix milliseconds, in the format that fits the most of them.

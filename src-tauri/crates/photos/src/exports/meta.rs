@@ -82,6 +82,9 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
 
 /// Finds the photos in a value. `post` is the text of the post that it belongs to.
 fn collect(value: &Value, album: Option<&str>, post: Option<&str>, found: &mut Descriptions) {
+    if found.is_cut {
+        return;
+    }
     if let Some(uri) = value["uri"].as_str() {
         // At Facebook, the title is that of the album.
         let title = text(&value["title"]).filter(|_| uri.starts_with("media/"));
@@ -110,7 +113,7 @@ fn collect(value: &Value, album: Option<&str>, post: Option<&str>, found: &mut D
             position: of_camera("latitude").zip(of_camera("longitude")),
             ..LibraryEntry::default()
         };
-        found.by_key.push((key(Path::new(uri)), entry));
+        found.push(key(Path::new(uri)), entry);
         return;
     }
     let of_instagram = text(&value["title"]).filter(|_| value["media"].is_array());

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use percent_encoding::percent_decode_str;
 
 use super::database::Database;
-use super::{Libraries, LibraryEntry, SAMPLES, TagTree, pairs};
+use super::{Libraries, LibraryEntry, TagTree, pairs};
 use crate::pipeline::messages;
 
 pub(super) const FILE: &str = "digikam4.db";
@@ -54,13 +54,13 @@ pub(super) fn read(
     let paths: HashMap<_, _> = pairs(database, "SELECT id, specificPath FROM AlbumRoots")?
         .into_iter()
         .collect();
+    let files = photos
+        .values()
+        .map(|(root, file, _)| (*root, file.as_path()));
+    let samples = super::samples(files);
     let mut matches = Vec::new();
     for (&id, path) in &paths {
-        let files = photos
-            .values()
-            .filter(|(root, ..)| *root == id)
-            .map(|(_, file, _)| file);
-        let samples: Vec<_> = files.take(SAMPLES).collect();
+        let samples = samples.get(&id).map_or(&[][..], Vec::as_slice);
         for (rank, folder) in candidates(
             identifiers.get(&id).map_or("", String::as_str),
             path,
@@ -90,7 +90,10 @@ pub(super) fn read(
     }
     for (root, file, entry) in photos.into_values() {
         match roots.get(&root) {
-            Some(folder) => drop(all.by_path.insert(folder.join(file), entry)),
+            Some(folder) => {
+                database.count(folder.as_os_str().len())?;
+                all.by_path.insert(folder.join(file), entry);
+            }
             None => {
                 let path = Path::new(paths.get(&root).map_or("", String::as_str)).join(file);
                 database.count(path.as_os_str().len())?;

@@ -72,6 +72,10 @@ pub(super) fn read(
     let roots: Vec<(i64, [Option<String>; 3])> = database.rows(roots, |row| {
         Ok((row.get(0)?, [1, 2, 3].map(|at| row.get(at).ok())))
     })?;
+    let files = photos
+        .values()
+        .map(|(root, file, _)| (*root, Path::new(file)));
+    let samples = super::samples(files);
     let mut folders = HashMap::new();
     for (id, [absolute, name, relative]) in roots {
         // The catalogue may have been copied together with the photos, or from another system.
@@ -84,10 +88,7 @@ pub(super) fn read(
             .into_iter()
             .chain([absolute.clone()])
             .chain(moved);
-        let files = photos
-            .values()
-            .filter(|(root, ..)| *root == id)
-            .map(|(_, file, _)| Path::new(file));
+        let files = samples.get(&id).into_iter().flatten().copied();
         let found = super::folder_with(database, files, candidates)?;
         folders.insert(
             id,

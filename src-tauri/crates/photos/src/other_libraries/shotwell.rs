@@ -4,6 +4,9 @@ use std::collections::{BTreeSet, HashMap};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::limits::TAG_PARTS_MAX;
+
+use super::database::VALUE_BYTES;
 use super::{Database, Libraries, LibraryEntry, optional};
 
 /// Where the database is, from a home folder and from Shotwell's own.
@@ -51,11 +54,18 @@ pub(super) fn read(
     });
     for (name, ids) in optional::<Vec<(String, Option<String>)>>(tags)? {
         let parts: Vec<_> = match name.strip_prefix('/') {
-            Some(path) => path.split('/').map(str::to_owned).collect(),
+            Some(path) => path
+                .split('/')
+                .filter(|part| !part.is_empty())
+                .take(TAG_PARTS_MAX)
+                .map(str::to_owned)
+                .collect(),
             None => vec![name.clone()],
         };
+        // Each photo gets a copy.
+        let bytes = name.len() + parts.len() * VALUE_BYTES;
         for id in ids.iter().flat_map(|ids| ids.split(',')) {
-            database.count(name.len() / 8)?;
+            database.count(bytes)?;
             photos
                 .entry(id.to_owned())
                 .and_modify(|(_, entry)| entry.tags.push(parts.clone()));

@@ -128,9 +128,7 @@ impl<'a> Walk<'a> {
             Some(entry) => {
                 let beside = beside.get_or_insert_default();
                 beside.entry = Some(Box::new(entry));
-                beside.advice = exports
-                    .fault(path)
-                    .map(|error| messages::EXPORT_UNREADABLE.with("error", error));
+                beside.advice = exports.fault(path).cloned();
             }
             None => {}
         }
