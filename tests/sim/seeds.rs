@@ -198,6 +198,18 @@ fn households_that_lose_most_voters_continue_and_converge() {
     come_to_rest(Kind::Losses, LOSSES, &expected.map(str::to_owned));
 }
 
+/// A removes D. Meanwhile C has gone on alone, and removes A. B follows C with A's block, which cannot enter C's chain.
+#[test]
+fn a_removal_holds_on_a_branch_that_has_removed_its_author() {
+    let outcome = World::new(Plan::with_losses(20_342)).and_then(World::run);
+    let tally = outcome.unwrap_or_else(|violation| panic!("{violation}"));
+    let expected = "removals brought to a line without their author";
+    assert!(
+        tally.of(expected) > 0,
+        "this seed has no {expected}: find one that has"
+    );
+}
+
 #[test]
 fn households_with_a_voting_bucket_stay_consistent_and_each_device_makes_progress() {
     let expected = [

@@ -1,6 +1,6 @@
 //! What is said, in words short enough to follow a run by.
 
-use kinfolio_chain::DeviceId;
+use kinfolio_chain::{Block, Change, Configuration, DeviceId, Payload};
 use kinfolio_consensus::{Ballot, Message};
 use kinfolio_node::engine::Event;
 use kinfolio_transport::{Ledger, PeerMessage};
@@ -22,6 +22,34 @@ pub fn is_vote(message: &Message<Ledger>) -> bool {
             | Message::Accept { .. }
             | Message::Accepted { .. }
     )
+}
+
+/// The members with their roles.
+pub fn told_members(members: &Configuration, devices: &[Device]) -> String {
+    let each = members
+        .members()
+        .map(|member| format!("{} {:?}", told(member.id, devices), member.role));
+    each.collect::<Vec<_>>().join(", ")
+}
+
+/// The change of members that a block has, whether or not it takes effect.
+pub fn told_change_in(block: &Block, devices: &[Device]) -> Option<String> {
+    block.batches().iter().find_map(|batch| {
+        let edit = batch.payloads.iter().find_map(|payload| match payload {
+            Payload::Membership(edit) => Some(edit),
+            _ => None,
+        })?;
+        let what = match &edit.change {
+            Change::Remove { device } => format!("removes {}", told(*device, devices)),
+            Change::Role { device, role } => format!("makes {} {role:?}", told(*device, devices)),
+            other => format!("asks for {other:?}"),
+        };
+        let author = told(batch.author.device, devices);
+        Some(format!(
+            "{author} {what}, signed for branch {}",
+            batch.branch
+        ))
+    })
 }
 
 /// An event in words.

@@ -113,6 +113,19 @@ impl World {
         (engine.wants_vote() && !votes).then(|| format!("{name} has not got its vote back"))
     }
 
+    /// Counts the removals that devices brought although their authors are no members any more.
+    pub(super) fn count_removals_without_author(&mut self) {
+        let owed = self.devices.iter().flat_map(|one| &one.branches.owes);
+        let removals = owed.filter(|(_, owed)| owed.removes.is_some());
+        let count = removals
+            .filter(|(edit, _)| self.household.members.member(edit.device).is_none())
+            .count();
+        self.tally.add(
+            "removals brought to a line without their author",
+            count as u64,
+        );
+    }
+
     /// All that devices brought from lines that they left is in the chain.
     pub(super) fn check_owed(&self, places: &Places) -> Result<(), Violation> {
         let here = self.devices.iter().filter(|one| one.fate == Fate::Here);

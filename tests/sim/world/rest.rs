@@ -171,6 +171,7 @@ impl World {
         }
         self.tally.add("blocks", self.checker.height());
         self.tally.add("adoptions", self.checker.adoptions);
+        self.count_removals_without_author();
         self.check_pending(&places)?;
         self.check_owed(&places)?;
         self.check_views(&branches, &chain, &places)?;

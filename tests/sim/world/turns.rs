@@ -10,7 +10,7 @@ use super::{Due, Syncing, World};
 use crate::checker::{Violation, must};
 use crate::device::{Fate, is_damage, is_of_disk};
 use crate::plan::{MILLIS, SECONDS, Time};
-use crate::transcript::{told, told_event};
+use crate::transcript::{told, told_change_in, told_event, told_members};
 
 impl World {
     /// Starts a device that is not running.
@@ -342,9 +342,13 @@ impl World {
         let (height, tip) = (engine.state().height(), engine.state().tip());
         let branches = engine.state().branches().to_vec();
         let from = device.height_seen + 1;
+        let mut blocks = Vec::new();
         for between in from..=height {
             match engine.store().reader().block(between) {
-                Ok(Some(block)) => self.checker.block(&device.name, &branches, &block)?,
+                Ok(Some(block)) => {
+                    self.checker.block(&device.name, &branches, &block)?;
+                    blocks.extend(self.plan.told.then_some(block));
+                }
                 Ok(None) => {
                     return Err(Violation(format!(
                         "{} does not find its block {between}",
@@ -366,8 +370,21 @@ impl World {
         let members = engine.state().config_hash();
         if device.members_seen.replace(members) != Some(members) {
             let configuration = engine.state().configuration().clone();
+            self.tell(|| {
+                let members = told_members(&configuration, &self.devices);
+                format!(
+                    "{} has the members {members} at height {height}",
+                    self.devices[index].name
+                )
+            });
             self.members_at((branches.len(), height), configuration);
             self.refresh_links();
+        }
+        for block in &blocks {
+            if let Some(change) = told_change_in(block, &self.devices) {
+                let name = &self.devices[index].name;
+                self.tell(|| format!("{name} has block {}: {change}", block.height()));
+            }
         }
         self.show(index)?;
         self.mind_lines(index, &branches)

@@ -431,6 +431,8 @@ impl<S: Store> Engine<S> {
     }
 
     fn resume(&mut self, clock: Clock, recovered: Recovered) -> Result<(), NodeError> {
+        // First, because pending edits can make this incarnation write, and its first record notes the missing votes.
+        self.load_missing_votes(recovered.missing_votes);
         self.resume_pending(clock)?;
         let promised = recovered.promised.map(ballot_in);
         let accepted = recovered
@@ -441,7 +443,6 @@ impl<S: Store> Engine<S> {
         if let Some((_, block)) = &accepted {
             self.notice_bucket(block);
         }
-        self.load_missing_votes(recovered.missing_votes);
         let next = self.begin_next()?;
         let begin = Begin {
             promised: promised.or(next.promised),

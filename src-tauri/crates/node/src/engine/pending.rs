@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kinfolio_chain::store::{Store, StoredBatch};
-use kinfolio_chain::{Batch, Bundle, BundleError, EditId, EditRange, Height, Summary, merkle};
+use kinfolio_chain::{
+    Batch, Bundle, BundleError, Change, DeviceId, EditId, EditRange, Height, Summary, merkle,
+};
 
 use super::{Action, Clock, Engine};
 use crate::error::NodeError;
@@ -202,6 +204,7 @@ impl<S: Store> Engine<S> {
     }
 
     /// Drops the batches of devices that are not members, unless they can be adopted. A removed device keeps its own.
+    /// The removals among them are written again in this device's name.
     pub(super) fn forget_strangers(&mut self, clock: Clock) -> Result<(), NodeError> {
         // During a repair, the trusted devices include removed ones.
         let is_stranger = |device| {
@@ -214,6 +217,7 @@ impl<S: Store> Engine<S> {
         if strangers.is_empty() {
             return Ok(());
         }
+        let removed = self.removals_brought_from(&strangers);
         // Any gossip may build on their edits. It comes again, behind the copies of what its sender carries.
         self.mempool
             .retain(|entry| entry.is_assigned() && !strangers.contains(&entry.device()));
@@ -228,6 +232,35 @@ impl<S: Store> Engine<S> {
                 tracing::warn!(%author, edits, "edits of a device that is not a member here are left out");
             }
         }
+        for device in removed {
+            self.write_again(clock, Change::Remove { device })?;
+        }
         Ok(())
+    }
+
+    /// The devices that `authors` have removed in blocks of an abandoned branch, and that no waiting edit of this
+    /// device removes.
+    ///
+    /// Such a removal is usually written again once its batch has entered the chain and is void there
+    /// ([`Engine::overtaken_in`]). The batch of a device that is no member never enters. But people rely on the
+    /// removal, and its device may be stolen. Gossip and carried batches do not count: no block had them.
+    fn removals_brought_from(&self, authors: &BTreeSet<DeviceId>) -> BTreeSet<DeviceId> {
+        if self.state.is_removed(self.me.device) {
+            return BTreeSet::new();
+        }
+        let mut brought = BTreeSet::new();
+        // A device that knew of its own removal would not have followed another branch.
+        let mut excepted = BTreeSet::from([self.me.device]);
+        for (entry, change) in self.mempool.changes() {
+            let &Change::Remove { device } = change else {
+                continue;
+            };
+            if entry.device() == self.me.device {
+                excepted.insert(device);
+            } else if entry.is_assigned() && authors.contains(&entry.device()) {
+                brought.insert(device);
+            }
+        }
+        &brought - &excepted
     }
 }
